@@ -114,6 +114,11 @@ public record Membership(
                 && members.values().stream().allMatch(Member.UNKNOWN::equals);
     }
 
+    /** What the change under way leads to; this membership if there is none. */
+    public Membership end() {
+        return target == null ? this : target;
+    }
+
     /** The same membership on the way to another one, or to none. */
     public Membership towards(@Nullable Membership newTarget) {
         return new Membership(voters, outgoing, members, newTarget);

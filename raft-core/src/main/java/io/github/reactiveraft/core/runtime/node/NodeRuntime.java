@@ -33,7 +33,9 @@ import io.github.reactiveraft.core.runtime.log.LogWriter;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.member.MembershipAnswers;
+import io.github.reactiveraft.core.runtime.member.MembershipProposer;
 import io.github.reactiveraft.core.runtime.member.MembershipRequests;
+import io.github.reactiveraft.core.runtime.member.MembershipUpkeep;
 import io.github.reactiveraft.core.runtime.peer.ClusterSurvey;
 import io.github.reactiveraft.core.runtime.peer.IdentityChecks;
 import io.github.reactiveraft.core.runtime.peer.LogRepair;
@@ -73,7 +75,7 @@ public final class NodeRuntime<C, Q, R> {
     private final EffectRunner effects;
     private final PeerClients peers;
     private final IdentityChecks identityChecks;
-    private final MembershipAnswers membershipAnswers;
+    private final MembershipProposer proposer;
     private final MembershipRequests memberships;
     private final ClusterSurvey survey;
     private final NodeDiagnosis diagnosis;
@@ -118,7 +120,8 @@ public final class NodeRuntime<C, Q, R> {
         taker = new SnapshotTaker(
                 parts, replica, index -> loop.view().memberships().at(index), roles::lowestOffer);
         fetcher = new SnapshotFetcher(parts);
-        membershipAnswers = new MembershipAnswers(parts, loop, peers, roles);
+        proposer = new MembershipProposer(parts, loop, peers, roles);
+        MembershipAnswers membershipAnswers = new MembershipAnswers(parts, loop, peers, proposer);
         memberships = new MembershipRequests(parts, publisher, peers, membershipAnswers);
         survey = new ClusterSurvey(parts, peers::members, loop::view, publisher);
         diagnosis = diagnosis(contacts, logClock);
@@ -214,10 +217,7 @@ public final class NodeRuntime<C, Q, R> {
         loop.follow(new LogRepair(parts, peers::members, loop::view, recovered.stranded()).found(), loop::emit);
         loop.follow(new MissingTailProbe(parts, peers::members, loop::view).answers(), loop::emit);
         loop.follow(roles.events(), this::onRoleEvent);
-        loop.follow(membershipAnswers.moves(), node -> {});
-        if (parts.settings().readmitsEmptyMembers()) {
-            loop.follow(membershipAnswers.readmissions(), node -> {});
-        }
+        loop.follow(new MembershipUpkeep(parts, loop, proposer, roles).run().flux(), never -> {});
         loop.follow(identityChecks.events(reachable()), loop::emit);
         loop.follow(diagnosis.reports(), report -> {});
         roles.enter(loop.view());
