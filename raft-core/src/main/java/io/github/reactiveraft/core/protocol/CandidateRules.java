@@ -33,7 +33,8 @@ final class CandidateRules {
         }
         if (event.mayStand()
                 && !state.isDoubtful()
-                && state.memberships().mayLead(state.self(), state.commitment().knownIndex())) {
+                && state.memberships()
+                        .mayLead(state::votesIn, state.commitment().knownIndex())) {
             roles.becomePreCandidate();
         } else {
             state.forgetLeader();

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The memberships of a log by the index of their entries. Each counts as soon as its entry is in the log, committed or
@@ -63,10 +64,9 @@ public final class MembershipHistory {
      * be committed: perhaps no voter has that entry yet, and its longer log keeps all others from leading (thesis
      * §4.2.2).
      */
-    boolean mayLead(NodeId node, long committed) {
+    boolean mayLead(Predicate<Membership> votesIn, long committed) {
         Map.Entry<Long, Membership> before = byIndex.lowerEntry(index());
-        return current().hasVoter(node)
-                || (index() > committed && before != null && before.getValue().hasVoter(node));
+        return votesIn.test(current()) || (index() > committed && before != null && votesIn.test(before.getValue()));
     }
 
     /** The index of the entry since which a member has had its present data. */

@@ -27,6 +27,8 @@ final class NodeState {
     /** The number of this node's own data, see {@link Incarnation#drawn}. */
     private final long data;
 
+    private final boolean isFounder;
+
     private final PendingWrites writes;
     private final Commitment commitment;
     private final ReadRounds rounds = new ReadRounds();
@@ -61,6 +63,7 @@ final class NodeState {
     NodeState(NodeId self, Recovered recovered) {
         this.self = self;
         this.data = recovered.incarnation().drawn();
+        this.isFounder = recovered.membership().hasMember(self);
         this.hardState = recovered.hardState();
         this.log = new LogTerms(recovered.base(), recovered.termRuns(), recovered.lastIndex());
         this.lastKnown = recovered.lastKnown();
@@ -83,6 +86,15 @@ final class NodeState {
 
     long data() {
         return data;
+    }
+
+    /**
+     * Whether this very node votes in a membership. A new member gets the log from the start, so it can come across a
+     * former voter of its name. Only founders are named without their data.
+     */
+    boolean votesIn(Membership membership) {
+        long named = membership.dataOf(self);
+        return membership.hasVoter(self) && (named == 0 ? isFounder : named == data);
     }
 
     Membership membership() {

@@ -7,6 +7,7 @@ import static io.github.reactiveraft.core.protocol.Fixture.N4;
 import static io.github.reactiveraft.core.protocol.Fixture.N5;
 import static io.github.reactiveraft.core.protocol.Fixture.append;
 import static io.github.reactiveraft.core.protocol.Fixture.follower;
+import static io.github.reactiveraft.core.protocol.Fixture.hard;
 import static io.github.reactiveraft.core.protocol.Fixture.id;
 import static io.github.reactiveraft.core.protocol.Fixture.sender;
 import static io.github.reactiveraft.core.protocol.Fixture.voters;
@@ -16,15 +17,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.EntryBatch;
+import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Member;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.api.model.RaftRequest.TimeoutNow;
+import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.core.protocol.Event.BallotClosed;
 import io.github.reactiveraft.core.protocol.Event.ElectionTimeout;
 import io.github.reactiveraft.core.protocol.Event.Persisted;
 import io.github.reactiveraft.core.protocol.Event.TimeoutNowReceived;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -32,6 +36,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("thesis §4: who stands and who elects while members change")
 class MembershipElectionTest {
@@ -86,6 +92,33 @@ class MembershipElectionTest {
         core.step(append(2, N2, 1, id(1, 2), 2, EntryBatch.encode(3, 1, 0, List.of(Proposal.noop()))));
 
         assertThat(core.view().log().lastIndex()).isEqualTo(3);
+    }
+
+    /** It gets the log from the start, and passes the time when a former node of its name was the only voter. */
+    @ParameterizedTest
+    @ValueSource(longs = {0, 77})
+    void newMemberDoesNotTakeAFormerOneOfItsNameForItself(long formerData) {
+        RaftCore core = new RaftCore(
+                N1,
+                new Recovered(
+                        sender(N1).incarnation(),
+                        hard(1, null),
+                        null,
+                        EntryId.NONE,
+                        List.of(),
+                        0,
+                        0,
+                        Membership.NONE,
+                        EntryId.NONE,
+                        List.of()));
+        Membership alone = new Membership(of(N1), new TreeMap<>(Map.of(N1, new Member("", formerData))));
+        core.step(append(1, N2, 1, EntryId.NONE, 1, EntryBatch.encode(1, 1, 0, List.of(Proposal.membership(alone)))));
+        core.step(new Persisted(1));
+
+        core.step(new ElectionTimeout(core.view().epoch()));
+
+        assertThat(core.view().membership()).isEqualTo(alone);
+        assertThat(core.view().role()).isEqualTo(Role.FOLLOWER);
     }
 
     @Test
