@@ -143,8 +143,7 @@ public sealed interface RaftRequest {
          * @throws IllegalArgumentException if one is missing, or there but not allowed
          */
         public Forward {
-            if ((kind == Kind.READ_INDEX || kind == Kind.OPEN_SESSION || kind == Kind.MEMBERS)
-                    && payload.length() > 0) {
+            if ((kind == Kind.READ_INDEX || kind == Kind.OPEN_SESSION) && payload.length() > 0) {
                 throw new IllegalArgumentException("A payload of " + payload.length() + " bytes with " + kind);
             }
             if ((kind == Kind.SUBMIT_ONCE) != (ticket != null)) {
@@ -172,7 +171,10 @@ public sealed interface RaftRequest {
             OPEN_SESSION,
             /** Execute a command of a session once, however often this is repeated, and answer with its result. */
             SUBMIT_ONCE,
-            /** Tell the membership, and how much of the log each member has. */
+            /**
+             * Tell the membership, and how much of the log each member has. With a payload of one byte, 1, any member
+             * answers, with the membership that it knows to be committed.
+             */
             MEMBERS,
             /** Begin to change the membership. The payload names the wanted one, and the one that it is to replace. */
             CHANGE_MEMBERS

@@ -278,6 +278,17 @@ public sealed interface Event {
         }
     }
 
+    /**
+     * Another member has told the membership as of an entry that is committed. This node may have missed that members
+     * were taken in again with other data.
+     */
+    record MembershipTold(Sender from, EntryId committed, Membership membership) implements Event {
+        @Override
+        public void dispatch(Handler handler) {
+            handler.onMembershipTold(this);
+        }
+    }
+
     interface Handler {
         void onContactLapsed(ContactLapsed event);
 
@@ -324,5 +335,7 @@ public sealed interface Event {
         void onLeaderTold(LeaderTold event);
 
         void onRelativeMet(RelativeMet event);
+
+        void onMembershipTold(MembershipTold event);
     }
 }

@@ -1,11 +1,13 @@
 package io.github.reactiveraft.core.protocol;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Incarnation;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.RaftResponse.Refused.Reason;
 import io.github.reactiveraft.api.model.Sender;
+import io.github.reactiveraft.core.protocol.Event.MembershipTold;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -21,20 +23,25 @@ final class PeerIdentities {
     private final EraRules eras;
     private final SortedSet<NodeId> relatives = new TreeSet<>();
 
+    /** The latest committed membership that another member has told. */
+    private @Nullable MembershipTold told;
+
     PeerIdentities(NodeState state) {
         this.state = state;
         this.eras = new EraRules(state);
     }
 
     /**
-     * Why a request is refused, or null if it is not.
+     * Why a candidate's request is refused, or null if it is not. One that was taken in again must have got the log
+     * that far: before, it counts its own vote in place of the one that it has lost.
      *
      * @param claimed the sender according to the request itself
-     * @param hasEntries whether the sender has any entries
      */
     @Nullable
-    Refused refusal(Sender from, NodeId claimed, long term, boolean hasEntries) {
-        return refusal(refusal(from), from, claimed, term, hasEntries);
+    Refused candidateRefusal(Sender from, NodeId claimed, long term, EntryId lastEntry) {
+        EntryId admitted = missedAdmission(from);
+        boolean isKnown = admitted != null && lastEntry.compareTo(admitted) >= 0;
+        return refusal(refusal(from, isKnown), from, claimed, term, !lastEntry.equals(EntryId.NONE));
     }
 
     /**
@@ -43,9 +50,35 @@ final class PeerIdentities {
      */
     @Nullable
     Refused leaderRefusal(Sender from, NodeId leader, long term) {
+        boolean isKnown = isFormerMember(from) || missedAdmission(from) != null;
+        return refusal(refusal(from, isKnown), from, leader, term, true);
+    }
+
+    private @Nullable Refused refusal(Sender from, boolean mayHaveOtherData) {
         Refused refused = refusal(from);
-        boolean isKnown = refused != null && refused.reason() == Reason.INCARNATION && isFormerMember(from);
-        return refusal(isKnown ? null : refused, from, leader, term, true);
+        return refused != null && refused.reason() == Reason.INCARNATION && mayHaveOtherData ? null : refused;
+    }
+
+    /** Only members whose data are known are believed: nodes that have lost theirs may have founded a cluster anew. */
+    void onMembershipTold(MembershipTold event) {
+        Sender from = event.from();
+        boolean isBelieved = state.membership().hasMember(from.node()) && refusal(from) == null && isFormerMember(from);
+        if (isBelieved && (told == null || event.committed().compareTo(told.committed()) > 0)) {
+            told = event;
+        }
+    }
+
+    /**
+     * An entry that is not committed here yet, as of which the sender is a member with its present data; null if nobody
+     * has told of one. Such a sender may lead this node. Its answers do not count until the log here names it.
+     */
+    private @Nullable EntryId missedAdmission(Sender from) {
+        return told != null
+                        && told.committed().index() > state.commitment().knownIndex()
+                        && told.membership().dataOf(from.node())
+                                == from.incarnation().drawn()
+                ? told.committed()
+                : null;
     }
 
     private @Nullable Refused refusal(
@@ -131,16 +164,17 @@ final class PeerIdentities {
     void learn(Sender from) {
         Incarnation known = state.hardState().incarnations().get(from.node());
         boolean isOther = known != null && known.drawn() != from.incarnation().drawn();
-        if (!from.incarnation().equals(known) && (!isOther || isAdmitted(from.node()))) {
+        if (!from.incarnation().equals(known) && (!isOther || isAdmitted(from))) {
             state.learnIncarnation(from);
         }
     }
 
-    /** Whether the entry that admitted a member's present data is committed, for there is only one that is not. */
-    private boolean isAdmitted(NodeId node) {
-        long admittedAt = state.memberships().admittedAt(node);
-        return admittedAt <= state.commitment().knownIndex()
-                || admittedAt < state.memberships().index();
+    /** Whether an entry has admitted a sender's data, and is committed: only the latest membership may not be. */
+    private boolean isAdmitted(Sender from) {
+        long admittedAt = state.memberships().admittedAt(from.node());
+        return state.membership().dataOf(from.node()) == from.incarnation().drawn()
+                && (admittedAt <= state.commitment().knownIndex()
+                        || admittedAt < state.memberships().index());
     }
 
     /** The number of a member's data, as this node cannot forget it any more; 0 if it is not known. */

@@ -14,6 +14,7 @@ import io.github.reactiveraft.core.protocol.Event.HandoverLapsed;
 import io.github.reactiveraft.core.protocol.Event.InstallReceived;
 import io.github.reactiveraft.core.protocol.Event.LeaderTold;
 import io.github.reactiveraft.core.protocol.Event.MembershipProposed;
+import io.github.reactiveraft.core.protocol.Event.MembershipTold;
 import io.github.reactiveraft.core.protocol.Event.PeerMet;
 import io.github.reactiveraft.core.protocol.Event.Persisted;
 import io.github.reactiveraft.core.protocol.Event.PreVoteReceived;
@@ -212,6 +213,11 @@ public final class RaftCore {
         @Override
         public void onRelativeMet(RelativeMet event) {
             identities.addRelative(event.node());
+        }
+
+        @Override
+        public void onMembershipTold(MembershipTold event) {
+            identities.onMembershipTold(event);
         }
     }
 }

@@ -8,11 +8,9 @@ import io.github.reactiveraft.api.model.RaftRequest.RequestVote;
 import io.github.reactiveraft.api.model.RaftResponse.PreVoteReply;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.RaftResponse.VoteReply;
-import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.core.protocol.Effect.RestartElectionTimer;
 import io.github.reactiveraft.core.protocol.Event.PreVoteReceived;
 import io.github.reactiveraft.core.protocol.Event.VoteReceived;
-import org.jspecify.annotations.Nullable;
 
 /** Decides who gets this node's vote (§5.2, §5.4.1) and pre-vote (thesis §9.6). */
 final class VoteRules {
@@ -30,7 +28,8 @@ final class VoteRules {
     /** Changes neither term, vote nor timer, so that a pre-vote disturbs nobody. */
     void onPreVote(PreVoteReceived event) {
         PreVote request = event.request();
-        Refused refusal = refusal(event.from(), request.candidate(), request.term(), request.lastEntry());
+        Refused refusal =
+                identities.candidateRefusal(event.from(), request.candidate(), request.term(), request.lastEntry());
         if (refusal != null) {
             state.reply(event.rpcId(), refusal);
             return;
@@ -43,7 +42,8 @@ final class VoteRules {
     /** Grants at most one vote in a term, to the first candidate that asks. */
     void onRequestVote(VoteReceived event) {
         RequestVote request = event.request();
-        Refused refusal = refusal(event.from(), request.candidate(), request.term(), request.lastEntry());
+        Refused refusal =
+                identities.candidateRefusal(event.from(), request.candidate(), request.term(), request.lastEntry());
         if (refusal != null) {
             state.reply(event.rpcId(), refusal);
             return;
@@ -58,10 +58,6 @@ final class VoteRules {
             grantVote(request.candidate());
         }
         state.reply(event.rpcId(), new VoteReply(state.term(), isGranted));
-    }
-
-    private @Nullable Refused refusal(Sender from, NodeId candidate, long term, EntryId lastEntry) {
-        return identities.refusal(from, candidate, term, !lastEntry.equals(EntryId.NONE));
     }
 
     private boolean isVoteFreeFor(NodeId candidate) {

@@ -15,6 +15,7 @@ import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.client.LeaderForwarding;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
+import io.github.reactiveraft.core.runtime.peer.MissedAdmissions;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -48,6 +49,9 @@ public final class MembershipAnswers {
 
     /** Answers another member, or this node itself. */
     public Mono<RaftResponse> answer(Forward request) {
+        if (request.equals(MissedAdmissions.QUESTION)) {
+            return Mono.fromSupplier(() -> LeaderForwarding.done(MissedAdmissions.answer(loop.view())));
+        }
         Mono<MembershipReport> report = request.kind() == Forward.Kind.MEMBERS
                 ? proposer.onLoop(proposer::report)
                 : Mono.defer(() -> change(request.payload()));

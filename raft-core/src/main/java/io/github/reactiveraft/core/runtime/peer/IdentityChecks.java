@@ -33,6 +33,7 @@ public final class IdentityChecks {
     private final StaleCopyCheck staleCopy;
     private final FoundingCheck founding;
     private final RemovalCheck removal;
+    private final MissedAdmissions admissions;
     private final PeerClients peers;
     private final Sinks.Many<NodeId> refusing = Sinks.many().multicast().directBestEffort();
 
@@ -51,6 +52,7 @@ public final class IdentityChecks {
         staleCopy = new StaleCopyCheck(parts, loop);
         founding = new FoundingCheck(parts, loop, recovered.membership(), establishedLog, publisher, peers);
         removal = new RemovalCheck(parts.self(), loop, publisher);
+        admissions = new MissedAdmissions(parts, peers, loop::view);
     }
 
     /** Reads what it needs of the log; completes before the node runs. */
@@ -63,17 +65,20 @@ public final class IdentityChecks {
         return Flux.merge(
                 founding.resignations(),
                 removal.reports().then(Mono.empty()),
-                new PeerHandshake(parts, reachable, founding, removal, loop::view).met(),
+                new PeerHandshake(parts, reachable, this::introduce, loop::view).met(),
                 refusing.asFlux().onBackpressureDrop().concatMap(this::introduceAgain, 1));
     }
 
+    private Flux<Event> introduce(PeerClient peer) {
+        return founding.introduce(peer).doOnNext(removal::heard).flatMapMany(reply -> admissions.about(reply.from()));
+    }
+
     /** A member that was away may not know those that have joined since, and forgets them when it restarts. */
-    private Mono<Event> introduceAgain(NodeId peer) {
+    private Flux<Event> introduceAgain(NodeId peer) {
         Duration pause = parts.timing().electionTimeoutMax();
-        return founding.introduce(peers.client(peer))
+        return introduce(peers.client(peer))
                 .take(pause, parts.loop())
-                .then(Mono.delay(pause, parts.loop()))
-                .then(Mono.empty());
+                .concatWith(Mono.delay(pause, parts.loop()).then(Mono.empty()));
     }
 
     /** A peer answered with its status or a refusal; on the loop only. */

@@ -3,12 +3,12 @@ package io.github.reactiveraft.core.runtime.peer;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftRequest.GetStatus;
 import io.github.reactiveraft.api.model.RaftResponse.Status;
-import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.PeerMet;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import java.time.Duration;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -25,39 +25,34 @@ public final class PeerHandshake {
 
     private final NodeParts parts;
     private final Flux<PeerClient> peers;
-    private final FoundingCheck foundingCheck;
-    private final RemovalCheck removalCheck;
+    private final Function<PeerClient, Flux<Event>> introduction;
     private final Supplier<RaftView> views;
 
     /** @param peers the other members, and other nodes that can be asked, which may have been founded differently */
     public PeerHandshake(
             NodeParts parts,
             Flux<PeerClient> peers,
-            FoundingCheck foundingCheck,
-            RemovalCheck removalCheck,
+            Function<PeerClient, Flux<Event>> introduction,
             Supplier<RaftView> views) {
         this.parts = parts;
         this.peers = peers;
-        this.foundingCheck = foundingCheck;
-        this.removalCheck = removalCheck;
+        this.introduction = introduction;
         this.views = views;
     }
 
     /** Asks every peer until it has answered once, and introduces this node to it. */
     public Flux<Event> met() {
-        return peers.flatMap(
-                peer -> meet(peer).mergeWith(introductions(peer).then(Mono.empty())), Membership.MAX_MEMBERS);
+        return peers.flatMap(peer -> meet(peer).mergeWith(introductions(peer)), Membership.MAX_MEMBERS);
     }
 
     /** Without a leader, also later: the peer may have started anew, or know more by now. */
-    private Flux<PeerReply> introductions(PeerClient peer) {
+    private Flux<Event> introductions(PeerClient peer) {
         Duration interval = parts.timing().electionTimeoutMax().multipliedBy(LEADERLESS_TIMEOUTS);
         return Flux.interval(interval, parts.loop())
                 .onBackpressureDrop()
                 .filter(time -> views.get().leader() == null)
                 .startWith(0L)
-                .concatMap(time -> foundingCheck.introduce(peer), 1)
-                .doOnNext(removalCheck::heard);
+                .concatMap(time -> introduction.apply(peer), 1);
     }
 
     /** Only a status proves a running member of this cluster: a refusal may come from any node. */

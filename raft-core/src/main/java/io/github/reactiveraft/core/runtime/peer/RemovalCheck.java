@@ -14,8 +14,9 @@ import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 
 /**
- * Knows whether this node was removed while it was down. Its own log does not say so, and no leader sends it entries
- * any more. Such a node stands for no election, until a leader makes contact because it was added again.
+ * Knows whether this node was removed. Its log says so, unless it was down: then no leader sends it entries any more,
+ * and other members tell it. Such a node stands for no election, until a leader makes contact because it was added
+ * again.
  */
 public final class RemovalCheck {
 
