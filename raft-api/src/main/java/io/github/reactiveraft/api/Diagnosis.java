@@ -111,6 +111,8 @@ public record Diagnosis(Cause cause, List<NodeId> members, String sentence) {
         /** There is no leader though a majority answers, and the node cannot see why. */
         UNEXPLAINED,
         /** The clock of a member is wrong by more than a minute. */
-        CLOCK
+        CLOCK,
+        /** A change of the members is under way. It ends by itself, unless a new voter cannot keep up. */
+        CHANGING_MEMBERS
     }
 }

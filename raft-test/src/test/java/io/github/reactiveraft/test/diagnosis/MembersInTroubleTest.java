@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.Diagnosis.Cause;
+import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.test.disk.CrashDisk;
 import io.github.reactiveraft.test.disk.Quiet;
 import java.time.Duration;
@@ -59,6 +61,22 @@ class MembersInTroubleTest {
         cluster.advance(Duration.ofMillis(500));
         assertThat(cluster.diagnosis(third).sentence())
                 .startsWith(third + " follows " + leader + ", but " + follower + " at sim://" + follower);
+    }
+
+    @Test
+    void changeSaysWhomItWaitsFor() {
+        cluster.members = new String[0];
+        cluster.start("n4", RaftSettings.Spec::joining);
+        cluster.node(leader).members(Members.of("n1", "n2", "n3", "n4")).subscribe();
+        cluster.await(() -> !cluster.diagnosis(leader).isHealthy());
+        assertThat(cluster.diagnosis(leader).cause()).isEqualTo(Cause.CHANGING_MEMBERS);
+        assertThat(cluster.diagnosis(leader).sentence())
+                .contains("the change of the members to [n1, n2, n3, n4] waits for n4 to get the log");
+
+        cluster.kill("n4");
+
+        cluster.assertNamed(leader, Cause.UNREACHABLE, "n4")
+                .contains("the change of the members to [n1, n2, n3, n4] waits, because n4 at sim://n4");
     }
 
     @Test

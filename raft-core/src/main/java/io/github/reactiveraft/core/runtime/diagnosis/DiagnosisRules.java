@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftResponse.Status;
 import io.github.reactiveraft.api.spi.StorageException;
 import java.time.Duration;
@@ -90,12 +91,32 @@ final class DiagnosisRules {
         String situation = status.role() == Role.LEADER
                 ? self + " leads"
                 : self + " follows " + status.leader().map(NodeId::value).orElse("a leader");
+        Membership membership = facts.quorum().membership();
+        List<NodeId> awaited = membership.end().voters().stream()
+                .filter(node -> !membership.hasVoter(node))
+                .toList();
+        String change = "the change of the members to " + membership.end();
         if (!all.isEmpty()) {
-            return name(situation + ", but ", all);
+            List<Trouble> blocking = all.stream()
+                    .filter(trouble -> awaited.contains(trouble.member()))
+                    .toList();
+            return blocking.isEmpty() || !own.isEmpty()
+                    ? name(situation + ", but ", all)
+                    : name(situation + ", but " + change + " waits, because ", blocking);
         }
-        return facts.wrongClock() != null
-                ? about(Cause.CLOCK, situation + ", but " + facts.wrongClock())
-                : new Diagnosis(Cause.HEALTHY, List.of(), situation + ", and nothing is wrong");
+        if (facts.wrongClock() != null) {
+            return about(Cause.CLOCK, situation + ", but " + facts.wrongClock());
+        }
+        return membership.target() == null
+                ? new Diagnosis(Cause.HEALTHY, List.of(), situation + ", and nothing is wrong")
+                : new Diagnosis(Cause.CHANGING_MEMBERS, awaited, situation + ", and " + change + waitsFor(awaited));
+    }
+
+    private static String waitsFor(List<NodeId> awaited) {
+        return awaited.isEmpty()
+                ? " waits for a majority to take its next step: wait a moment"
+                : " waits for " + Phrases.list(awaited)
+                        + " to get the log: wait, or name the former members to cancel it";
     }
 
     private Diagnosis withoutLeader() {
