@@ -130,6 +130,19 @@ class MembersTest {
         assertThat(now(cluster.node(2)).voters()).hasSize(4);
     }
 
+    @Test
+    void preferredLeaderOutlivesTheFirstChangeOfVoters() {
+        change(cluster.node(1), now(cluster.node(1)).ledBy("n2"));
+        RaftNode<Long, String, Long> node = cluster.node(1).raft().orElseThrow();
+        node.members(now(cluster.node(1)).with("n4")).subscribe();
+
+        for (int step = 0; step < 100; step++) {
+            cluster.advance(Duration.ofMillis(10));
+            assertThat(now(cluster.node(1)).preferred()).hasToString("[n2]");
+        }
+        assertThat(now(cluster.node(1)).voters()).hasSize(4);
+    }
+
     /** Who got no answer asks again, and by then the version is another. */
     @Test
     void repeatedRequestIsNoSecondChange() {

@@ -55,7 +55,9 @@ final class FollowedChange {
     private Members request() {
         boolean isBound = isAskedAgain && wanted.version() == 0;
         isAskedAgain = true;
-        return isBound ? new Members(wanted.voters(), wanted.learners(), wanted.addresses(), firstVersion) : wanted;
+        return isBound
+                ? new Members(wanted.voters(), wanted.learners(), wanted.preferred(), wanted.addresses(), firstVersion)
+                : wanted;
     }
 
     private boolean isNews(MemberStep step) {

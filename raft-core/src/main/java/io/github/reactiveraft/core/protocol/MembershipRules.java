@@ -48,8 +48,7 @@ final class MembershipRules {
      */
     private Membership withKnownData(Membership next) {
         SortedMap<NodeId, Member> members = new TreeMap<>(next.members());
-        members.replaceAll(
-                (node, member) -> member.data() != 0 ? member : new Member(member.address(), identities.data(node)));
+        members.replaceAll((node, member) -> member.data() != 0 ? member : member.withData(identities.data(node)));
         return new Membership(next.voters(), next.outgoing(), members, next.target());
     }
 

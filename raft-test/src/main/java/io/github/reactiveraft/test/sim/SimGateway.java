@@ -1,8 +1,13 @@
 package io.github.reactiveraft.test.sim;
 
 import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.LeaderChange;
+import io.github.reactiveraft.api.MemberStatus;
+import io.github.reactiveraft.api.MemberStep;
+import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.PlannedStep;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
@@ -14,6 +19,7 @@ import io.github.reactiveraft.test.sim.ClientCall.Question;
 import io.github.reactiveraft.test.sim.check.Fingerprint;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -103,6 +109,41 @@ final class SimGateway implements ClientGateway {
     @Override
     public Flux<LeaderChange> leaders() {
         return listen("leaders", ClientGateway::leaders);
+    }
+
+    @Override
+    public Mono<Members> members() {
+        return query("members", ClientGateway::members);
+    }
+
+    /** The end of the steps travels as a message, too. */
+    @Override
+    public Flux<MemberStep> members(Members wanted) {
+        return listen(
+                        "change members to " + wanted,
+                        gateway -> gateway.members(wanted).map(Optional::of).concatWith(Mono.just(Optional.empty())))
+                .takeWhile(Optional::isPresent)
+                .map(Optional::orElseThrow);
+    }
+
+    @Override
+    public Flux<PlannedStep> plan(Members wanted) {
+        return query("plan " + wanted, gateway -> gateway.plan(wanted).collectList())
+                .flatMapIterable(steps -> steps);
+    }
+
+    @Override
+    public Mono<List<MemberStatus>> cluster() {
+        return query("cluster", ClientGateway::cluster);
+    }
+
+    @Override
+    public Mono<Diagnosis> diagnose() {
+        return query("diagnose", ClientGateway::diagnose);
+    }
+
+    private <T> Mono<T> query(String what, Function<ClientGateway, Mono<T>> asking) {
+        return ask(what, asking).onErrorMap(RaftException.class, SimGateway::ofQuestion);
     }
 
     /** Asks one member once. If no answer comes, the outcome is unknown. */

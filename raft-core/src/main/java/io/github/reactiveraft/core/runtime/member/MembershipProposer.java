@@ -134,9 +134,8 @@ public final class MembershipProposer {
         if (isUnderWay(wanted, now)) {
             return report();
         }
-        if (expected != 0 && expected != report().version() && !isUnderWay(asked, now)) {
-            throw new RaftException.Rejected(
-                    "The members have been changed since they were read, and are " + now + ": read them again", null);
+        if (expected != 0 && !isUnderWay(asked, now)) {
+            requireAsRead(expected, wanted, now);
         }
         List<NodeId> silent = silent(wanted, newcomers);
         if (2 * silent.size() >= wanted.voters().size()) {
@@ -166,6 +165,23 @@ public final class MembershipProposer {
             }
         }
         return report();
+    }
+
+    /** Members that were read during a change list future voters as learners. Nobody has asked that they stay so. */
+    private void requireAsRead(long version, Membership wanted, Membership now) {
+        if (version != report().version()) {
+            throw new RaftException.Rejected(
+                    "The members have been changed since they were read, and are " + now + ": read them again", null);
+        }
+        List<NodeId> heldBack = now.end().voters().stream()
+                .filter(node -> !now.voters().contains(node) && wanted.hasMember(node) && !wanted.hasVoter(node))
+                .toList();
+        if (!heldBack.isEmpty()) {
+            throw new RaftException.Rejected(
+                    "The members were read during a change, so " + heldBack
+                            + " would stay without a vote: wait for its end and read them again, or name all members anew",
+                    null);
+        }
     }
 
     /**

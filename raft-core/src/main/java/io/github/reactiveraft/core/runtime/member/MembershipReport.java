@@ -51,16 +51,22 @@ record MembershipReport(Membership membership, SortedMap<NodeId, Integer> percen
     }
 
     /**
-     * Stands for the members by name, whichever leader is asked; never 0, which stands for any. Addresses and data do
-     * not count: the leader changes these by itself, which is no reason to refuse what an operator asks for.
+     * Stands for the members by name and for those that a change leads to, whichever leader is asked; never 0, which
+     * stands for any. Addresses and data do not count: the leader changes these by itself, which is no reason to refuse
+     * what an operator asks for.
      */
     long version() {
+        CRC32C checksum = new CRC32C();
+        checksum.update(names(membership));
+        checksum.update(names(membership.end()));
+        return 1 + checksum.getValue();
+    }
+
+    private static ByteBuffer names(Membership membership) {
         SortedMap<NodeId, Member> names = new TreeMap<>(membership.members());
         names.replaceAll((node, member) -> new Member("", 0, member.isPreferred()));
-        Membership named = new Membership(membership.voters(), membership.outgoing(), names, null);
-        CRC32C checksum = new CRC32C();
-        checksum.update(MembershipCodec.encode(named).buffer());
-        return 1 + checksum.getValue();
+        return MembershipCodec.encode(new Membership(membership.voters(), membership.outgoing(), names, null))
+                .buffer();
     }
 
     Members members() {

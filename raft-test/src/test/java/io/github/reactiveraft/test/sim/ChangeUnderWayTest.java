@@ -1,0 +1,157 @@
+package io.github.reactiveraft.test.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.reactiveraft.api.MemberStep;
+import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.RaftSettings;
+import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.core.storage.StorageSettings;
+import io.github.reactiveraft.test.Sum;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Mono;
+
+@DisplayName("What operators, clients and absent members make of a change of the members")
+class ChangeUnderWayTest {
+
+    private static final Duration LIMIT = Duration.ofSeconds(20);
+
+    /** n1 leads. */
+    private final SimCluster<Long, String, Long> cluster = SimCluster.of(Sum::new, spec -> spec.nodes(5)
+            .electionsInOrder()
+            .disks(StorageSettings.defaults().withSegmentBytes(1 << 16))
+            .settings(RaftSettings.Spec::readmitEmptyMembers));
+
+    @BeforeEach
+    void start() {
+        cluster.startAll();
+        cluster.advance(Duration.ofSeconds(3));
+        result(node(0).members(members().ledBy("n1")).then(node(0).submit(1L)));
+        await(() -> cluster.isLeader(0));
+    }
+
+    private RaftNode<Long, String, Long> node(int number) {
+        return cluster.node(number).orElseThrow();
+    }
+
+    private void await(BooleanSupplier condition) {
+        assertThat(cluster.runUntil(condition, LIMIT)).isTrue();
+    }
+
+    private <T> T result(Mono<T> call) {
+        CompletableFuture<T> result = call.toFuture();
+        await(result::isDone);
+        return result.join();
+    }
+
+    private Members members() {
+        return result(node(0).members());
+    }
+
+    private Membership committed() {
+        return cluster.checks().membership();
+    }
+
+    /** Returns when it has lost its vote. */
+    private void wipe(int node) {
+        cluster.kill(node);
+        cluster.renew(node, false);
+        cluster.boot(node);
+        await(() -> !committed().hasVoter(cluster.id(node)));
+    }
+
+    private void readmit(int node) {
+        wipe(node);
+        await(() -> committed().target() == null);
+    }
+
+    @Test
+    void memberThatWasAwayFollowsALeaderThatWasTakenInAgain() {
+        cluster.kill(4);
+        readmit(1);
+        result(node(0).members(members().ledBy("n2")).then());
+        await(() -> cluster.isLeader(1));
+        result(node(1).submit(2L));
+
+        cluster.boot(4);
+
+        await(() -> cluster.applied(4).size() == 2);
+        cluster.advance(Duration.ofSeconds(5));
+        assertThat(node(1).status().problem()).as("n5 has refused it before").isEmpty();
+    }
+
+    /** Of the three that are left, only n2 has the whole log. */
+    @Test
+    void memberThatWasAwayElectsOneThatWasTakenInAgain() {
+        cluster.disconnect(4);
+        readmit(1);
+        cluster.advance(Duration.ofSeconds(1));
+        cluster.disconnect(3);
+        result(node(0).submit(2L));
+        cluster.kill(0);
+        cluster.kill(2);
+
+        cluster.connect(3);
+        cluster.connect(4);
+
+        await(() -> cluster.applied(4).size() == 2);
+    }
+
+    @Test
+    void membersThatWereReadDuringAReadmissionTakeNobodysVote() {
+        wipe(1);
+        cluster.kill(1);
+        cluster.advance(Duration.ofSeconds(1));
+        Members read = members();
+
+        assertThatThrownBy(() -> result(node(0).members(read.without("n5")).then()))
+                .hasCauseInstanceOf(RaftException.Rejected.class)
+                .hasMessageContaining("[n2] would stay without a vote");
+        result(node(0).members(read.without("n2")).then());
+        assertThat(members()).hasToString("[n1, n3, n4, n5] led by [n1]");
+    }
+
+    /** The first entry of a change names only its target: voters and learners are still the same. */
+    @Test
+    void secondOperatorIsToldThoughTheFirstHasOnlyBegun() {
+        result(node(0).members(members().withLearner("n5")).then());
+        cluster.kill(4);
+        cluster.advance(Duration.ofSeconds(1));
+        Members read = members();
+        node(0).members(read.with("n5")).subscribe();
+        cluster.advance(Duration.ofSeconds(1));
+
+        assertThatThrownBy(() -> result(node(0).members(read.without("n5")).then()))
+                .hasMessageContaining("have been changed since they were read");
+    }
+
+    @Test
+    void clientGoesOnWithTheWholeChangeOnAnotherMember() {
+        RaftClient<Long, String, Long> client = cluster.client("c1", LIMIT);
+        Members wanted = Members.of("n1", "n2", "n3").ledBy("n3");
+        Mono<List<String>> steps = Mono.fromFuture(
+                client.members(wanted).map(MemberStep::toString).collectList().toFuture());
+        await(() -> committed().target() != null);
+
+        IntStream.range(0, cluster.size()).forEach(cluster::kill);
+        cluster.startAll();
+
+        assertThat(result(steps))
+                .containsOnlyOnce("n4 votes no more", "n5 votes no more", "n4 was removed", "n5 was removed");
+        assertThat(result(client.members())).hasToString(wanted.toString());
+        assertThat(result(client.plan(wanted).collectList())).isEmpty();
+        assertThat(result(client.cluster())).isNotEmpty();
+        assertThat(result(client.diagnose()).sentence()).startsWith("n");
+    }
+}
