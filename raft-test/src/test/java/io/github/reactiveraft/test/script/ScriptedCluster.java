@@ -7,6 +7,8 @@ import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.SessionPolicy;
 import io.github.reactiveraft.api.SnapshotPolicy;
+import io.github.reactiveraft.core.storage.LostMajority;
+import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.core.storage.StorageSettings;
 import io.github.reactiveraft.test.sim.NetworkModel;
 import io.github.reactiveraft.test.sim.NetworkModel.Silence;
@@ -44,7 +46,14 @@ final class ScriptedCluster {
             new Command("read NODE", node -> read(node.get(0))),
             new Command("members NODE NODE...", nodes -> members(nodes.get(0), nodes)),
             new Command("prefer NODE NODE...", nodes -> prefer(nodes.get(0), nodes.subList(1, nodes.size()))),
+            new Command("learner NODE NODE", nodes -> change(nodes.get(0), now -> now.withLearner(nodes.get(1)))),
+            new Command("plan NODE NODE...", this::plan),
+            new Command("diagnose NODE", node -> diagnose(node.get(0))),
+            new Command("wipe NODE", node -> wipe(node.get(0))),
+            new Command("move NODE", node -> move(node.get(0))),
+            new Command("recover NODE", node -> recover(node.get(0))),
             new Command("isolate NODE", node -> isolate(node.get(0))),
+            new Command("wait", none -> waitLong()),
             new Command("heal", none -> heal()),
             new Command("crash NODE", node -> crash(node.get(0))),
             new Command("stop NODE", node -> stop(node.get(0))));
@@ -60,6 +69,7 @@ final class ScriptedCluster {
                 .disks(StorageSettings.defaults().withSegmentBytes(1 << 16))
                 .snapshots(new SnapshotPolicy(10, Long.MAX_VALUE, 0))
                 .settings(settings -> settings.timing(HEARTBEAT, ELECTION_TIMEOUT, ELECTION_TIMEOUT.multipliedBy(2))
+                        .readmitEmptyMembers()
                         .sessions(SessionPolicy.unsafeNone().withPatience(ELECTION_TIMEOUT))));
         cluster.network().observe(transcript);
         cluster.observe(transcript);
@@ -78,7 +88,7 @@ final class ScriptedCluster {
     }
 
     /**
-     * Carries out one line of a script. Time does not move.
+     * Carries out one line of a script. Time moves only for {@code wait}.
      *
      * @throws IllegalArgumentException if it is wrong
      */
@@ -140,8 +150,45 @@ final class ScriptedCluster {
                         problem -> transcript.add(node + " says: " + problem.getMessage()));
     }
 
+    private void plan(List<String> wanted) {
+        String node = wanted.get(0);
+        running(node)
+                .plan(Members.of(wanted.toArray(new String[0])))
+                .subscribe(step -> transcript.add(node + " plans " + step), cluster.simulation()::fail);
+    }
+
+    /** Without the seconds, which depend on the seed. */
+    private void diagnose(String node) {
+        transcript.add(running(node).diagnosis().sentence().replaceAll("for \\d+ s", "for some seconds"));
+    }
+
+    private void wipe(String node) {
+        crash(node);
+        cluster.renew(number(node), true);
+        start(node);
+    }
+
+    private void move(String node) {
+        crash(node);
+        cluster.network().move(NodeId.of(node));
+        start(node);
+    }
+
+    /** That breaks the rules of Raft on purpose, so the checks leave this node out. */
+    private void recover(String node) {
+        crash(node);
+        cluster.giveUp(number(node));
+        LostMajority.of(List.of(RaftStorage.on(cluster.disk(number(node)).disk())))
+                .unsafeRecover();
+        start(node);
+    }
+
     private void isolate(String node) {
         cluster.disconnect(number(node));
+    }
+
+    private void waitLong() {
+        cluster.advance(Duration.ofMinutes(1));
     }
 
     private void heal() {
