@@ -17,6 +17,8 @@ final class RemoteLoad implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
+    private static final int COMMANDS_BETWEEN = 50;
+
     private final RaftClient<Long, Long, List<Entry>> client;
     private final EvidenceCluster cluster;
     private final Oracle oracle;
@@ -63,9 +65,13 @@ final class RemoteLoad implements AutoCloseable {
         return gap;
     }
 
-    /** Waits until so many more are acknowledged. */
-    void awaitAcknowledged(long moreCount) {
-        long wanted = oracle.acknowledgedCount() + moreCount;
+    RaftClient<Long, Long, List<Entry>> client() {
+        return client;
+    }
+
+    /** Waits until some more are acknowledged. */
+    void awaitMore() {
+        long wanted = oracle.acknowledgedCount() + COMMANDS_BETWEEN;
         cluster.await(
                 "Acknowledged commands",
                 Mono.fromSupplier(oracle::acknowledgedCount).filter(count -> count >= wanted));

@@ -1,13 +1,8 @@
 package io.github.reactiveraft.examples.evidence;
 
 import io.github.reactiveraft.api.Members;
-import io.github.reactiveraft.api.RaftClient;
-import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -24,20 +19,18 @@ final class ReplaceMembersRun {
 
     private static final int NODE_COUNT = 8;
     private static final int CALLER_COUNT = 4;
-    private static final int COMMANDS_BETWEEN = 50;
-    private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final List<String> OPTIONS =
-            List.of("--segment-bytes", Integer.toString(1024 * 1024), "--snapshot-entries", "5000", "--founder", "n1");
+
+    private static final List<String> OPTIONS = MaintenanceRun.options("--founder", "n1");
 
     private final Path directory;
     private final Consumer<String> progress;
-    private final Oracle oracle = new Oracle();
+    private final MaintenanceRun run;
     private final SortedSet<Integer> running = new TreeSet<>();
-    private Duration longestGap = Duration.ZERO;
 
     ReplaceMembersRun(Path directory, Consumer<String> progress) {
         this.directory = directory;
         this.progress = progress;
+        this.run = new MaintenanceRun(progress);
     }
 
     /**
@@ -55,31 +48,12 @@ final class ReplaceMembersRun {
     Result run() {
         try (EvidenceCluster cluster = new EvidenceCluster(NODE_COUNT, directory, OPTIONS)) {
             start(0, cluster);
-            cluster.awaitWhole();
-            RaftClient<Long, Long, List<Entry>> client =
-                    Objects.requireNonNull(RSocketRaftClient.of(new LedgerMachine(0), "evidence")
-                            .seeds(cluster.addresses()[0])
-                            .connect()
-                            .block(LIMIT));
-            try (RemoteLoad load = new RemoteLoad(client, cluster, oracle, CALLER_COUNT)) {
-                load.awaitAcknowledged(COMMANDS_BETWEEN);
-                load.longestGap();
-                STEPS.forEach(members -> change(members, cluster, client, load));
-            } finally {
-                client.close().block(LIMIT);
-            }
-            cluster.awaitWhole();
-            oracle.check("at the end", oracle.acknowledged(), cluster.awaitEntries());
-        } catch (IllegalStateException failure) {
-            oracle.violate("members " + running + ": " + failure.getMessage());
+            String[] founder = {cluster.addresses()[0]};
+            List<String> violations = run.run(
+                    cluster, founder, CALLER_COUNT, load -> STEPS.forEach(members -> change(members, cluster, load)));
+            return new Result(
+                    Outcome.verdict(violations), run.acknowledged(), run.failed(), run.longestGapMillis(), violations);
         }
-        long failed = oracle.unknownCount() + oracle.notDoneCount();
-        if (failed > 0) {
-            oracle.violate("failed: the client was told so of " + failed + " commands");
-        }
-        List<String> violations = oracle.violations();
-        return new Result(
-                Outcome.verdict(violations), oracle.acknowledgedCount(), failed, longestGap.toMillis(), violations);
     }
 
     private void start(int node, EvidenceCluster cluster) {
@@ -88,32 +62,23 @@ final class ReplaceMembersRun {
         }
     }
 
-    private void change(
-            List<Integer> numbers,
-            EvidenceCluster cluster,
-            RaftClient<Long, Long, List<Entry>> client,
-            RemoteLoad load) {
+    private void change(List<Integer> numbers, EvidenceCluster cluster, RemoteLoad load) {
+
         Members wanted = Members.of(numbers.stream().map(EvidenceCluster::name).toArray(String[]::new));
         for (int node : numbers) {
             start(node, cluster);
             wanted = wanted.at(EvidenceCluster.name(node), cluster.addresses()[node]);
         }
         cluster.awaitViews();
-        client.members(wanted).doOnNext(step -> progress.accept("  " + step)).blockLast(LIMIT);
-        load.awaitAcknowledged(COMMANDS_BETWEEN);
+        load.client()
+                .members(wanted)
+                .doOnNext(step -> progress.accept("  " + step))
+                .blockLast(MaintenanceRun.LIMIT);
+        load.awaitMore();
         List<Integer> removed =
                 running.stream().filter(node -> !numbers.contains(node)).toList();
         removed.forEach(cluster::stop);
         removed.forEach(running::remove);
-        load.awaitAcknowledged(COMMANDS_BETWEEN);
-        Duration gap = load.longestGap();
-        longestGap = gap.compareTo(longestGap) > 0 ? gap : longestGap;
-        progress.accept(String.format(
-                Locale.ROOT,
-                "members %s  longest gap %4d ms  %7d acknowledged %3d failed",
-                wanted,
-                gap.toMillis(),
-                oracle.acknowledgedCount(),
-                oracle.unknownCount() + oracle.notDoneCount()));
+        run.stepDone("members " + wanted, load);
     }
 }

@@ -10,48 +10,23 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.Role;
-import io.github.reactiveraft.examples.counter.FakeNode;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
-class MemberRoutesTest {
+class MemberRoutesTest extends RoutesFixture {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final NodeId N4 = NodeId.of("n4");
     private static final String REPLACE = "/cluster/members?set=n1,n2,n4=h4:7004";
 
-    private final FakeNode node = new FakeNode();
-    private final HttpClient client = HttpClient.newHttpClient();
-    private final CounterDoor.Open door = Objects.requireNonNull(
-            CounterDoor.listening("127.0.0.1", 0).open(node).block(PATIENCE));
-
-    @AfterEach
-    void close() {
-        door.close().block(PATIENCE);
-        node.close().block(PATIENCE);
-    }
-
-    private HttpResponse<String> ask(String method, String target, String... headers) throws Exception {
-        URI uri = URI.create("http://127.0.0.1:" + door.address().getPort() + target);
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(uri).timeout(PATIENCE).method(method, BodyPublishers.noBody());
-        if (headers.length > 0) {
-            request.headers(headers);
-        }
-        return client.send(request.build(), BodyHandlers.ofString());
+    @Override
+    Mono<CounterDoor.Open> open(CounterDoor closed) {
+        return closed.open(node);
     }
 
     private static MemberStatus member(String name, long lastIndex) {

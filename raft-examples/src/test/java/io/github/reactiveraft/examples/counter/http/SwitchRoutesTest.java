@@ -5,52 +5,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.api.MemberStatus;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.examples.counter.FakeNode;
 import io.github.reactiveraft.examples.members.NodeSwitches;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
-class SwitchRoutesTest {
+class SwitchRoutesTest extends RoutesFixture {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
-
-    private final FakeNode node = new FakeNode();
     private final FakeSwitches switches = new FakeSwitches();
-    private final HttpClient client = HttpClient.newHttpClient();
-    private final CounterDoor.Open door = Objects.requireNonNull(
-            CounterDoor.listening("127.0.0.1", 0).open(node, switches).block(PATIENCE));
 
-    @AfterEach
-    void close() {
-        door.close().block(PATIENCE);
-        node.close().block(PATIENCE);
-    }
-
-    private HttpResponse<String> ask(String method, String target, String... headers) throws Exception {
-        URI uri = URI.create("http://127.0.0.1:" + door.address().getPort() + target);
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(uri).timeout(PATIENCE).method(method, BodyPublishers.noBody());
-        if (headers.length > 0) {
-            request.headers(headers);
-        }
-        return client.send(request.build(), BodyHandlers.ofString());
+    @Override
+    Mono<CounterDoor.Open> open(CounterDoor closed) {
+        return closed.open(node, switches);
     }
 
     @Test
