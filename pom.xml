@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" child.project.url.inherit.append.path="false" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
     <modelVersion>4.0.0</modelVersion>
 
     <groupId>io.github.reactiveraft</groupId>
@@ -9,6 +9,9 @@
 
     <name>Reactive Raft</name>
     <description>Replicated, durable, linearizable state machines whose whole surface is Mono and Flux.</description>
+    <url>https://github.com/reactiveraft/reactive-raft</url>
+    <inceptionYear>2026</inceptionYear>
+
     <licenses>
         <license>
             <name>Apache-2.0</name>
@@ -17,6 +20,12 @@
         </license>
     </licenses>
 
+    <developers>
+        <developer>
+            <name>The maintainers of reactive-raft</name>
+        </developer>
+    </developers>
+
     <modules>
         <module>raft-bom</module>
         <module>raft-api</module>
@@ -24,6 +33,11 @@
         <module>raft-transport-rsocket</module>
         <module>raft-examples</module>
     </modules>
+
+    <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+        <connection>scm:git:${project.url}.git</connection>
+        <url>${project.url}</url>
+    </scm>
 
     <properties>
         <maven.compiler.release>17</maven.compiler.release>
@@ -80,6 +94,11 @@
         <test.jvm.denied/>
         <!-- The phase that writes the class path for scripts/evidence; none in a quick build. -->
         <test.class.path.phase>package</test.class.path.phase>
+        <!-- A Maven repository with what is published, and the phase that fills it; none in modules that are not published. -->
+        <release.folder>${maven.multiModuleProjectDirectory}/target/release</release.folder>
+        <release.phase>verify</release.phase>
+        <!-- The phase that packs sources and Javadoc. Most builds skip them to save time. -->
+        <sources.phase>none</sources.phase>
         <!-- The Automatic-Module-Name of the jar; each module sets its own. -->
         <module.name/>
     </properties>
@@ -501,6 +520,56 @@
                     </archive>
                 </configuration>
             </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-source-plugin</artifactId>
+                <version>3.4.0</version>
+                <executions>
+                    <execution>
+                        <id>sources</id>
+                        <goals>
+                            <goal>jar-no-fork</goal>
+                        </goals>
+                        <phase>${sources.phase}</phase>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-javadoc-plugin</artifactId>
+                <version>3.12.0</version>
+                <configuration>
+                    <doclint>none</doclint>
+                    <detectJavaApiLink>false</detectJavaApiLink>
+                    <notimestamp>true</notimestamp>
+                    <quiet>true</quiet>
+                </configuration>
+                <executions>
+                    <execution>
+                        <id>javadoc</id>
+                        <goals>
+                            <goal>jar</goal>
+                        </goals>
+                        <phase>${sources.phase}</phase>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-deploy-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>release-folder</id>
+                        <goals>
+                            <goal>deploy</goal>
+                        </goals>
+                        <phase>${release.phase}</phase>
+                        <configuration>
+                            <altDeploymentRepository>release-folder::file:${release.folder}</altDeploymentRepository>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
         </plugins>
     </build>
 
@@ -518,6 +587,7 @@
                 <module>raft-test</module>
                 <module>raft-benchmarks/probe</module>
                 <module>raft-benchmarks</module>
+                <module>raft-release-checks</module>
             </modules>
         </profile>
         <!-- A build without checks and tests: mvnw -Dquick package; with -Dquick=demo, only the counter service. Its classes are in a
@@ -531,6 +601,7 @@
             </activation>
             <properties>
                 <errorprone>-Xdoclint:none</errorprone>
+                <release.phase>none</release.phase>
                 <forbiddenapis.skip>true</forbiddenapis.skip>
                 <test.class.path.phase>none</test.class.path.phase>
             </properties>
@@ -590,7 +661,7 @@
                 </plugins>
             </build>
         </profile>
-        <!-- Sources and Javadoc for debuggers and editors: mvnw -DskipTests install. Other builds skip them to save time. -->
+        <!-- Sources and Javadoc for debuggers and editors: mvnw -DskipTests install.  -->
         <profile>
             <id>sources</id>
             <activation>
@@ -598,44 +669,41 @@
                     <name>skipTests</name>
                 </property>
             </activation>
+            <properties>
+                <sources.phase>verify</sources.phase>
+            </properties>
+        </profile>
+        <!-- Everything that is published, into the release folder: mvnw -Prelease. -->
+        <profile>
+            <id>release</id>
+            <properties>
+                <skipTests>true</skipTests>
+                <sources.phase>${release.phase}</sources.phase>
+            </properties>
             <build>
+                <defaultGoal>clean verify</defaultGoal>
                 <plugins>
                     <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-source-plugin</artifactId>
-                        <version>3.4.0</version>
+                        <groupId>org.cyclonedx</groupId>
+                        <artifactId>cyclonedx-maven-plugin</artifactId>
+                        <version>2.9.3</version>
                         <executions>
                             <execution>
-                                <id>sources</id>
+                                <id>sbom</id>
                                 <goals>
-                                    <goal>jar-no-fork</goal>
+                                    <goal>makeBom</goal>
                                 </goals>
-                                <phase>verify</phase>
-                            </execution>
-                        </executions>
-                    </plugin>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-javadoc-plugin</artifactId>
-                        <version>3.12.0</version>
-                        <configuration>
-                            <doclint>none</doclint>
-                            <detectJavaApiLink>false</detectJavaApiLink>
-                            <quiet>true</quiet>
-                        </configuration>
-                        <executions>
-                            <execution>
-                                <id>javadoc</id>
-                                <goals>
-                                    <goal>jar</goal>
-                                </goals>
-                                <phase>verify</phase>
+                                <phase>package</phase>
+                                <configuration>
+                                    <outputFormat>json</outputFormat>
+                                </configuration>
                             </execution>
                         </executions>
                     </plugin>
                 </plugins>
             </build>
         </profile>
+
         <!-- Only the long seed sweeps: mvnw -Psweep verify. -->
         <profile>
             <id>sweep</id>

@@ -15,6 +15,7 @@
 
     <properties>
         <module.name>io.github.reactiveraft.benchmarks.probe</module.name>
+        <release.phase>none</release.phase>
     </properties>
 
     <dependencies>
