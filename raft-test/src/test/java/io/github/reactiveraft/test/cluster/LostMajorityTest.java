@@ -13,6 +13,7 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Era;
 import io.github.reactiveraft.api.model.HardState;
+import io.github.reactiveraft.api.model.Member;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.api.spi.LogStorage;
@@ -194,7 +195,11 @@ class LostMajorityTest {
     @Test
     void memberThatWasLeftBehindIsNotAddedWithItsData() {
         write("n6", 1, List.of(Proposal.membership(voters(List.of("n2", "n6")))));
-        write("n7", Era.of(1).next(7).firstTerm(), List.of(Proposal.membership(voters(List.of("n7")))));
+        TreeMap<NodeId, Member> alone = new TreeMap<>(Map.of(NodeId.of("n7"), new Member("", "n7".hashCode())));
+        write(
+                "n7",
+                Era.of(1).next(7).firstTerm(),
+                List.of(Proposal.membership(new Membership(alone.navigableKeySet(), alone))));
         start("n6");
 
         StepVerifier.create(start("n7").members(Members.of("n6", "n7").at("n6", address("n6"))))

@@ -136,6 +136,40 @@ class ChangeUnderWayTest {
                 .hasMessageContaining("have been changed since they were read");
     }
 
+    /** Whoever is told that it is done may stop the former voters. */
+    @Test
+    void changeIsDoneOnlyWhenItsLastStepIsCommitted() {
+        CompletableFuture<Void> done = node(0).members(
+                        members().withLearner("n4").withLearner("n5"))
+                .then()
+                .toFuture();
+        await(() -> committed().isJoint());
+
+        cluster.disconnect(0);
+        cluster.advance(Duration.ofSeconds(2));
+        assertThat(done).isNotDone();
+
+        cluster.connect(0);
+        result(Mono.fromFuture(done));
+    }
+
+    /** It would be listed as a voter at its new address, though its vote does not count. */
+    @Test
+    void nodeWithOtherDataDoesNotMoveAMember() {
+        SimCluster<Long, String, Long> strict = SimCluster.of(Sum::new, spec -> spec.electionsInOrder()
+                .disks(StorageSettings.defaults().withSegmentBytes(1 << 16)));
+        strict.startAll();
+        strict.advance(Duration.ofSeconds(3));
+        strict.kill(2);
+        strict.renew(2, false);
+        strict.network().move(strict.id(2));
+        strict.boot(2);
+
+        strict.advance(Duration.ofSeconds(5));
+
+        assertThat(strict.checks().membership()).matches(Membership::isPlain);
+    }
+
     @Test
     void clientGoesOnWithTheWholeChangeOnAnotherMember() {
         RaftClient<Long, String, Long> client = cluster.client("c1", LIMIT);

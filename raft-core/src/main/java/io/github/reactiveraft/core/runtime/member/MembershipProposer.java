@@ -70,7 +70,10 @@ public final class MembershipProposer {
             long match = node.equals(parts.self()) ? last : Math.min(last, roles.matchIndex(node));
             percents.put(node, (int) (match * 100 / last));
         }
-        return new MembershipReport(view.membership(), percents);
+        // A change is under way until its last step is committed: before, the former voters may still be needed.
+        Membership now = view.membership();
+        boolean isCommitted = view.commitIndex() >= view.memberships().index();
+        return new MembershipReport(isCommitted ? now : now.towards(now.end()), percents);
     }
 
     List<NodeId> silent(Membership wanted, Set<NodeId> newcomers) {
@@ -112,7 +115,7 @@ public final class MembershipProposer {
             Member known = now.members().get(node);
             boolean isNamed = !member.address().isEmpty()
                     && (known == null || !member.address().equals(known.address()));
-            String address = isNamed ? null : peers.movedTo(node);
+            String address = isNamed ? null : peers.movedTo(node, member.data());
             return address == null ? member : member.at(address);
         });
         return members.equals(wanted.members())

@@ -72,7 +72,7 @@ public final class MembershipUpkeep {
                 .doOnNext(begun -> LOG.info(
                         "node={} members have moved: {}",
                         parts.self(),
-                        begun.members().addresses()))
+                        MembershipRequests.members(begun.membership().end()).addresses()))
                 .thenReturn(view)
                 .onErrorResume(RaftException.class, refused -> {
                     LOG.debug("node={} cannot write down who has moved: {}", parts.self(), refused.getMessage());

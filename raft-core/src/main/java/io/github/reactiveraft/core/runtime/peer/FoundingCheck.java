@@ -102,7 +102,7 @@ public final class FoundingCheck {
     /** Tells another node how this one was founded; from any thread. */
     public Mono<RaftResponse> answer(Sender from, Introduce introduction) {
         return Mono.<RaftResponse>fromSupplier(() -> {
-                    peers.introduced(from.node(), introduction.address());
+                    peers.introduced(from, introduction.address());
                     learn(from.node(), Optional.of(introduction.own()));
                     return new Founded(own(), removedAt(from.node()));
                 })

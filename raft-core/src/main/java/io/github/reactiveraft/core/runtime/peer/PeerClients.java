@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.runtime.peer;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.NodeParts;
@@ -30,7 +31,9 @@ public final class PeerClients {
     private final Consumer<PeerReply> onVerdict;
     private final Map<NodeId, PeerClient> clients = new ConcurrentSkipListMap<>();
     /** The addresses that nodes have told of themselves, unless they were known before. */
-    private final Map<NodeId, String> told = new ConcurrentSkipListMap<>();
+    private final Map<NodeId, Told> told = new ConcurrentSkipListMap<>();
+
+    private record Told(Sender by, String address) {}
 
     /** @param onVerdict see {@link PeerClient} */
     public PeerClients(NodeParts parts, Supplier<RaftView> views, Consumer<PeerReply> onVerdict) {
@@ -93,20 +96,31 @@ public final class PeerClients {
     }
 
     /** A node has started, and tells its address. That is used if no other one works. */
-    void introduced(NodeId node, String address) {
+    void introduced(Sender from, String address) {
+        NodeId node = from.node();
         if (address.isEmpty()) {
             return;
         }
         if (told.containsKey(node) || (told.size() < Membership.MAX_MEMBERS && !address.equals(address(node)))) {
-            told.put(node, address);
+            told.put(node, new Told(from, address));
         }
         locateIfUsable(node, address);
     }
 
-    /** The new address of a node that has moved, told it, and answers there only; else null. */
-    public @Nullable String movedTo(NodeId node) {
-        String address = told.get(node);
-        return address != null && address.equals(address(node)) ? address : null;
+    /**
+     * The new address of a node that has moved, told it, and answers there only; else null.
+     *
+     * @param data the number of the data that it has to answer with; 0 for those that are known here
+     */
+    public @Nullable String movedTo(NodeId node, long data) {
+        Told latest = told.get(node);
+        if (latest == null || !latest.address().equals(address(node))) {
+            return null;
+        }
+        boolean isMeant = data == 0
+                ? views.get().recognises(latest.by())
+                : latest.by().incarnation().drawn() == data;
+        return isMeant ? latest.address() : null;
     }
 
     private String address(NodeId node) {
