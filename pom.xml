@@ -88,7 +88,9 @@
         <!-- The number of JVMs that run a module's tests. -->
         <test.forks>1</test.forks>
         <!-- BlockHound changes loaded JDK classes. A leaked Netty buffer is reported with its last uses. -->
-        <test.jvm.arguments>-XX:+AllowRedefinitionToAddDeleteMethods -Dio.netty.leakDetection.level=paranoid ${test.jvm.denied} ${test.jvm.options}</test.jvm.arguments>
+        <test.jvm.arguments>-XX:+AllowRedefinitionToAddDeleteMethods -Dio.netty.leakDetection.level=paranoid -XX:TieredStopAtLevel=${test.jit.level} ${test.jvm.denied} ${test.jvm.options}</test.jvm.arguments>
+        <!-- Most tests are over before the optimizing compiler, level 4, would pay. -->
+        <test.jit.level>1</test.jit.level>
         <!-- Options that only newer JVMs know; set by profiles. -->
         <test.jvm.options/>
         <test.jvm.denied/>
@@ -711,6 +713,7 @@
                 <test.excluded.groups/>
                 <test.groups>sweep</test.groups>
                 <test.timeout>12 h</test.timeout>
+                <test.jit.level>4</test.jit.level>
                 <errorprone.tests>${errorprone}</errorprone.tests>
             </properties>
         </profile>

@@ -3,6 +3,7 @@ package io.github.reactiveraft.examples.evidence;
 import io.github.reactiveraft.benchmarks.process.ChildProcess;
 import io.github.reactiveraft.examples.process.CounterJar;
 import java.io.File;
+import java.lang.management.ManagementFactory;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +24,11 @@ final class Programs {
         // These classes come first, then the one file with nearly all that they need, last what only tests have.
         String classPath =
                 String.join(File.pathSeparator, testClasses().toString(), jar, System.getProperty("java.class.path"));
-        List<String> command = new ArrayList<>(List.of("-cp", classPath, EvidenceApp.class.getName()));
+        // The short runs of a build do without the optimizing compiler, and so do their processes.
+        List<String> command =
+                new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        command.removeIf(option -> !option.startsWith("-XX:TieredStopAtLevel"));
+        command.addAll(List.of("-cp", classPath, EvidenceApp.class.getName()));
         command.addAll(arguments);
         return ChildProcess.start(directory, ChildProcess.java("256m", command));
     }
