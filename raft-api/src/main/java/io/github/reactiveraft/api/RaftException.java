@@ -113,6 +113,45 @@ public abstract sealed class RaftException extends RuntimeException {
     }
 
     /**
+     * One side does not accept who the other is, or the caller lacks the right: correct certificates, token or rights.
+     * The call is not retried.
+     */
+    public static final class Denied extends Rejected {
+        private static final long serialVersionUID = 1L;
+
+        /** Names are on the wire and never change. */
+        public enum Reason {
+            /** The connection is plain, and the member takes TLS only. */
+            TLS_REQUIRED,
+            /** The two sides found no common way to speak TLS, or the caller broke off. */
+            HANDSHAKE_FAILED,
+            /** The caller has shown neither a certificate nor a token. */
+            NO_CREDENTIALS,
+            /** No trusted authority has signed the certificate for this use. */
+            UNTRUSTED_CERTIFICATE,
+            /** The certificate is not valid any more, or not yet. */
+            EXPIRED_CERTIFICATE,
+            /** The certificate is valid, but belongs to another node, to another cluster, or to a client. */
+            WRONG_IDENTITY,
+            /** The member does not accept the token. */
+            INVALID_TOKEN,
+            /** The caller is known, but may not do this. */
+            FORBIDDEN
+        }
+
+        private final Reason reason;
+
+        public Denied(Reason reason, String message) {
+            super(message, null);
+            this.reason = reason;
+        }
+
+        public Reason reason() {
+            return reason;
+        }
+    }
+
+    /**
      * The command was sent, but its outcome is not known: it may have been executed, or be executed later. Submit it
      * anew only if it may be executed twice, or check the state first.
      */

@@ -8,6 +8,8 @@ import io.github.reactiveraft.api.MemberStep;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.PlannedStep;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftException.Denied;
+import io.github.reactiveraft.api.RaftException.Denied.Reason;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
@@ -355,6 +357,9 @@ final class ClientCalls implements ClientGateway {
     }
 
     private static boolean isMemberFailure(Throwable failure) {
+        if (failure instanceof Denied denied) {
+            return denied.reason() != Reason.FORBIDDEN;
+        }
         return failure instanceof RaftException.Unavailable
                 || failure instanceof RaftException.OutcomeUnknown
                 || failure instanceof RaftException.Rejected;

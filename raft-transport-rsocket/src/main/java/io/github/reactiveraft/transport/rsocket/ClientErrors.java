@@ -1,7 +1,10 @@
 package io.github.reactiveraft.transport.rsocket;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftException.Denied;
+import io.github.reactiveraft.api.RaftException.Denied.Reason;
 import io.rsocket.exceptions.ApplicationErrorException;
+import io.rsocket.exceptions.RejectedSetupException;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,6 +17,9 @@ final class ClientErrors {
     private static final int MAX_LENGTH = 2_000;
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
+
+    /** Follows {@code REJECTED}, so that clients which do not know it still see that nothing was done. */
+    private static final String DENIED = "DENIED ";
 
     private ClientErrors() {}
 
@@ -42,6 +48,9 @@ final class ClientErrors {
         if (failure instanceof RaftException.ForeignPosition) {
             return "FOREIGN_POSITION";
         }
+        if (failure instanceof Denied denied) {
+            return "REJECTED " + DENIED + denied.reason();
+        }
         if (failure instanceof RaftException.Rejected) {
             return "REJECTED";
         }
@@ -60,12 +69,12 @@ final class ClientErrors {
         return number.lookingAt() ? Long.parseLong(number.group()) : 1;
     }
 
-    /** Decodes an application error. After any other failure, the outcome is unknown. */
+    /** Decodes an application error, or a refused setup. After any other failure, the outcome is unknown. */
     static RaftException decode(String node, Throwable error) {
         if (error instanceof RaftException known) {
             return known;
         }
-        return error instanceof ApplicationErrorException
+        return error instanceof ApplicationErrorException || error instanceof RejectedSetupException
                 ? decode(node, String.valueOf(error.getMessage()), error)
                 : new RaftException.OutcomeUnknown(node + " gave no answer: " + error, error);
     }
@@ -84,6 +93,16 @@ final class ClientErrors {
                 : refused;
     }
 
+    private static RaftException rejected(String node, String text, @Nullable Throwable error) {
+        for (Reason reason : Reason.values()) {
+            String start = DENIED + reason + " ";
+            if (text.startsWith(start)) {
+                return new Denied(reason, node + ": " + text.substring(start.length()));
+            }
+        }
+        return new RaftException.Rejected(node + ": " + text, error);
+    }
+
     static RaftException decode(String node, String text, @Nullable Throwable error) {
         int space = text.indexOf(' ');
         String message = node + ": " + text.substring(space + 1);
@@ -92,7 +111,7 @@ final class ClientErrors {
             case "OVERLOADED" -> new RaftException.Overloaded(message);
             case "COMPACTED" -> new RaftException.Compacted(message, availableFrom(text.substring(space + 1)));
             case "FOREIGN_POSITION" -> new RaftException.ForeignPosition(message);
-            case "REJECTED" -> new RaftException.Rejected(message, error);
+            case "REJECTED" -> rejected(node, text.substring(space + 1), error);
             case "RESULT_LOST" -> new RaftException.ResultLost(message, error);
             case "SESSION_EXPIRED" -> new RaftException.SessionExpired(message);
             default -> new RaftException.OutcomeUnknown(message, error);

@@ -5,11 +5,13 @@ import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftException.Denied;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.LocalNode;
+import io.github.reactiveraft.transport.rsocket.Authorizer.Access;
 import io.netty.buffer.Unpooled;
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
@@ -39,6 +42,7 @@ final class ClientRequestHandler implements RSocket {
     private final String prefix;
     private final int maxBytes;
     private final FrameConnection connection;
+    private final Rights<Access> rights;
     private final AtomicInteger inFlight = new AtomicInteger();
 
     /**
@@ -46,7 +50,12 @@ final class ClientRequestHandler implements RSocket {
      * @param connection receives the answers
      */
     ClientRequestHandler(
-            LocalNode local, ClientGateway gateway, Function<NodeId, String> addresses, FrameConnection connection) {
+            LocalNode local,
+            ClientGateway gateway,
+            Function<NodeId, String> addresses,
+            FrameConnection connection,
+            Rights<Access> rights) {
+        this.rights = rights;
         this.gateway = gateway;
         this.addresses = addresses;
         this.prefix = ClientRequest.prefix(local.cluster(), local.group());
@@ -111,7 +120,26 @@ final class ClientRequestHandler implements RSocket {
         inFlight.addAndGet(-count);
     }
 
+    /** Null for a batch, whose items are decided one by one, and for the leaders, which every client needs. */
+    private static @Nullable Access access(ClientRequest request, boolean isStream) {
+        return switch (request.operation()) {
+            case SESSION, SUBMIT -> Access.WRITE;
+            case READ, WATCH, CLUSTER -> Access.READ;
+            case MEMBERS -> isStream ? Access.ADMIN : Access.READ;
+            case PLAN -> Access.ADMIN;
+            case BATCH, LEADERS -> null;
+        };
+    }
+
+    private void require(@Nullable Access access) {
+        Denied denied = access == null ? null : rights.refusalOf(access);
+        if (denied != null) {
+            throw denied;
+        }
+    }
+
     private Mono<Reply> single(ClientRequest request) {
+        require(access(request, false));
         return switch (request.operation()) {
             case SESSION -> gateway.openSession().map(number -> () -> DefaultPayload.create(bytes(number)));
             case SUBMIT ->
@@ -188,6 +216,10 @@ final class ClientRequestHandler implements RSocket {
     }
 
     private Mono<Bytes> item(ClientRequest item) {
+        Denied denied = rights.refusalOf(item.ticket() == null ? Access.READ : Access.WRITE);
+        if (denied != null) {
+            return Mono.error(denied);
+        }
         if (item.data().length() > maxBytes) {
             return Mono.error(new RaftException.Rejected(
                     "Item of " + item.data().length() + " bytes, at most " + maxBytes, null));
@@ -198,10 +230,12 @@ final class ClientRequestHandler implements RSocket {
     }
 
     private Flux<Reply> stream(ClientRequest request) {
+        require(access(request, true));
         return switch (request.operation()) {
             case WATCH ->
                 watch(request)
                         .concatMap(this::whenRoom, 1)
+                        .doOnNext(change -> require(Access.READ))
                         .map(change -> () -> payload(change, request.position() != null));
             case LEADERS -> request.withMembers() ? leadersAndMembers() : leaders();
             case MEMBERS ->

@@ -26,11 +26,14 @@ final class ClusterLinks {
     private final OpenChannels channels = new OpenChannels();
     private final Map<Endpoint, PeerLink> links = new ConcurrentHashMap<>();
     private final Connector connector;
+    private final @Nullable TlsDialer dialer;
     private final LeaderTracker tracker;
     private final Disposable subscription;
     private volatile boolean isClosed;
 
-    ClusterLinks(ClientSettings settings) {
+    /** @param dialer null for plain connections; its watch is closed with these links */
+    ClusterLinks(ClientSettings settings, @Nullable TlsDialer dialer) {
+        this.dialer = dialer;
         this.settings = settings;
         this.connector = new Connector(loops, channels, settings.tcp(), PAYLOAD_BYTES, FRAGMENT_BYTES);
         this.tracker = new LeaderTracker(settings.seeds(), this::reports, timers());
@@ -51,8 +54,21 @@ final class ClusterLinks {
             if (isClosed) {
                 link.close();
             }
-            return link.connection();
+            return link.connection().onErrorMap(failure -> asDenied(target, failure));
         });
+    }
+
+    /**
+     * A client that is refused is told at once. One member with a bad certificate fails no call that another may take.
+     */
+    private Throwable asDenied(Endpoint target, Throwable failure) {
+        return failure.getCause() instanceof DeniedConnection refusal && (!refusal.isByThisSide() || haveAllFailed())
+                ? refusal.denied(target)
+                : failure;
+    }
+
+    private boolean haveAllFailed() {
+        return tracker.members().all().stream().map(links::get).allMatch(link -> link != null && link.failures() > 0);
     }
 
     private Flux<LeaderReport> reports(Endpoint member) {
@@ -95,7 +111,7 @@ final class ClusterLinks {
     private PeerLink newLink(Endpoint endpoint) {
         return new PeerLink(
                 endpoint.toString(),
-                connector.connect(endpoint, ClientRequest.SETUP_MIME),
+                connector.connect(endpoint, ClientRequest.SETUP_MIME, dialer),
                 loops.first(),
                 settings.connectTimeout(),
                 settings.backoff(),
@@ -106,6 +122,9 @@ final class ClusterLinks {
         return Mono.defer(() -> {
             isClosed = true;
             subscription.dispose();
+            if (dialer != null) {
+                dialer.watch().close();
+            }
             links.values().forEach(PeerLink::close);
             return channels.close().then(loops.disposeLater()).onErrorComplete();
         });

@@ -6,6 +6,7 @@ import io.rsocket.core.RSocketConnector;
 import io.rsocket.frame.decoder.PayloadDecoder;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.netty.tcp.TcpClient;
 
@@ -28,8 +29,11 @@ record Connector(
     /** RSocket would use the wall clock, and count keep-alives only: {@link DeadConnectionHandler} decides. */
     private static final Duration NEVER = Duration.ofMillis(Integer.MAX_VALUE);
 
-    /** Opens a connection for each subscriber. The MIME type tells the server whether a member or a client connects. */
-    Mono<RSocket> connect(Endpoint endpoint, String metadataMimeType) {
+    /**
+     * Opens a connection for each subscriber. The MIME type tells the server whether a member or a client connects.
+     * Without a dialer, the connection is plain.
+     */
+    Mono<RSocket> connect(Endpoint endpoint, String metadataMimeType, @Nullable TlsDialer dialer) {
         HostResolver names = new HostResolver();
         TcpClient tcp = customizer
                 .apply(TcpClient.newConnection()
@@ -38,12 +42,19 @@ record Connector(
                         .remoteAddress(endpoint::address)
                         .option(ChannelOption.TCP_NODELAY, true))
                 .doOnChannelInit((observer, channel, remote) -> channels.add(channel));
+        FrameClientTransport transport =
+                new FrameClientTransport(tcp, names::tryNextAddress, loops.scheduler(), payloadBytes);
+        return dialer == null
+                ? rsocket(metadataMimeType).connect(transport)
+                : Mono.defer(() -> dialer.connect(endpoint, rsocket(metadataMimeType), transport));
+    }
+
+    private RSocketConnector rsocket(String metadataMimeType) {
         return RSocketConnector.create()
                 .metadataMimeType(metadataMimeType)
                 .payloadDecoder(PayloadDecoder.ZERO_COPY)
                 .maxInboundPayloadSize(payloadBytes)
                 .fragment(fragmentBytes)
-                .keepAlive(KEEP_ALIVE, NEVER)
-                .connect(new FrameClientTransport(tcp, names::tryNextAddress, loops.scheduler(), payloadBytes));
+                .keepAlive(KEEP_ALIVE, NEVER);
     }
 }

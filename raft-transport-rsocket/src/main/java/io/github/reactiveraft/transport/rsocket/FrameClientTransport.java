@@ -1,13 +1,16 @@
 package io.github.reactiveraft.transport.rsocket;
 
+import io.netty.channel.Channel;
 import io.rsocket.DuplexConnection;
 import io.rsocket.transport.ClientTransport;
 import java.time.Duration;
+import java.util.function.Consumer;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
 import reactor.netty.Connection;
+import reactor.netty.tcp.SslProvider;
 import reactor.netty.tcp.TcpClient;
 
 /**
@@ -18,12 +21,22 @@ import reactor.netty.tcp.TcpClient;
  * @param onSlowAttempt called when an address has not answered within the interval
  * @param timers starts the attempts
  * @param payloadBytes the longest expected payload, including its frame header
+ * @param verifier throws if nothing may be sent over a new connection
  */
-record FrameClientTransport(TcpClient tcp, Runnable onSlowAttempt, Scheduler timers, int payloadBytes)
+record FrameClientTransport(
+        TcpClient tcp, Runnable onSlowAttempt, Scheduler timers, int payloadBytes, Consumer<Channel> verifier)
         implements ClientTransport {
 
     private static final Duration ATTEMPT_INTERVAL = Duration.ofMillis(250);
     private static final int MAX_ATTEMPTS = 16;
+
+    FrameClientTransport(TcpClient tcp, Runnable onSlowAttempt, Scheduler timers, int payloadBytes) {
+        this(tcp, onSlowAttempt, timers, payloadBytes, channel -> {});
+    }
+
+    FrameClientTransport secured(SslProvider tls, Consumer<Channel> check) {
+        return new FrameClientTransport(tcp.secure(tls), onSlowAttempt, timers, payloadBytes, check);
+    }
 
     @Override
     public Mono<DuplexConnection> connect() {
@@ -44,6 +57,12 @@ record FrameClientTransport(TcpClient tcp, Runnable onSlowAttempt, Scheduler tim
     }
 
     private DuplexConnection wrap(Connection connection) {
+        try {
+            verifier.accept(connection.channel());
+        } catch (RuntimeException refused) {
+            connection.dispose();
+            throw refused;
+        }
         connection.addHandlerLast(DeadConnectionHandler.forOutgoing());
         return FrameConnection.outgoing(connection, payloadBytes);
     }

@@ -1,5 +1,7 @@
 package io.github.reactiveraft.transport.rsocket;
 
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException.Denied;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.RaftRequest;
@@ -36,12 +38,19 @@ final class MemberRequestHandler implements RSocket {
     private final RefusalLog refusals;
     private final FrameConnection connection;
     private final String remoteAddress;
+    private final Rights<NodeId> rights;
     /** The longest result that the caller accepts. */
     private volatile int resultBytes;
     /** The sender of the latest request; written on the connection's event loop. */
     private volatile @Nullable Sender caller;
 
-    MemberRequestHandler(LocalNode local, RequestHandler handler, RefusalLog refusals, FrameConnection connection) {
+    MemberRequestHandler(
+            LocalNode local,
+            RequestHandler handler,
+            RefusalLog refusals,
+            FrameConnection connection,
+            Rights<NodeId> rights) {
+        this.rights = rights;
         this.local = local;
         this.handler = handler;
         this.refusals = refusals;
@@ -122,6 +131,10 @@ final class MemberRequestHandler implements RSocket {
     }
 
     private Mono<RaftResponse> handle(Sender sender, RaftRequest request) {
+        Denied denied = rights.refusalOf(sender.node());
+        if (denied != null) {
+            return Mono.error(ClientErrors.encode(denied));
+        }
         caller = sender;
         return Mono.defer(() -> handler.handle(sender, request))
                 .map(response -> withinLimits(request, response))

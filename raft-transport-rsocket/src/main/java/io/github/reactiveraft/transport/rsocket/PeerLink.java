@@ -146,7 +146,7 @@ final class PeerLink {
                     return Mono.just(open);
                 }
                 // RSocket may report the end later; the link must not depend on that.
-                lost(open);
+                lost(open, null);
                 return Mono.error(unreachable(null));
             }
             if (now instanceof Connecting connecting) {
@@ -170,17 +170,19 @@ final class PeerLink {
         attempt.work.dispose();
         attempt.pause.cancel(false);
         LOG.debug("Connected: peer={}", name);
-        socket.onClose().subscribe(null, error -> lost(open), () -> lost(open));
+        socket.onClose().subscribe(null, error -> lost(open, error), () -> lost(open, null));
         attempt.result.tryEmitValue(open).orThrow();
     }
 
-    private void lost(Open open) {
+    private void lost(Open open, @Nullable Throwable error) {
         if (open.hasAnswered) {
             LOG.debug("Connection lost: peer={}", name);
             state.compareAndSet(open, new Idle(0));
         } else {
             int failures = open.failures + 1;
-            backOff(open, failures, new ProtocolException("closed before anything was answered"), pause(failures));
+            Throwable denied = DeniedConnection.in(error);
+            Throwable cause = denied == null ? new ProtocolException("closed before anything was answered") : denied;
+            backOff(open, failures, cause, pause(failures));
         }
     }
 

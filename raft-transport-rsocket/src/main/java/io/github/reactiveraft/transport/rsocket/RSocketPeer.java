@@ -29,8 +29,11 @@ final class RSocketPeer implements RaftPeer {
     private final LocalNode local;
     private final byte[] header;
     private final PeerAddresses addresses;
+    /** Whether certificates prove who answers, so that no answer may name another node. */
+    private final boolean isCertified;
 
-    RSocketPeer(NodeId id, LocalNode local, PeerAddresses addresses) {
+    RSocketPeer(NodeId id, LocalNode local, boolean isCertified, PeerAddresses addresses) {
+        this.isCertified = isCertified;
         this.id = id;
         this.local = local;
         this.header = RequestHeader.of(local, id).bytes();
@@ -85,7 +88,7 @@ final class RSocketPeer implements RaftPeer {
             } else if (!isFromAnother || isMisdirected) {
                 open.answered();
             }
-            if (isFromAnother && !isMisdirected) {
+            if (isFromAnother && (isCertified || !isMisdirected)) {
                 throw new PeerException(
                         this + " was asked, but " + reply.from().node() + " answered: check the addresses of peers",
                         true,
@@ -98,6 +101,10 @@ final class RSocketPeer implements RaftPeer {
     }
 
     private PeerException unanswered(Throwable error) {
+        DeniedConnection denied = DeniedConnection.in(error);
+        if (denied != null) {
+            return new PeerException(this + ": " + denied.getMessage(), false, denied);
+        }
         String what = error instanceof MalformedFrameException ? " sent an unreadable answer: " : " gave no answer: ";
         return new PeerException(this + what + error, true, error);
     }

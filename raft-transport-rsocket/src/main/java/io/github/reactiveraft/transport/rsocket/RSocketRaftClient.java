@@ -6,7 +6,11 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.session.GatewayClient;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.netty.tcp.TcpClient;
 
@@ -33,10 +37,15 @@ public final class RSocketRaftClient<C, Q, R> {
 
     private final Codecs<C, Q, R> codecs;
     private final ClientSettings settings;
+    private final @Nullable Tls tls;
+    private final @Nullable Supplier<String> token;
 
-    private RSocketRaftClient(Codecs<C, Q, R> codecs, ClientSettings settings) {
+    private RSocketRaftClient(
+            Codecs<C, Q, R> codecs, ClientSettings settings, @Nullable Tls tls, @Nullable Supplier<String> token) {
         this.codecs = codecs;
         this.settings = settings;
+        this.tls = tls;
+        this.token = token;
     }
 
     /**
@@ -49,7 +58,7 @@ public final class RSocketRaftClient<C, Q, R> {
     public static <C, Q, R> RSocketRaftClient<C, Q, R> of(Codecs<C, Q, R> codecs, String cluster) {
         ClientSettings settings = ClientSettings.of(cluster);
         ClientRequest.prefix(settings.cluster(), settings.group());
-        return new RSocketRaftClient<>(codecs, settings);
+        return new RSocketRaftClient<>(codecs, settings, null, null);
     }
 
     /** Sets the consensus group; only needed when one cluster runs several. */
@@ -71,7 +80,28 @@ public final class RSocketRaftClient<C, Q, R> {
                 Arrays.stream(addresses).map(Endpoint::toReach).toList()));
     }
 
-    /** Customizes outgoing connections, for example with TLS; applied after the settings of this client. */
+    /**
+     * Connects by TLS, and only to members of this cluster. Calls that are refused fail with
+     * {@link RaftException.Denied}.
+     */
+    public RSocketRaftClient<C, Q, R> tls(Tls files) {
+        return new RSocketRaftClient<>(codecs, settings, Objects.requireNonNull(files, "files"), token);
+    }
+
+    /** Authenticates with a bearer token of 1 to 16,384 characters; needs {@link #tls}. */
+    public RSocketRaftClient<C, Q, R> token(String bearer) {
+        String checked = BearerToken.checked(bearer);
+        return token(() -> checked);
+    }
+
+    /**
+     * Likewise, for tokens that change. The supplier is asked for each connection, on any thread, and must not block.
+     */
+    public RSocketRaftClient<C, Q, R> token(Supplier<String> bearer) {
+        return new RSocketRaftClient<>(codecs, settings, tls, Objects.requireNonNull(bearer, "bearer"));
+    }
+
+    /** Customizes outgoing connections; applied after the settings of this client. */
     public RSocketRaftClient<C, Q, R> client(UnaryOperator<TcpClient> customizer) {
         return with(settings.withTcp(customizer));
     }
@@ -110,19 +140,45 @@ public final class RSocketRaftClient<C, Q, R> {
         return with(settings.withReadsFromFollowers());
     }
 
-    /** Creates the client at once, which then looks for the cluster until there is one. Close it after use. */
+    /**
+     * Creates the client at once, which then looks for the cluster until there is one. Close it after use. With
+     * {@link #tls}, it reads the files first and emits on an event loop, or fails with {@link RaftException.Fatal}.
+     */
     public Mono<RaftClient<C, Q, R>> connect() {
-        return Mono.fromSupplier(() -> {
+        return Mono.defer(() -> {
             if (settings.seeds().isEmpty()) {
                 throw new IllegalStateException("No members are known: call seeds(…) before connect()");
             }
-            ClusterLinks links = new ClusterLinks(settings);
-            ClientCalls calls = new ClientCalls(links, settings);
-            return new GatewayClient<>(codecs, calls, settings.bounds(), links.timers(), links.close());
+            if (tls == null && token != null) {
+                throw new IllegalStateException("Anybody on the way could read the token: call tls(…), too");
+            }
+            return tls == null ? Mono.fromSupplier(() -> create(null)) : createSecured(tls);
         });
     }
 
+    private Mono<RaftClient<C, Q, R>> createSecured(Tls files) {
+        TlsWatch watch = new TlsWatch(files, "client", any -> {});
+        AtomicBoolean isCreated = new AtomicBoolean();
+        return watch.start()
+                .thenReturn(new TlsDialer(watch, new Denials("client"), settings.cluster(), null, token))
+                // The subscriber must not hold up the thread that watches the files.
+                .publishOn(EventLoops.shared().scheduler())
+                .map(this::create)
+                .doOnNext(client -> isCreated.set(true))
+                .doFinally(end -> {
+                    if (!isCreated.get()) {
+                        watch.close();
+                    }
+                });
+    }
+
+    private RaftClient<C, Q, R> create(@Nullable TlsDialer dialer) {
+        ClusterLinks links = new ClusterLinks(settings, dialer);
+        ClientCalls calls = new ClientCalls(links, settings);
+        return new GatewayClient<>(codecs, calls, settings.bounds(), links.timers(), links.close());
+    }
+
     private RSocketRaftClient<C, Q, R> with(ClientSettings other) {
-        return new RSocketRaftClient<>(codecs, other);
+        return new RSocketRaftClient<>(codecs, other, tls, token);
     }
 }

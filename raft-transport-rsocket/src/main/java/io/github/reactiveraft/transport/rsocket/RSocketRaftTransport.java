@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.spi.RequestHandler;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -34,8 +35,7 @@ import reactor.netty.tcp.TcpServer;
  * closed.
  *
  * <p>RSocket accepts any number of requests, whether or not the peer keeps up: the caller must limit those in flight. A
- * hostile network needs TLS with client certificates, set up through {@link #server} and {@link #client}. Without them,
- * anybody who reaches the port can pretend to be a member.
+ * hostile network needs {@link #tls}. Without it, anybody who reaches the port can pretend to be a member.
  */
 public final class RSocketRaftTransport implements RaftTransport {
 
@@ -80,12 +80,56 @@ public final class RSocketRaftTransport implements RaftTransport {
         return new RSocketRaftTransport(settings.withPeers(endpoints));
     }
 
-    /** Customizes accepted connections, for example with TLS; applied after the settings of this transport. */
+    /**
+     * Uses mutual TLS with members and clients, see {@code docs/security.md}. The start fails with
+     * {@link RaftException.Fatal} unless the files have a valid certificate of this node. Do not set up TLS in
+     * {@link #server} or {@link #client} as well.
+     */
+    public RSocketRaftTransport tls(Tls files) {
+        return with(settings.security().withTls(Objects.requireNonNull(files, "files")));
+    }
+
+    /** Also lets in clients that have a token instead of a certificate; needs {@link #tls}. */
+    public RSocketRaftTransport tokens(Authenticator authenticator) {
+        return with(settings.security().withTokens(Objects.requireNonNull(authenticator, "authenticator")));
+    }
+
+    /** Decides what clients may do; needs {@link #tls}. By default, all may read and write, and none may administer. */
+    public RSocketRaftTransport authorizer(Authorizer authorizer) {
+        return with(settings.security().withAuthorizer(Objects.requireNonNull(authorizer, "authorizer")));
+    }
+
+    /** The first step of a running cluster to {@link #tls}: as {@link #unsafeAcceptPlain}, and still connects plain. */
+    public RSocketRaftTransport unsafeConnectPlain() {
+        return with(settings.security().connectingPlain());
+    }
+
+    /**
+     * The second step to {@link #tls}: still accepts plain connections. They may do everything, also pose as members.
+     */
+    public RSocketRaftTransport unsafeAcceptPlain() {
+        return with(settings.security().acceptingPlain());
+    }
+
+    private RSocketRaftTransport with(SecuritySettings security) {
+        return new RSocketRaftTransport(settings.with(security));
+    }
+
+    /**
+     * Refusals and the certificate's expiry. Ask the transport that the node is started with, before or after the
+     * start.
+     */
+    public SecurityStatus security() {
+        return new SecurityStatus(() ->
+                Optional.ofNullable(Objects.requireNonNull(phase.get()).running).map(RunningTransport::gatekeeper));
+    }
+
+    /** Customizes accepted connections; applied after the settings of this transport. */
     public RSocketRaftTransport server(UnaryOperator<TcpServer> customizer) {
         return new RSocketRaftTransport(settings.withServer(customizer));
     }
 
-    /** Customizes outgoing connections, for example with TLS; applied after the settings of this transport. */
+    /** Customizes outgoing connections; applied after the settings of this transport. */
     public RSocketRaftTransport client(UnaryOperator<TcpClient> customizer) {
         return new RSocketRaftTransport(settings.withClient(customizer));
     }
@@ -162,6 +206,7 @@ public final class RSocketRaftTransport implements RaftTransport {
     public Mono<Void> start(LocalNode local, RequestHandler handler) {
         return Mono.defer(() -> {
             WireFormat.check(local);
+            settings.security().check();
             EventLoops loops = loops(local.self().node());
             RunningTransport running = new RunningTransport(settings, loops, local, handler);
             Phase before = Objects.requireNonNull(phase.get());

@@ -5,10 +5,14 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.RaftPeer;
 import io.github.reactiveraft.api.spi.RequestHandler;
+import io.github.reactiveraft.transport.rsocket.Authorizer.Access;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
+import io.rsocket.ConnectionSetupPayload;
+import io.rsocket.RSocket;
 import io.rsocket.SocketAcceptor;
 import io.rsocket.core.RSocketServer;
+import io.rsocket.exceptions.RejectedSetupException;
 import io.rsocket.frame.decoder.PayloadDecoder;
 import java.time.Duration;
 import java.util.Map;
@@ -40,6 +44,9 @@ final class RunningTransport {
     private final int payloadBytes;
     private final EventLoops loops;
     private final Connector connector;
+    /** Null without TLS. */
+    private final @Nullable Gatekeeper gatekeeper;
+
     private final OpenChannels channels = new OpenChannels();
     private final AcceptedConnections acceptedConnections;
     private final MemoryBudget budget;
@@ -55,6 +62,8 @@ final class RunningTransport {
         this.refusals = new RefusalLog(local.self().node().value());
         this.payloadBytes = WireFormat.PAYLOAD_BYTES;
         this.loops = loops;
+        Tls tls = settings.security().tls();
+        this.gatekeeper = tls == null ? null : new Gatekeeper(tls, settings.security(), local);
         this.acceptedConnections =
                 new AcceptedConnections(settings.serverLimits().connections());
         this.budget = settings.serverLimits().budget();
@@ -64,7 +73,8 @@ final class RunningTransport {
 
     /** Starts to listen; if that fails, closes everything and says why. */
     Mono<Void> open() {
-        return Mono.defer(this::listen)
+        Mono<Void> secured = gatekeeper == null ? Mono.empty() : gatekeeper.start();
+        return secured.then(Mono.defer(this::listen))
                 .doOnNext(listener::set)
                 .takeUntilOther(stopping.asMono())
                 .switchIfEmpty(
@@ -84,6 +94,9 @@ final class RunningTransport {
                 .doOnChannelInit((observer, channel, remote) -> {
                     channels.add(channel);
                     acceptedConnections.add(channel);
+                    if (gatekeeper != null) {
+                        gatekeeper.guard(channel);
+                    }
                 });
         return tcp.doOnConnection(connection -> connection.addHandlerLast(DeadConnectionHandler.forAccepted()))
                 .doOnConnection(connection -> accept(
@@ -95,23 +108,36 @@ final class RunningTransport {
     }
 
     private Mono<Void> accept(Channel channel, FrameConnection connection) {
-        MemberRequestHandler members = new MemberRequestHandler(local, handler, refusals, connection);
-        connection.onClose().subscribe(none -> {}, failure -> {}, members::disconnected);
-        SocketAcceptor acceptor = (setup, sender) -> {
-            if (ClientRequest.SETUP_MIME.equals(setup.metadataMimeType())) {
-                return Mono.just(new ClientRequestHandler(local, handler.clients(), this::addressOf, connection));
-            }
-            acceptedConnections.markMember(channel);
-            connection.refuseWith(members::refusal);
-            return Mono.just(members.withCaller(MEMBER_MIME.equals(setup.metadataMimeType())));
-        };
+        SocketAcceptor acceptor = (setup, sender) -> gatekeeper == null
+                ? Mono.just(responder(channel, connection, setup))
+                : gatekeeper.admit(channel, () -> responder(channel, connection, setup));
         return RSocketServer.create(acceptor)
                 .payloadDecoder(PayloadDecoder.ZERO_COPY)
                 .maxInboundPayloadSize(payloadBytes)
                 .fragment(WireFormat.fragmentBytes(local))
                 .maxTimeToFirstFrame(FIRST_FRAME_TIMEOUT)
                 .asConnectionAcceptor(FrameConnection.frameBytes(payloadBytes))
-                .apply(connection);
+                .apply(connection)
+                // RSocket sends the refusal, and closes the connection after that.
+                .onErrorComplete(RejectedSetupException.class);
+    }
+
+    private RSocket responder(Channel channel, FrameConnection connection, ConnectionSetupPayload setup) {
+        if (ClientRequest.SETUP_MIME.equals(setup.metadataMimeType())) {
+            Rights<Access> rights = gatekeeper == null ? Rights.all() : gatekeeper.client(channel, setup);
+            return new ClientRequestHandler(local, handler.clients(), this::addressOf, connection, rights);
+        }
+        Rights<NodeId> rights = gatekeeper == null ? Rights.all() : gatekeeper.member(channel);
+        MemberRequestHandler members = new MemberRequestHandler(local, handler, refusals, connection, rights);
+        connection.onClose().subscribe(none -> {}, failure -> {}, members::disconnected);
+        acceptedConnections.markMember(channel);
+        connection.refuseWith(members::refusal);
+        return members.withCaller(MEMBER_MIME.equals(setup.metadataMimeType()));
+    }
+
+    @Nullable
+    Gatekeeper gatekeeper() {
+        return gatekeeper;
     }
 
     /** The address of a member, or of this node; empty if it is unknown. */
@@ -132,8 +158,8 @@ final class RunningTransport {
     }
 
     private RaftException listenFailure(Throwable error) {
-        if (error instanceof RaftException.Closed closed) {
-            return closed;
+        if (error instanceof RaftException known) {
+            return known;
         }
         Throwable cause = error.getCause() == null ? error : error.getCause();
         return new RaftException.Fatal(
@@ -162,14 +188,16 @@ final class RunningTransport {
 
     private RSocketPeer newPeer(NodeId id, Endpoint first) {
         long seed = local.self().incarnation().drawn() * 31 + id.value().hashCode();
+        TlsDialer dialer = gatekeeper == null ? null : gatekeeper.dialer(id);
         return new RSocketPeer(
                 id,
                 local,
+                dialer != null,
                 new PeerAddresses(
                         first,
                         endpoint -> new PeerLink(
                                 id + " at " + endpoint,
-                                connector.connect(endpoint, MEMBER_MIME),
+                                connector.connect(endpoint, MEMBER_MIME, dialer),
                                 loops.first(),
                                 settings.connectTimeout(),
                                 settings.backoff(),
@@ -189,6 +217,9 @@ final class RunningTransport {
 
     private Mono<Void> closeAll() {
         stopping.tryEmitEmpty();
+        if (gatekeeper != null) {
+            gatekeeper.watch().close();
+        }
         Mono<Void> listenerClosed = Mono.defer(() -> {
             DisposableServer channel = listener.get();
             if (channel == null) {

@@ -21,6 +21,7 @@ import reactor.netty.tcp.TcpServer;
  * @param connectTimeout for opening a connection
  * @param backoff the pauses after a peer could not be reached
  * @param serverLimits for what others send
+ * @param security whom it lets in
  */
 record TransportSettings(
         Endpoint listen,
@@ -30,7 +31,8 @@ record TransportSettings(
         int workerCount,
         Duration connectTimeout,
         ReconnectBackoff backoff,
-        ServerLimits serverLimits) {
+        ServerLimits serverLimits,
+        SecuritySettings security) {
 
     private static final Duration MIN_CONNECT_TIMEOUT = Duration.ofMillis(10);
     private static final Duration MAX_CONNECT_TIMEOUT = Duration.ofSeconds(60);
@@ -54,13 +56,15 @@ record TransportSettings(
                 1,
                 Duration.ofSeconds(1),
                 new ReconnectBackoff(Duration.ofMillis(50), Duration.ofSeconds(1)),
-                ServerLimits.byDefault());
+                ServerLimits.byDefault(),
+                SecuritySettings.NONE);
     }
 
     TransportSettings withPeers(Map<NodeId, Endpoint> more) {
         SortedMap<NodeId, Endpoint> all = new TreeMap<>(peers);
         all.putAll(more);
-        return new TransportSettings(listen, all, server, client, workerCount, connectTimeout, backoff, serverLimits);
+        return new TransportSettings(
+                listen, all, server, client, workerCount, connectTimeout, backoff, serverLimits, security);
     }
 
     TransportSettings withServer(UnaryOperator<TcpServer> next) {
@@ -72,7 +76,8 @@ record TransportSettings(
                 workerCount,
                 connectTimeout,
                 backoff,
-                serverLimits);
+                serverLimits,
+                security);
     }
 
     TransportSettings withClient(UnaryOperator<TcpClient> next) {
@@ -84,22 +89,32 @@ record TransportSettings(
                 workerCount,
                 connectTimeout,
                 backoff,
-                serverLimits);
+                serverLimits,
+                security);
     }
 
     TransportSettings withWorkerCount(int count) {
-        return new TransportSettings(listen, peers, server, client, count, connectTimeout, backoff, serverLimits);
+        return new TransportSettings(
+                listen, peers, server, client, count, connectTimeout, backoff, serverLimits, security);
     }
 
     TransportSettings withConnectTimeout(Duration timeout) {
-        return new TransportSettings(listen, peers, server, client, workerCount, timeout, backoff, serverLimits);
+        return new TransportSettings(
+                listen, peers, server, client, workerCount, timeout, backoff, serverLimits, security);
     }
 
     TransportSettings withBackoff(ReconnectBackoff other) {
-        return new TransportSettings(listen, peers, server, client, workerCount, connectTimeout, other, serverLimits);
+        return new TransportSettings(
+                listen, peers, server, client, workerCount, connectTimeout, other, serverLimits, security);
+    }
+
+    TransportSettings with(SecuritySettings other) {
+        return new TransportSettings(
+                listen, peers, server, client, workerCount, connectTimeout, backoff, serverLimits, other);
     }
 
     TransportSettings with(ServerLimits other) {
-        return new TransportSettings(listen, peers, server, client, workerCount, connectTimeout, backoff, other);
+        return new TransportSettings(
+                listen, peers, server, client, workerCount, connectTimeout, backoff, other, security);
     }
 }

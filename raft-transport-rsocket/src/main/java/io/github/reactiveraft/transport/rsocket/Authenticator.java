@@ -1,0 +1,39 @@
+package io.github.reactiveraft.transport.rsocket;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+
+/** Tells whose a bearer token is. */
+@FunctionalInterface
+public interface Authenticator {
+
+    /**
+     * The name of the client; empty if the token is not valid. Called when a client connects, and at every
+     * {@linkplain Tls#checkEvery check} of its connection. It must be thread-safe and must not block. If it throws, the
+     * token is refused.
+     */
+    Optional<String> authenticate(String token);
+
+    /**
+     * A fixed token for each name, compared in constant time.
+     *
+     * @throws IllegalArgumentException if a token has fewer than 16 characters, or two names share one
+     */
+    static Authenticator of(Map<String, String> tokensByName) {
+        Map<String, String> known = Map.copyOf(tokensByName);
+        known.forEach((name, token) -> {
+            if (token.length() < 16 || Collections.frequency(known.values(), token) > 1) {
+                throw new IllegalArgumentException(
+                        "Each name needs a token of its own with 16 characters or more: make one with 'openssl rand -hex 32'");
+            }
+        });
+        return token -> known.entrySet().stream()
+                .filter(one -> MessageDigest.isEqual(
+                        token.getBytes(StandardCharsets.UTF_8), one.getValue().getBytes(StandardCharsets.UTF_8)))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+}

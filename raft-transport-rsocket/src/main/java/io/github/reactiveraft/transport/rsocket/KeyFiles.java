@@ -1,0 +1,111 @@
+package io.github.reactiveraft.transport.rsocket;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyException;
+import java.security.KeyFactory;
+import java.security.KeyStore;
+import java.security.KeyStoreException;
+import java.security.PrivateKey;
+import java.security.Signature;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Parses PEM files and key stores. */
+final class KeyFiles {
+
+    private static final Pattern PKCS8 = Pattern.compile("-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END");
+
+    /** A key, and its certificate followed by intermediate ones. */
+    record OwnKey(PrivateKey key, List<X509Certificate> chain) {}
+
+    private KeyFiles() {}
+
+    static List<X509Certificate> pemCertificates(byte[] content) throws CertificateException {
+        return x509(CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(content)));
+    }
+
+    static OwnKey pemKey(byte[] certificates, byte[] key) throws GeneralSecurityException {
+        List<X509Certificate> chain = pemCertificates(certificates);
+        Matcher text = PKCS8.matcher(new String(key, StandardCharsets.US_ASCII));
+        if (!text.find()) {
+            throw new KeyException("The key is not PKCS #8 without a password: convert it with 'openssl pkey'");
+        }
+        KeyFactory keys = KeyFactory.getInstance(chain.get(0).getPublicKey().getAlgorithm());
+        return matching(
+                keys.generatePrivate(
+                        new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(text.group(1)))),
+                chain);
+    }
+
+    static OwnKey storedKey(byte[] content, char[] password) throws GeneralSecurityException, IOException {
+        KeyStore store = store(content, password);
+        List<OwnKey> found = new ArrayList<>();
+        for (String alias : Collections.list(store.aliases())) {
+            if (store.getKey(alias, password) instanceof PrivateKey key) {
+                found.add(matching(key, x509(List.of(store.getCertificateChain(alias)))));
+            }
+        }
+        if (found.size() != 1) {
+            throw new KeyStoreException("The key store must have one key, but has " + found.size());
+        }
+        return found.get(0);
+    }
+
+    static List<X509Certificate> storedCertificates(byte[] content, char[] password)
+            throws GeneralSecurityException, IOException {
+        KeyStore store = store(content, password);
+        List<Certificate> found = new ArrayList<>();
+        for (String alias : Collections.list(store.aliases())) {
+            if (store.isCertificateEntry(alias)) {
+                found.add(store.getCertificate(alias));
+            }
+        }
+        return x509(found);
+    }
+
+    /** This type reads JKS, too. */
+    private static KeyStore store(byte[] content, char[] password) throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(new ByteArrayInputStream(content), password);
+        return store;
+    }
+
+    private static List<X509Certificate> x509(Collection<? extends Certificate> found) throws CertificateException {
+        if (found.isEmpty()) {
+            throw new CertificateException("A file for certificates or authorities has none");
+        }
+        return found.stream().map(X509Certificate.class::cast).toList();
+    }
+
+    /** Two files are not replaced at once. With a key of another certificate, every handshake would fail. */
+    private static OwnKey matching(PrivateKey key, List<X509Certificate> chain) throws GeneralSecurityException {
+        Signature signature = Signature.getInstance(
+                switch (key.getAlgorithm()) {
+                    case "EC" -> "SHA256withECDSA";
+                    case "RSA" -> "SHA256withRSA";
+                    default -> key.getAlgorithm();
+                });
+        signature.initSign(key);
+        signature.update((byte) 1);
+        byte[] signed = signature.sign();
+        signature.initVerify(chain.get(0).getPublicKey());
+        signature.update((byte) 1);
+        if (!signature.verify(signed)) {
+            throw new KeyException("The key does not belong to the certificate: replace both");
+        }
+        return new OwnKey(key, chain);
+    }
+}

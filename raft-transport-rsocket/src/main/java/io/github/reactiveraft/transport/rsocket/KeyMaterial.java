@@ -1,0 +1,118 @@
+package io.github.reactiveraft.transport.rsocket;
+
+import io.github.reactiveraft.api.RaftException.Denied;
+import io.github.reactiveraft.api.RaftException.Denied.Reason;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Objects;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+import org.jspecify.annotations.Nullable;
+import reactor.netty.tcp.SslProvider;
+
+/** One reading of the TLS files, ready for use. Immutable. */
+final class KeyMaterial {
+
+    /** It has no renegotiation, so a connection keeps the certificates that it began with. */
+    private static final String PROTOCOL = "TLSv1.3";
+    /** What the JDK calls the key exchange of that version. */
+    private static final String AUTH_TYPE = "UNKNOWN";
+
+    private final CertificateChain own;
+    private final List<X509Certificate> authorities;
+    private final X509TrustManager trust;
+    private final SslProvider client;
+    private final @Nullable SslProvider server;
+
+    KeyMaterial(KeyFiles.@Nullable OwnKey key, List<X509Certificate> authorities)
+            throws GeneralSecurityException, IOException {
+        this.own = new CertificateChain(key == null ? List.of() : key.chain());
+        this.authorities = authorities;
+        this.trust = trusting(authorities);
+        SslContextBuilder calling = SslContextBuilder.forClient();
+        this.client = provider(key == null ? calling : calling.keyManager(key.key(), key.chain()));
+        this.server = key == null
+                ? null
+                : provider(SslContextBuilder.forServer(key.key(), key.chain()).clientAuth(ClientAuth.OPTIONAL));
+    }
+
+    private static SslProvider provider(SslContextBuilder builder) throws SSLException {
+        SslContext context = builder.sslProvider(io.netty.handler.ssl.SslProvider.JDK)
+                .protocols(PROTOCOL)
+                .trustManager(new DeferredTrust())
+                .build();
+        return SslProvider.builder().sslContext(context).build();
+    }
+
+    private static X509TrustManager trusting(List<X509Certificate> authorities)
+            throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        for (X509Certificate authority : authorities) {
+            store.setCertificateEntry("authority-" + store.size(), authority);
+        }
+        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+        factory.init(store);
+        return (X509TrustManager) factory.getTrustManagers()[0];
+    }
+
+    CertificateChain own() {
+        return own;
+    }
+
+    List<X509Certificate> authorities() {
+        return authorities;
+    }
+
+    SslProvider client() {
+        return client;
+    }
+
+    SslProvider server() {
+        return Objects.requireNonNull(server, "A member has a key");
+    }
+
+    /** Throws {@link Denied} unless the chain is good now for the side that opens a connection. */
+    void verifyClient(CertificateChain chain) {
+        verify(chain, true);
+    }
+
+    /** Likewise, for the side that accepts it. */
+    void verifyServer(CertificateChain chain) {
+        verify(chain, false);
+    }
+
+    private void verify(CertificateChain chain, boolean isClient) {
+        if (chain.isEmpty()) {
+            throw new Denied(Reason.NO_CREDENTIALS, "A certificate is needed: use Tls.pem or Tls.keyStores");
+        }
+        X509Certificate[] all = chain.certificates().toArray(X509Certificate[]::new);
+        try {
+            chain.first().checkValidity();
+            if (isClient) {
+                trust.checkClientTrusted(all, AUTH_TYPE);
+            } else {
+                trust.checkServerTrusted(all, AUTH_TYPE);
+            }
+        } catch (CertificateExpiredException | CertificateNotYetValidException outdated) {
+            throw new Denied(
+                    Reason.EXPIRED_CERTIFICATE,
+                    chain + " is not valid now (" + outdated.getMessage() + "): renew it, or correct the clock");
+        } catch (CertificateException untrusted) {
+            throw new Denied(
+                    Reason.UNTRUSTED_CERTIFICATE,
+                    chain + " is not trusted: have it signed by a trusted authority, or add its authority ("
+                            + untrusted.getMessage() + ")");
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package io.github.reactiveraft.transport.rsocket;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Where a member or a client has its certificate, its key and the authorities that it trusts. Immutable. The files are
+ * read at the start, and again while it runs: replace them to rotate. See {@code docs/security.md}.
+ *
+ * <p>A member's certificate has the subject alternative name {@code URI:urn:raft:CLUSTER:NODE}. That is checked instead
+ * of host names, so a member can move.
+ */
+public final class Tls {
+
+    private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(2);
+
+    private final List<Path> files;
+    private final Parser parser;
+    private final Duration interval;
+
+    /** Gets the contents of the files, in their order. */
+    private interface Parser {
+        KeyMaterial parse(List<byte[]> contents) throws GeneralSecurityException, IOException;
+    }
+
+    private Tls(List<Path> files, Duration interval, Parser parser) {
+        this.files = files;
+        this.interval = interval;
+        this.parser = parser;
+    }
+
+    /**
+     * From PEM files.
+     *
+     * @param certificate the own certificate, then any intermediate ones
+     * @param key its key: EC, RSA or EdDSA, as PKCS #8 without a password
+     * @param authorities the certificates of one or more authorities
+     */
+    public static Tls pem(Path certificate, Path key, Path authorities) {
+        return new Tls(
+                List.of(certificate, key, authorities),
+                DEFAULT_INTERVAL,
+                contents -> new KeyMaterial(
+                        KeyFiles.pemKey(contents.get(0), contents.get(1)), KeyFiles.pemCertificates(contents.get(2))));
+    }
+
+    /**
+     * From PKCS #12 or JKS files.
+     *
+     * @param keyStore has exactly one key, with the password of the store
+     * @param trustStore has the authorities, as trusted certificates
+     */
+    public static Tls keyStores(Path keyStore, char[] keyPassword, Path trustStore, char[] trustPassword) {
+        char[] forKey = keyPassword.clone();
+        char[] forTrust = trustPassword.clone();
+        return new Tls(
+                List.of(keyStore, trustStore),
+                DEFAULT_INTERVAL,
+                contents -> new KeyMaterial(
+                        KeyFiles.storedKey(contents.get(0), forKey),
+                        KeyFiles.storedCertificates(contents.get(1), forTrust)));
+    }
+
+    /** For a client with a token and no certificate: only the authorities, from a PEM file. */
+    public static Tls trusting(Path authorities) {
+        return new Tls(
+                List.of(authorities),
+                DEFAULT_INTERVAL,
+                contents -> new KeyMaterial(null, KeyFiles.pemCertificates(contents.get(0))));
+    }
+
+    /**
+     * How often the files are read and open connections are checked: 10 ms to 1 h, default 2 s. Changed files are used
+     * when two readings in a row agree.
+     */
+    public Tls checkEvery(Duration time) {
+        if (time.compareTo(Duration.ofMillis(10)) < 0 || time.compareTo(Duration.ofHours(1)) > 0) {
+            throw new IllegalArgumentException("checkEvery takes 10 ms to 1 h, but is " + time);
+        }
+        return new Tls(files, time, parser);
+    }
+
+    Duration interval() {
+        return interval;
+    }
+
+    /** Blocks. */
+    List<byte[]> read() throws IOException {
+        List<byte[]> contents = new ArrayList<>();
+        for (Path file : files) {
+            contents.add(Files.readAllBytes(file));
+        }
+        return contents;
+    }
+
+    KeyMaterial parse(List<byte[]> contents) throws GeneralSecurityException, IOException {
+        return parser.parse(contents);
+    }
+
+    @Override
+    public String toString() {
+        return "TLS files " + files;
+    }
+}

@@ -1,0 +1,51 @@
+package io.github.reactiveraft.transport.rsocket;
+
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException.Denied;
+import io.netty.channel.Channel;
+import io.rsocket.RSocket;
+import io.rsocket.core.RSocketConnector;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/**
+ * Secures outgoing connections.
+ *
+ * @param expected the member that must answer; null if any of the cluster may
+ * @param token of a client, asked for each connection
+ */
+record TlsDialer(
+        TlsWatch watch,
+        Denials denials,
+        String cluster,
+        @Nullable NodeId expected,
+        @Nullable Supplier<String> token) {
+
+    /** Opens one connection with the present key material. */
+    Mono<RSocket> connect(Endpoint endpoint, RSocketConnector connector, FrameClientTransport plain) {
+        if (token != null) {
+            connector.setupPayload(BearerToken.setup(token.get()));
+        }
+        return connector
+                .connect(plain.secured(watch.current().client(), this::verify))
+                .flatMap(Greeting::send)
+                .onErrorMap(error -> failure(endpoint, error));
+    }
+
+    private void verify(Channel channel) {
+        CertificateChain chain = CertificateChain.of(channel);
+        watch.current().verifyServer(chain);
+        chain.requireMember(cluster, expected);
+        watch.keepChecking(channel, () -> watch.current().verifyServer(chain));
+    }
+
+    private Throwable failure(Endpoint endpoint, Throwable error) {
+        if (error instanceof Denied denied) {
+            denials.add(endpoint.toString(), denied);
+            return new DeniedConnection(denied, true);
+        }
+        return Objects.requireNonNullElse(DeniedConnection.in(error), error);
+    }
+}
