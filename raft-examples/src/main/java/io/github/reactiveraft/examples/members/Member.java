@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import reactor.core.publisher.Mono;
 
 /**
@@ -27,6 +28,7 @@ import reactor.core.publisher.Mono;
  * @param snapshots when it takes snapshots
  * @param isJoining whether it waits until a running cluster adds it; then it need not be one of the peers
  * @param refillsEmptyDisks whether members that have lost their data get it from the others
+ * @param security adds TLS to its transport, or nothing
  */
 public record Member(
         String cluster,
@@ -36,14 +38,15 @@ public record Member(
         Path data,
         SnapshotPolicy snapshots,
         boolean isJoining,
-        boolean refillsEmptyDisks) {
+        boolean refillsEmptyDisks,
+        UnaryOperator<RSocketRaftTransport> security) {
 
     /** Shorter than the HTTP server waits, so that its answer can still say that nothing was done. */
     private static final Duration PATIENCE = Duration.ofSeconds(4);
 
     /** A founding member. */
     public Member(String cluster, NodeId id, Address listen, Peers peers, Path data, SnapshotPolicy snapshots) {
-        this(cluster, id, listen, peers, data, snapshots, false, false);
+        this(cluster, id, listen, peers, data, snapshots, false, false, UnaryOperator.identity());
     }
 
     /**
@@ -86,7 +89,8 @@ public record Member(
         Map<NodeId, String> addresses = new TreeMap<>();
         peers.addresses().forEach((peer, address) -> addresses.put(peer, address.toString()));
         return RaftServer.of(machine, settings)
-                .transport(RSocketRaftTransport.listening(listen.toString()).peers(addresses))
+                .transport(security.apply(
+                        RSocketRaftTransport.listening(listen.toString()).peers(addresses)))
                 .directory(data)
                 .start();
     }

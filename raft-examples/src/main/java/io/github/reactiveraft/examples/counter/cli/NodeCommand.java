@@ -7,6 +7,8 @@ import io.github.reactiveraft.examples.members.Address;
 import io.github.reactiveraft.examples.members.Member;
 import io.github.reactiveraft.examples.members.Nodes;
 import io.github.reactiveraft.examples.members.Peers;
+import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
+import io.github.reactiveraft.transport.rsocket.Tls;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.function.Function;
@@ -94,6 +96,23 @@ final class NodeCommand extends RunCommand {
                     + " ${DEFAULT-VALUE}). A tenth as many entries are kept for nodes that are slightly behind.")
     private long snapshotEntries;
 
+    @Option(
+            names = "--tls",
+            paramLabel = "DIR",
+            description = "Use mutual TLS on --listen, with cert.pem, key.pem and ca.pem from this directory. Replace"
+                    + " the files to rotate them. HTTP stays plain.")
+    private @Nullable Path tls;
+
+    @Option(
+            names = "--unsafe-connect-plain",
+            description = "With --tls, as a running cluster's first step: still open and accept plain connections.")
+    private boolean connectsPlain;
+
+    @Option(
+            names = "--unsafe-accept-plain",
+            description = "With --tls, as the second step: still accept plain connections.")
+    private boolean acceptsPlain;
+
     @Override
     Mono<CounterService> start() {
         return CounterService.node(member(), given(http));
@@ -107,6 +126,9 @@ final class NodeCommand extends RunCommand {
         if (given(listen).port() == 0) {
             throw wrong("--listen needs a port that the others know, not 0");
         }
+        if (tls == null && (connectsPlain || acceptsPlain)) {
+            throw wrong((connectsPlain ? "--unsafe-connect-plain" : "--unsafe-accept-plain") + " needs --tls");
+        }
         return new Member(
                 given(cluster).value(),
                 given(id),
@@ -115,7 +137,20 @@ final class NodeCommand extends RunCommand {
                 given(data),
                 snapshots(),
                 isJoining,
-                refillsEmptyDisks);
+                refillsEmptyDisks,
+                this::secured);
+    }
+
+    private RSocketRaftTransport secured(RSocketRaftTransport plain) {
+        if (tls == null) {
+            return plain;
+        }
+        RSocketRaftTransport secured =
+                plain.tls(Tls.pem(tls.resolve("cert.pem"), tls.resolve("key.pem"), tls.resolve("ca.pem")));
+        if (connectsPlain) {
+            return secured.unsafeConnectPlain();
+        }
+        return acceptsPlain ? secured.unsafeAcceptPlain() : secured;
     }
 
     private SnapshotPolicy snapshots() {
