@@ -1,0 +1,70 @@
+package io.github.reactiveraft.examples.counter.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException.Denied;
+import io.github.reactiveraft.examples.counter.CounterStateMachine;
+import io.github.reactiveraft.examples.members.FreePorts;
+import io.github.reactiveraft.examples.security.Guide;
+import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+import reactor.core.publisher.Mono;
+
+class NodeTlsTest {
+
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    private final String address = "127.0.0.1:" + FreePorts.after(17_750, 1).get(0);
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    private Mono<CounterService> node(String... more) {
+        List<String> options = new ArrayList<>(List.of(more));
+        options.addAll(List.of(
+                "--id=n1",
+                "--cluster=tally",
+                "--http=127.0.0.1:0",
+                "--listen=" + address,
+                "--peers=n1=" + address,
+                "--data=" + directory.resolve("data")));
+        return CommandLine.populateCommand(new NodeCommand(), options.toArray(String[]::new))
+                .start();
+    }
+
+    private @Nullable Members askedPlain(Mono<CounterService> node) {
+        var client = RSocketRaftClient.of(new CounterStateMachine(), "tally")
+                .seeds(address)
+                .connect();
+        return Mono.usingWhen(
+                        node,
+                        running -> Mono.usingWhen(client, RaftClient::members, RaftClient::close),
+                        CounterService::close)
+                .block(LIMIT);
+    }
+
+    @Test
+    void plainClientsAreServedOnlyOnTheWayToTls() throws IOException {
+        String tls = "--tls=" + Guide.in(directory).directory().resolve("n1");
+
+        assertThat(askedPlain(node(tls, "--unsafe-connect-plain"))).hasToString("[n1]");
+        assertThat(askedPlain(node(tls, "--unsafe-accept-plain"))).hasToString("[n1]");
+        assertThatThrownBy(() -> askedPlain(node(tls))).isInstanceOf(Denied.class);
+    }
+
+    @Test
+    void stepsNeedTheFiles() {
+        assertThatThrownBy(() -> node("--unsafe-accept-plain")).hasMessageContaining("needs --tls");
+    }
+}
