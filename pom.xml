@@ -31,6 +31,7 @@
         <module>raft-api</module>
         <module>raft-core</module>
         <module>raft-transport-rsocket</module>
+        <module>raft-micrometer</module>
         <module>raft-examples</module>
     </modules>
 
@@ -46,6 +47,7 @@
 
         <!-- On the class path of users. -->
         <jspecify.version>1.0.1</jspecify.version>
+        <micrometer.version>1.17.3</micrometer.version>
         <!-- Newer versions of Netty lack some of the classifier jars that reactor-netty needs. -->
         <netty.version>4.2.18.Final</netty.version>
         <reactor.version>2025.0.8</reactor.version>
@@ -130,6 +132,13 @@
                 <scope>import</scope>
             </dependency>
             <dependency>
+                <groupId>io.micrometer</groupId>
+                <artifactId>micrometer-bom</artifactId>
+                <version>${micrometer.version}</version>
+                <type>pom</type>
+                <scope>import</scope>
+            </dependency>
+            <dependency>
                 <groupId>org.junit</groupId>
                 <artifactId>junit-bom</artifactId>
                 <version>${junit.version}</version>
@@ -157,6 +166,11 @@
             <dependency>
                 <groupId>io.github.reactiveraft</groupId>
                 <artifactId>raft-transport-rsocket</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.github.reactiveraft</groupId>
+                <artifactId>raft-micrometer</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

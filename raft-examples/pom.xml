@@ -26,6 +26,14 @@
             <artifactId>raft-transport-rsocket</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-micrometer</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.micrometer</groupId>
+            <artifactId>micrometer-registry-prometheus</artifactId>
+        </dependency>
+        <dependency>
             <groupId>io.projectreactor.netty</groupId>
             <artifactId>reactor-netty-http</artifactId>
         </dependency>

@@ -1,0 +1,29 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+    <parent>
+        <groupId>io.github.reactiveraft</groupId>
+        <artifactId>raft-parent</artifactId>
+        <version>0.1.0-SNAPSHOT</version>
+    </parent>
+
+    <artifactId>raft-micrometer</artifactId>
+
+    <name>Reactive Raft: Micrometer</name>
+    <description>The meters of a node, for Micrometer.</description>
+
+    <properties>
+        <module.name>io.github.reactiveraft.micrometer</module.name>
+    </properties>
+
+    <dependencies>
+        <dependency>
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-api</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.micrometer</groupId>
+            <artifactId>micrometer-core</artifactId>
+        </dependency>
+    </dependencies>
+</project>
