@@ -1,6 +1,7 @@
 package io.github.reactiveraft.api;
 
 import java.util.List;
+import java.util.Optional;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -137,6 +138,26 @@ public interface RaftNode<C, Q, R> extends RaftClient<C, Q, R> {
     @Override
     default Mono<Diagnosis> diagnose() {
         return Mono.defer(this::cluster).onErrorComplete().then(Mono.fromSupplier(this::diagnosis));
+    }
+
+    /**
+     * Whether the node is ready and live, and why. It is ready when it has a leader, has applied what that had
+     * committed a moment ago, and counts for a majority, unless it is meant to be a learner. Callable on any thread,
+     * even if the node's own is blocked; never blocks, and asks nobody.
+     *
+     * <p>This default, for implementations other than the framework's own, is never ready.
+     */
+    default Health health() {
+        return Health.of(status());
+    }
+
+    /**
+     * Measures the node from now on, until the result is disposed. The module raft-micrometer makes meters of this.
+     *
+     * @return empty only for implementations other than the framework's own
+     */
+    default Optional<NodeMetrics> measure(NodeMetrics.Listener listener) {
+        return Optional.empty();
     }
 
     /**

@@ -151,4 +151,8 @@ public final class Replica<C, R> {
             }
         }
     }
+
+    public int sessionCount() {
+        return sessions.count();
+    }
 }

@@ -2,11 +2,13 @@ package io.github.reactiveraft.core.runtime;
 
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.Health;
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.MemberStatus;
 import io.github.reactiveraft.api.MemberStep;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.NodeMetrics;
 import io.github.reactiveraft.api.PlannedStep;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
@@ -21,6 +23,7 @@ import io.github.reactiveraft.core.runtime.client.ClientFrontend;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.node.NodeRuntime;
 import java.util.List;
+import java.util.Optional;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -51,7 +54,7 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
 
     @Override
     public Mono<R> submit(C command) {
-        return frontend.submit(command);
+        return runtime.meters().guardedRequest(frontend.submit(command));
     }
 
     @Override
@@ -61,7 +64,7 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
 
     @Override
     public Mono<R> read(Q query, ReadMode mode) {
-        return UserCodeGuard.around(frontend.reads().read(query, mode));
+        return UserCodeGuard.around(runtime.meters().read(frontend.reads().read(query, mode)));
     }
 
     @Override
@@ -97,6 +100,16 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
     @Override
     public Flux<LeaderChange> leaders() {
         return UserCodeGuard.around(runtime.publisher().leaders());
+    }
+
+    @Override
+    public Health health() {
+        return runtime.health();
+    }
+
+    @Override
+    public Optional<NodeMetrics> measure(NodeMetrics.Listener listener) {
+        return Optional.of(runtime.measure(listener));
     }
 
     @Override

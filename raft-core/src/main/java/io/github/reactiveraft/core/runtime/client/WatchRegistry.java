@@ -29,6 +29,7 @@ public final class WatchRegistry<R> {
     private final Mono<Void> caughtUp;
     private final Set<WatchCursor<R>> cursors = new LinkedHashSet<>();
     private @Nullable RaftException closed;
+    private volatile int cursorCount;
     /** Read on any thread, by watches that begin with the next change. */
     private volatile long lastApplied;
 
@@ -91,9 +92,20 @@ public final class WatchRegistry<R> {
             WatchCursor<R> cursor = new WatchCursor<>(ring, loop, sink, fromIndex);
             cursor.skip(seenCount);
             cursors.add(cursor);
-            sink.onDispose(() -> loop.execute(() -> cursors.remove(cursor)));
+            cursorCount = cursors.size();
+            sink.onDispose(() -> loop.execute(() -> leave(cursor)));
             sink.onRequest(count -> cursor.requested());
         }
+    }
+
+    private void leave(WatchCursor<R> cursor) {
+        cursors.remove(cursor);
+        cursorCount = cursors.size();
+    }
+
+    /** How many watch; from any thread. */
+    public int count() {
+        return cursorCount;
     }
 
     /** An entry was applied, and emitted these changes or none; on the loop only. */

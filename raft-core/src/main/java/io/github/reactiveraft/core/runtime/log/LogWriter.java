@@ -1,5 +1,7 @@
 package io.github.reactiveraft.core.runtime.log;
 
+import io.github.reactiveraft.api.NodeMetrics.Backlog;
+import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.SnapshotAdoption;
 import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.LogWrite;
@@ -7,11 +9,13 @@ import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.protocol.Effect.Persist;
 import io.github.reactiveraft.core.runtime.IoLane;
 import io.github.reactiveraft.core.runtime.loop.DrainLoop;
+import io.github.reactiveraft.core.runtime.loop.Stopwatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -36,6 +40,8 @@ public final class LogWriter {
     private final Consumer<StorageException> onFull;
     private final Queue<Persist> queue = new ConcurrentLinkedQueue<>();
     private final DrainLoop drain = new DrainLoop();
+    private Stopwatch stopwatch = Stopwatch.NONE;
+    private volatile List<Persist> writing = List.of();
 
     /**
      * @param loop measures the pause between two attempts
@@ -46,6 +52,21 @@ public final class LogWriter {
         this.io = io;
         this.loop = loop;
         this.onFull = onFull;
+    }
+
+    /** Times each group; call it before {@link #durable}. */
+    public void timeWith(Stopwatch groups) {
+        stopwatch = groups;
+    }
+
+    /** The entries that are queued or being written; from any thread. */
+    public Backlog backlog() {
+        List<EntryBatch> all = Stream.concat(writing.stream(), queue.stream())
+                .map(Persist::entries)
+                .toList();
+        return new Backlog(
+                all.stream().mapToLong(EntryBatch::count).sum(),
+                all.stream().mapToLong(EntryBatch::byteCount).sum());
     }
 
     /** Queues a write; on the loop only. */
@@ -64,12 +85,14 @@ public final class LogWriter {
         if (group.isEmpty()) {
             return Flux.empty();
         }
+        writing = group;
         List<LogWrite> writes = group.stream().map(LogWriter::toWrite).toList();
         return io.untilThereIsRoom(
-                        () -> {
+                        () -> stopwatch.time(() -> {
                             storage.write(writes);
+                            writing = List.of();
                             return group;
-                        },
+                        }),
                         loop,
                         onFull)
                 .flux()

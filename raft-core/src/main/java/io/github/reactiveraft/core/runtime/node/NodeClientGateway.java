@@ -23,6 +23,7 @@ import io.github.reactiveraft.core.runtime.client.WatchRegistry;
 import io.github.reactiveraft.core.runtime.diagnosis.NodeDiagnosis;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.member.MembershipRequests;
+import io.github.reactiveraft.core.runtime.monitor.NodeMeters;
 import io.github.reactiveraft.core.runtime.peer.ClusterSurvey;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
     private final StatusPublisher publisher;
     private final PayloadCodec payloads;
     private final Cluster cluster;
+    private final NodeMeters meters;
     private final Sinks.Many<Members> knownMembers = Sinks.many().replay().latest();
 
     /** What answers questions about the members. */
@@ -50,6 +52,7 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
             WatchRegistry<R> watches,
             StatusPublisher publisher,
             int entryBytes,
+            NodeMeters meters,
             Cluster cluster) {
         this.machine = machine;
         this.frontend = frontend;
@@ -57,23 +60,24 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
         this.publisher = publisher;
         this.payloads = new PayloadCodec(entryBytes);
         this.cluster = cluster;
+        this.meters = meters;
     }
 
     @Override
     public Mono<Long> openSession() {
-        return UserCodeGuard.around(Mono.defer(frontend::openSession));
+        return UserCodeGuard.around(meters.request(Mono.defer(frontend::openSession)));
     }
 
     @Override
     public Mono<Bytes> submit(@Nullable Ticket ticket, Bytes command) {
-        return UserCodeGuard.around(Mono.defer(() -> frontend.submit(ticket, command)));
+        return UserCodeGuard.around(meters.request(Mono.defer(() -> frontend.submit(ticket, command))));
     }
 
     @Override
     public Mono<Bytes> read(Bytes query, ReadMode mode) {
-        return UserCodeGuard.around(
-                Mono.defer(() -> frontend.reads().readOnce(payloads.decode(machine::queryCodec, query), mode))
-                        .map(answer -> payloads.encode(machine::resultCodec, answer)));
+        return UserCodeGuard.around(meters.read(
+                        Mono.defer(() -> frontend.reads().readOnce(payloads.decode(machine::queryCodec, query), mode)))
+                .map(answer -> payloads.encode(machine::resultCodec, answer)));
     }
 
     @Override

@@ -2,7 +2,9 @@ package io.github.reactiveraft.core.runtime.node;
 
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
+import io.github.reactiveraft.api.Health;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.NodeMetrics;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.StateMachine;
@@ -36,6 +38,9 @@ import io.github.reactiveraft.core.runtime.member.MembershipAnswers;
 import io.github.reactiveraft.core.runtime.member.MembershipProposer;
 import io.github.reactiveraft.core.runtime.member.MembershipRequests;
 import io.github.reactiveraft.core.runtime.member.MembershipUpkeep;
+import io.github.reactiveraft.core.runtime.monitor.Measurement;
+import io.github.reactiveraft.core.runtime.monitor.NodeHealth;
+import io.github.reactiveraft.core.runtime.monitor.NodeMeters;
 import io.github.reactiveraft.core.runtime.peer.ClusterSurvey;
 import io.github.reactiveraft.core.runtime.peer.IdentityChecks;
 import io.github.reactiveraft.core.runtime.peer.LogRepair;
@@ -79,6 +84,8 @@ public final class NodeRuntime<C, Q, R> {
     private final MembershipRequests memberships;
     private final ClusterSurvey survey;
     private final NodeDiagnosis diagnosis;
+    private final NodeHealth health;
+    private final NodeMeters meters;
     private final NodeClientGateway<C, Q, R> clients;
     private final WatchRegistry<R> watches;
     private final SnapshotCatalog snapshots;
@@ -97,7 +104,9 @@ public final class NodeRuntime<C, Q, R> {
         EntryTimestamps logClock = new EntryTimestamps(parts, recovered.lastTimestamp());
         peers = new PeerClients(parts, this::view, this::heard);
         InboundContacts contacts = new InboundContacts(parts, peers, logClock);
-        loop = new RaftLoop(new RaftCore(self, recovered), parts.loop(), contacts);
+        health = new NodeHealth(parts, recovered.incarnation(), contacts);
+        meters = new NodeMeters(parts, health);
+        loop = new RaftLoop(new RaftCore(self, recovered), parts.loop(), meters);
         disk = new DiskHealth(parts);
         writer = new LogWriter(
                 parts.storage(), new IoLane(parts.io()), parts.loop(), cause -> loop.execute(() -> full(cause)));
@@ -131,6 +140,7 @@ public final class NodeRuntime<C, Q, R> {
                 watches,
                 publisher,
                 settings.limits().entryBytes(),
+                meters,
                 new NodeClientGateway.Cluster(memberships.once(), survey, diagnosis));
         RequestRouter router = new RequestRouter(
                 loop,
@@ -140,6 +150,7 @@ public final class NodeRuntime<C, Q, R> {
                 snapshots,
                 new RepairEntrySource(parts, loop::view, log),
                 digests,
+                meters,
                 clients);
         rpcs = new InboundRpcs(loop, publisher, identityChecks.founding(), router);
         effects = new EffectRunner(parts, loop, log, writer, disk, rpcs, roles, frontend, applier, taker, fetcher);
@@ -198,6 +209,8 @@ public final class NodeRuntime<C, Q, R> {
     }
 
     private void run() {
+        writer.timeWith(meters.stopwatch(NodeMetrics.Listener::synced));
+        applier.timeWith(meters.stopwatch(NodeMetrics.Listener::applied));
         loop.follow(writer.durable(), effects::durable);
         loop.follow(loop.views(), publisher::stepped);
         loop.follow(loop.views().distinctUntilChanged(RaftView::memberships), this::locate);
@@ -255,6 +268,7 @@ public final class NodeRuntime<C, Q, R> {
         }
         taker.applied(slice);
         frontend.reads().waiters().applied(applier.lastApplied());
+        health.applied(applier.lastApplied(), loop.view());
         publisher.applied(applier.lastApplied());
     }
 
@@ -341,5 +355,17 @@ public final class NodeRuntime<C, Q, R> {
 
     public NodeDiagnosis diagnosis() {
         return diagnosis;
+    }
+
+    public Health health() {
+        return health.conclude(publisher.status(), loop.view(), diagnosis.diagnose(), disk.sinceCheck());
+    }
+
+    public NodeMeters meters() {
+        return meters;
+    }
+
+    public NodeMetrics measure(NodeMetrics.Listener listener) {
+        return new Measurement(new Measurement.Sources(meters, health, loop, writer, applier, watches), listener);
     }
 }

@@ -12,6 +12,7 @@ import io.github.reactiveraft.api.spi.RequestHandler;
 import io.github.reactiveraft.core.runtime.client.ClientFrontend;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.member.MembershipAnswers;
+import io.github.reactiveraft.core.runtime.monitor.NodeMeters;
 import io.github.reactiveraft.core.runtime.peer.RepairEntrySource;
 import io.github.reactiveraft.core.runtime.role.RoleFlows;
 import io.github.reactiveraft.core.runtime.state.SnapshotCatalog;
@@ -27,6 +28,7 @@ record RequestRouter(
         SnapshotCatalog snapshots,
         RepairEntrySource repairSource,
         StateDigests<?> digests,
+        NodeMeters meters,
         ClientGateway clients)
         implements RequestHandler {
 
@@ -39,7 +41,7 @@ record RequestRouter(
             };
         }
         if (request instanceof FetchSnapshot fetch) {
-            return snapshots.piece(fetch);
+            return snapshots.piece(fetch).doOnNext(meters::fetchAnswered);
         }
         if (request instanceof GetEntries wanted) {
             return repairSource.answer(wanted);

@@ -8,6 +8,7 @@ import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.log.LogCache;
 import io.github.reactiveraft.core.runtime.loop.DrainLoop;
+import io.github.reactiveraft.core.runtime.loop.Stopwatch;
 import java.time.Duration;
 import java.util.function.ObjLongConsumer;
 import reactor.core.publisher.Flux;
@@ -33,6 +34,8 @@ public final class Applier<C, R> {
     private EntryBatch loaded = EntryBatch.empty();
     private long commitIndex;
     private long lastApplied;
+    private Stopwatch stopwatch = Stopwatch.NONE;
+    private volatile int sessionCount;
     /** The last index of a snapshot that replaces the log: entries before it are not looked for. */
     private long resetIndex;
 
@@ -67,6 +70,16 @@ public final class Applier<C, R> {
         }
     }
 
+    /** Times each slice; call it before {@link #applied}. */
+    public void timeWith(Stopwatch slices) {
+        stopwatch = slices;
+    }
+
+    /** The sessions in the state after the latest slice; from any thread. */
+    public int sessionCount() {
+        return sessionCount;
+    }
+
     public long lastApplied() {
         return lastApplied;
     }
@@ -90,7 +103,7 @@ public final class Applier<C, R> {
 
     /** Applies entries, and emits each slice. Fails if the log cannot be read or the state machine throws. */
     public Flux<Slice> applied() {
-        return drain.rounds(this::slice, this::hasMore);
+        return drain.rounds(this::slice, this::hasMore).doOnNext(slice -> sessionCount = replica.sessionCount());
     }
 
     private boolean hasMore() {
@@ -105,7 +118,7 @@ public final class Applier<C, R> {
         if (!hasMore()) {
             return Mono.empty();
         }
-        return available().map(this::apply);
+        return available().map(entries -> stopwatch.time(() -> apply(entries)));
     }
 
     private Slice restored(SnapshotMeta snapshot) {

@@ -1,0 +1,146 @@
+package io.github.reactiveraft.core.runtime.monitor;
+
+import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.Health;
+import io.github.reactiveraft.api.Health.Readiness;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.StorageHealth;
+import io.github.reactiveraft.api.model.Incarnation;
+import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.core.protocol.Effect;
+import io.github.reactiveraft.core.protocol.Event;
+import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.StepObserver;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Concludes readiness and liveness from the steps that a node takes anyway (ADR 0027). Written on the loop, read on any
+ * thread.
+ */
+public final class NodeHealth implements StepObserver {
+
+    /** Longer than pauses that end by themselves, because a restart costs more than they do. */
+    private static final Duration DEAD_AFTER = Duration.ofSeconds(30);
+
+    private final NodeId self;
+    private final long data;
+    private final Duration timeout;
+    private final QuorumContact contact;
+    private final CatchUp catchUp;
+    private final StepObserver next;
+
+    /** @param next sees every step, too */
+    public NodeHealth(NodeParts parts, Incarnation incarnation, StepObserver next) {
+        this.self = parts.self();
+        this.data = incarnation.drawn();
+        this.timeout = parts.timing().electionTimeoutMax();
+        this.contact = new QuorumContact(parts.time());
+        this.catchUp = new CatchUp(parts);
+        this.next = next;
+    }
+
+    @Override
+    public void onStep(Event event, List<Effect> effects, RaftView view) {
+        if (view.role() == Role.LEADER) {
+            contact.leading(event, view);
+            catchUp.told(view.commitIndex(), view);
+        } else if (event instanceof Event.AppendReceived append
+                && isLeader(append.from().node(), append.request().term(), view)) {
+            contact.leaderHeard();
+            catchUp.told(append.request().commitIndex(), view);
+        } else if (event instanceof Event.InstallReceived install
+                && isLeader(install.from().node(), install.request().term(), view)) {
+            contact.leaderHeard();
+            catchUp.committedAtLeast(install.request().snapshot().index());
+        }
+        next.onStep(event, effects, view);
+    }
+
+    private static boolean isLeader(NodeId node, long term, RaftView view) {
+        return term == view.term() && node.equals(view.leader());
+    }
+
+    /** The state has reached an index. */
+    public void applied(long index, RaftView view) {
+        catchUp.applied(index, view);
+    }
+
+    long applyLag() {
+        return catchUp.lag();
+    }
+
+    Duration quorumSilence(RaftView view) {
+        return contact.silence(view);
+    }
+
+    /**
+     * The health at this moment.
+     *
+     * @param diagnosis only gives the reason: it also names troubles of others, which must not make this node unready
+     * @param idle the time since the loop last ran a task that is due twice in an election timeout
+     */
+    public Health conclude(RaftStatus status, RaftView view, Diagnosis diagnosis, Duration idle) {
+        if (status.hasEnded()) {
+            return new Health(Readiness.STOPPED, false, diagnosis.sentence());
+        }
+        if (idle.compareTo(timeout) > 0) {
+            return new Health(
+                    Readiness.DEGRADED,
+                    idle.compareTo(DEAD_AFTER) < 0,
+                    self + " has done nothing for " + idle.toMillis()
+                            + " ms: look in a thread dump for what blocks it");
+        }
+        if (status.problem().isPresent()) {
+            return live(
+                    Readiness.DEGRADED, String.valueOf(status.problem().get().getMessage()));
+        }
+        if (status.storage() != StorageHealth.OK) {
+            return live(Readiness.DEGRADED, diagnosis.sentence());
+        }
+        if (!contact.wasLed() || view.leader() == null || contact.silence(view).compareTo(timeout) > 0) {
+            return live(
+                    contact.wasLed() ? Readiness.DEGRADED : Readiness.STARTING,
+                    diagnosis.isHealthy()
+                            ? self + " has had no sign of a majority lately: wait a moment"
+                            : diagnosis.sentence());
+        }
+        return withLeader(view, diagnosis);
+    }
+
+    private Health withLeader(RaftView view, Diagnosis diagnosis) {
+        if (!catchUp.isRecent(view)) {
+            long lag = catchUp.lag();
+            return live(
+                    Readiness.CATCHING_UP,
+                    self
+                            + (lag == 0
+                                    ? " waits to learn what is committed"
+                                    : " is behind, with entries to apply: " + lag));
+        }
+        if (!view.membership().hasMember(self)) {
+            return live(Readiness.DEGRADED, self + " is no member of the cluster: add it, or stop it");
+        }
+        // The latest membership may still be lost with its leader.
+        if (!counts(view.membership()) || !counts(view.memberships().at(view.commitIndex()))) {
+            return live(
+                    Readiness.CATCHING_UP,
+                    self + " has the log, but does not count yet: the members are being changed");
+        }
+        return live(Readiness.READY, diagnosis.sentence());
+    }
+
+    /** While two sets of voters decide, one that is only in the new set cannot stand in for a member that stops. */
+    private boolean counts(Membership members) {
+        boolean votes = (members.isJoint() ? members.outgoing() : members.voters()).contains(self);
+        boolean hasItsData = members.dataOf(self) == 0 || members.dataOf(self) == data;
+        return members.hasMember(self) && hasItsData && (votes || !members.end().hasVoter(self));
+    }
+
+    private static Health live(Readiness readiness, String reason) {
+        return new Health(readiness, true, reason);
+    }
+}
