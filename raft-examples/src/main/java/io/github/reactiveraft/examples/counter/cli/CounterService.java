@@ -11,7 +11,11 @@ import io.github.reactiveraft.examples.members.Member;
 import io.github.reactiveraft.examples.members.Nodes;
 import io.github.reactiveraft.examples.members.Running;
 import io.github.reactiveraft.examples.members.StartFailure;
+import io.github.reactiveraft.micrometer.RaftMetrics;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.List;
 import reactor.core.publisher.Mono;
 
@@ -27,8 +31,11 @@ record CounterService(Running nodes, RaftClient<Long, CounterQuery, CounterResul
     /** One node, with an HTTP server that uses the node directly, without a connection. */
     static Mono<CounterService> node(Member member, Address http) {
         CounterDoor door = CounterDoor.listening(http.host(), http.port());
+        PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         return Nodes.start(List.of(member), CounterStateMachine::new)
-                .flatMap(nodes -> opened(nodes, nodes.first(), door.open(nodes.first()), http));
+                .doOnNext(nodes ->
+                        new RaftMetrics(nodes.first(), Tags.of("raft_cluster", member.cluster())).bindTo(registry))
+                .flatMap(nodes -> opened(nodes, nodes.first(), door.openMonitored(nodes.first(), registry), http));
     }
 
     /**

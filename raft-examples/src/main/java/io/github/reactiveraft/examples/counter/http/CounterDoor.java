@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.examples.counter.CounterQuery;
 import io.github.reactiveraft.examples.counter.CounterResult;
 import io.github.reactiveraft.examples.members.NodeSwitches;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -66,7 +67,18 @@ public final class CounterDoor {
      * @param node to be closed by the caller
      */
     public Mono<Open> open(RaftNode<Long, CounterQuery, CounterResult> node) {
-        return open(node, (routes, requests) -> {
+        return open(node, routesOf(node));
+    }
+
+    /** Like {@link #open(RaftNode)}; also serves the node's health, and the meters of a registry. */
+    public Mono<Open> openMonitored(
+            RaftNode<Long, CounterQuery, CounterResult> node, PrometheusMeterRegistry registry) {
+        return open(node, routesOf(node).andThen((routes, requests) -> new MonitoringRoutes(node, registry, requests)
+                .addTo(routes)));
+    }
+
+    private static BiConsumer<HttpServerRoutes, Requests> routesOf(RaftNode<Long, CounterQuery, CounterResult> node) {
+        return (routes, requests) -> {
             ClusterMembers members = new ClusterMembers(() -> Optional.of(node), requests.lane());
             // The diagnosis comes last: the members' answers are a part of what the node concludes from.
             Mono<Json.Cluster> cluster = Mono.zip(
@@ -75,7 +87,7 @@ public final class CounterDoor {
                     (statuses, votes) -> Json.Cluster.of(statuses, Optional.of(node.diagnosis()), votes));
             new ClusterRoutes(cluster, requests).addTo(routes);
             new MemberRoutes(members, requests).addTo(routes);
-        });
+        };
     }
 
     /**

@@ -1,0 +1,78 @@
+# promtool test rules alerts-test.yml
+# Each alert is quiet for 20 good minutes, and fires in the bad ones that follow.
+rule_files: [alerts.yml]
+tests:
+  - interval: 1m
+    input_series:
+      - series: raft_leader{raft_cluster="c",node="n1"}
+        values: 1x20 0x20
+    alert_rule_test:
+      - {alertname: RaftNoLeader, eval_time: 20m, exp_alerts: []}
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="RaftNoLeader",alertstate="firing"})
+        eval_time: 35m
+        exp_samples: [{labels: "{}", value: 1}]
+  - interval: 1m
+    input_series:
+      - series: raft_leader{raft_cluster="c",node="n1"}
+        values: 1x20 stale
+    alert_rule_test:
+      - {alertname: RaftMemberMissing, eval_time: 20m, exp_alerts: []}
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="RaftMemberMissing",alertstate="firing"})
+        eval_time: 35m
+        exp_samples: [{labels: "{}", value: 1}]
+  - interval: 1m
+    input_series:
+      - series: raft_leader{raft_cluster="c",node="n1"}
+        values: 1x20 stale
+    alert_rule_test:
+      - {alertname: RaftClusterMissing, eval_time: 20m, exp_alerts: []}
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="RaftClusterMissing",alertstate="firing"})
+        eval_time: 35m
+        exp_samples: [{labels: "{}", value: 1}]
+  - interval: 1m
+    input_series:
+      - series: raft_readiness{raft_cluster="c",node="n1",state="ready"}
+        values: 1x20 0x20
+    alert_rule_test:
+      - {alertname: RaftMemberNotReady, eval_time: 20m, exp_alerts: []}
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="RaftMemberNotReady",alertstate="firing"})
+        eval_time: 35m
+        exp_samples: [{labels: "{}", value: 1}]
+  - interval: 1m
+    input_series:
+      - series: raft_elections_total{raft_cluster="c",node="n1"}
+        values: 1x20 2+1x20
+    alert_rule_test:
+      - {alertname: RaftFrequentElections, eval_time: 20m, exp_alerts: []}
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="RaftFrequentElections",alertstate="firing"})
+        eval_time: 35m
+        exp_samples: [{labels: "{}", value: 1}]
+  - interval: 1m
+    input_series:
+      - series: raft_sync_seconds_bucket{raft_cluster="c",node="n1",le="0.25"}
+        values: 0+9x20 180x20
+      - series: raft_sync_seconds_bucket{raft_cluster="c",node="n1",le="0.5"}
+        values: 0+9x41
+      - series: raft_sync_seconds_bucket{raft_cluster="c",node="n1",le="+Inf"}
+        values: 0+9x41
+    alert_rule_test:
+      - {alertname: RaftSlowDisk, eval_time: 20m, exp_alerts: []}
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="RaftSlowDisk",alertstate="firing"})
+        eval_time: 35m
+        exp_samples: [{labels: "{}", value: 1}]
+  - interval: 1m
+    input_series:
+      - series: raft_refusals_total{raft_cluster="c",node="n1",reason="overloaded"}
+        values: 0x20 1+9x20
+    alert_rule_test:
+      - {alertname: RaftOverloaded, eval_time: 20m, exp_alerts: []}
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="RaftOverloaded",alertstate="firing"})
+        eval_time: 35m
+        exp_samples: [{labels: "{}", value: 1}]

@@ -1,0 +1,46 @@
+# Alerting rules for Prometheus. They need the labels node and raft_cluster; see docs/monitoring.md.
+groups:
+  - name: raft
+    rules:
+      - alert: RaftNoLeader
+        expr: max by (raft_cluster) (raft_leader) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.raft_cluster }} has no leader: ask a member for its diagnosis"
+      - alert: RaftMemberMissing
+        expr: group by (raft_cluster, node) (last_over_time(raft_leader[1h])) unless on (raft_cluster, node) raft_leader
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} reports no more: start it, unless it was removed"
+      - alert: RaftClusterMissing
+        expr: group by (raft_cluster) (last_over_time(raft_leader[1d])) unless on (raft_cluster) raft_leader
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "No member of {{ $labels.raft_cluster }} reports: start them, or check the scraping"
+      - alert: RaftMemberNotReady
+        expr: raft_readiness{state="ready"} == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} is not ready: its health says why"
+      - alert: RaftFrequentElections
+        expr: sum by (raft_cluster) (increase(raft_elections_total[15m])) > 5
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.raft_cluster }} elects often: look for pauses, slow disks and lost packets"
+      - alert: RaftSlowDisk
+        expr: histogram_quantile(0.99, rate(raft_sync_seconds_bucket[5m])) > 0.25
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} syncs slowly: check its disk, and what else uses it"
+      - alert: RaftOverloaded
+        expr: rate(raft_refusals_total{reason="overloaded"}[2m]) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} refuses requests: send less at a time, or find what is slow"

@@ -1,0 +1,57 @@
+package io.github.reactiveraft.examples.counter.http;
+
+import io.github.reactiveraft.api.Health;
+import io.github.reactiveraft.api.RaftNode;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import reactor.core.publisher.Mono;
+import reactor.netty.http.server.HttpServerRoutes;
+
+/**
+ * The routes for probes and for Prometheus. They wait for nothing, so they answer while the node's thread is blocked.
+ */
+final class MonitoringRoutes {
+
+    private static final Map<String, String> METRICS_HEADERS =
+            Map.of("content-type", "text/plain; version=0.0.4; charset=utf-8", "cache-control", "no-store");
+
+    private final RaftNode<?, ?, ?> node;
+    private final PrometheusMeterRegistry registry;
+    private final Requests requests;
+
+    record Probed(String readiness, boolean live, String reason) {}
+
+    MonitoringRoutes(RaftNode<?, ?, ?> node, PrometheusMeterRegistry registry, Requests requests) {
+        this.node = node;
+        this.registry = registry;
+        this.requests = requests;
+    }
+
+    void addTo(HttpServerRoutes routes) {
+        add(routes, "/health/ready", () -> probe(Health::isReady));
+        add(routes, "/health/live", () -> probe(Health::isLive));
+        add(
+                routes,
+                "/metrics",
+                () -> new WholeAnswer(200, METRICS_HEADERS, registry.scrape().getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private void add(HttpServerRoutes routes, String path, Supplier<Answer> answer) {
+        requests.getAndHead(routes, path, query -> {
+            query.requireNone();
+            return Mono.fromSupplier(answer);
+        });
+        requests.wrongMethod(routes, path, "GET, HEAD");
+    }
+
+    private Answer probe(Predicate<Health> passes) {
+        Health health = node.health();
+        String readiness = health.readiness().name().toLowerCase(Locale.ROOT);
+        return WholeAnswer.json(
+                passes.test(health) ? 200 : 503, new Probed(readiness, health.isLive(), health.reason()));
+    }
+}
