@@ -32,10 +32,11 @@ record CounterService(Running nodes, RaftClient<Long, CounterQuery, CounterResul
     static Mono<CounterService> node(Member member, Address http) {
         CounterDoor door = CounterDoor.listening(http.host(), http.port());
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        Tags tags = Tags.of("raft_cluster", member.cluster());
         return Nodes.start(List.of(member), CounterStateMachine::new)
-                .doOnNext(nodes ->
-                        new RaftMetrics(nodes.first(), Tags.of("raft_cluster", member.cluster())).bindTo(registry))
-                .flatMap(nodes -> opened(nodes, nodes.first(), door.openMonitored(nodes.first(), registry), http));
+                .flatMap(nodes -> opened(nodes, nodes.first(), door.openMonitored(nodes.first(), registry), http)
+                        // On the server's thread, because loading Micrometer would hold up the node's.
+                        .doOnNext(service -> new RaftMetrics(nodes.first(), tags).bindTo(registry)));
     }
 
     /**
