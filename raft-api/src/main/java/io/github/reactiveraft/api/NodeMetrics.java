@@ -64,7 +64,10 @@ public interface NodeMetrics extends Disposable {
         /** This node has received a whole snapshot. */
         default void snapshotReceived() {}
 
-        /** A client's command, read or new session has failed here, and was definitely not executed. */
+        /**
+         * This node has turned a request away, because it is overloaded, knows no leader or does not lead. Each attempt
+         * counts; reads that look for a leader together count once.
+         */
         default void refused(RaftException reason) {}
     }
 }

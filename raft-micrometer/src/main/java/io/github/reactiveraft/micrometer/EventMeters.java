@@ -17,11 +17,7 @@ final class EventMeters implements NodeMetrics.Listener {
             RaftException.Unavailable.class,
             "unavailable",
             RaftException.Overloaded.class,
-            "overloaded",
-            RaftException.Rejected.class,
-            "rejected",
-            RaftException.SessionExpired.class,
-            "session_expired");
+            "overloaded");
 
     private final Timer append;
     private final Timer sync;
@@ -46,7 +42,7 @@ final class EventMeters implements NodeMetrics.Listener {
     }
 
     private static Counter refusals(MeterSet meters, String reason) {
-        return meters.counter("raft.refusals", "Requests of clients that were not executed", "reason", reason);
+        return meters.counter("raft.refusals", "Attempts that this node turned away", "reason", reason);
     }
 
     @Override

@@ -138,6 +138,9 @@ class RaftMetricsTest {
         assertThat(value(cluster.leader(), "raft.leader")).isOne();
         assertThat(value(cluster.leader(), "raft.elections")).isOne();
         assertThat(value(cluster.leader(), "raft.quorum.silence")).isLessThan(0.2);
+
+        StepVerifier.create(leader.submit(1L)).verifyError(RaftException.Unavailable.class);
+        assertThat(value(leader, "raft.refusals", "reason", "unavailable")).isPositive();
     }
 
     @Test

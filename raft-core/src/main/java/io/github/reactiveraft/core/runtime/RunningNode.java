@@ -54,7 +54,7 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
 
     @Override
     public Mono<R> submit(C command) {
-        return runtime.meters().guardedRequest(frontend.submit(command));
+        return frontend.submit(command);
     }
 
     @Override

@@ -24,6 +24,7 @@ import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,7 @@ public final class ClientFrontend<C, Q, R> {
     private final CommandSession session;
     private final Retries retries;
     private final ClientReads<Q, R> reads;
+    private volatile Consumer<RaftException> refusals = reason -> {};
 
     /** @param logTime supplies the log's time, if this node leads */
     public ClientFrontend(
@@ -79,7 +81,7 @@ public final class ClientFrontend<C, Q, R> {
                 () -> new Pauses(pause, pause.multipliedBy(LONGEST_PAUSE), publisher.leaders(), true, parts.loop());
         this.session = new CommandSession(Mono.defer(this::openOwnSession), pauses, patience, parts.loop());
         this.retries = new Retries(pauses, patience, parts.time()::nanos, this::isLeaderAwaited);
-        this.reads = new ClientReads<>(loop, machine, parts, this::leaderToAsk, forwarding, retries);
+        this.reads = new ClientReads<>(loop, machine, parts, this::leaderToAsk, forwarding, retries, this::refusal);
     }
 
     /** Whether a leader will come. Without forwarding, the caller is told at once which leader to ask. */
@@ -87,6 +89,16 @@ public final class ClientFrontend<C, Q, R> {
         return failure instanceof RaftException.Unavailable
                 || (failure instanceof RaftException.NotLeader refused
                         && (settings.forwarding() || refused.leader().isEmpty()));
+    }
+
+    /** Sets who is told of refusals. That happens where they are made, so that other requests pay nothing for it. */
+    public void onRefusal(Consumer<RaftException> listener) {
+        refusals = listener;
+    }
+
+    private RaftException refusal(RaftException reason) {
+        refusals.accept(reason);
+        return reason;
     }
 
     public ProposalQueue<R> proposals() {
@@ -118,7 +130,7 @@ public final class ClientFrontend<C, Q, R> {
     private Runnable admit(int size) {
         RaftException overloaded = admission.admit(size);
         if (overloaded != null) {
-            throw overloaded;
+            throw refusal(overloaded);
         }
         return () -> admission.release(size);
     }
@@ -180,8 +192,8 @@ public final class ClientFrontend<C, Q, R> {
     public Mono<RaftResponse> forwarded(Forward forward) {
         return Mono.defer(() -> {
                     if (!leads()) {
-                        throw new RaftException.NotLeader(
-                                settings.node(), loop.view().leader());
+                        throw refusal(new RaftException.NotLeader(
+                                settings.node(), loop.view().leader()));
                     }
                     return switch (forward.kind()) {
                         case SUBMIT, SUBMIT_ONCE ->
@@ -217,10 +229,10 @@ public final class ClientFrontend<C, Q, R> {
         }
         NodeId leader = known.leader()
                 .filter(node -> !node.equals(self))
-                .orElseThrow(() -> new RaftException.Unavailable(
-                        self + " knows no leader in term " + known.term() + ": try again in a moment" + ownDisk()));
+                .orElseThrow(() -> refusal(new RaftException.Unavailable(
+                        self + " knows no leader in term " + known.term() + ": try again in a moment" + ownDisk())));
         if (!settings.forwarding()) {
-            throw new RaftException.NotLeader(self, leader);
+            throw refusal(new RaftException.NotLeader(self, leader));
         }
         return leader;
     }
@@ -229,8 +241,8 @@ public final class ClientFrontend<C, Q, R> {
     private boolean leads() {
         boolean leads = loop.view().role() == Role.LEADER;
         if (leads && !publisher.status().storage().isWritable()) {
-            throw new RaftException.Unavailable(
-                    settings.node() + " cannot lead, nothing was done: try another member" + ownDisk());
+            throw refusal(new RaftException.Unavailable(
+                    settings.node() + " cannot lead, nothing was done: try another member" + ownDisk()));
         }
         return leads;
     }

@@ -13,6 +13,7 @@ import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -31,6 +32,7 @@ public final class ClientReads<Q, R> {
     private final PayloadCodec payloads;
     private final LeaderForwarding forwarding;
     private final Retries retries;
+    private final UnaryOperator<RaftException> refusal;
     private final Admission admission;
     /** Ends the counting of a read. Its bytes are not counted, because queries are small. */
     private final Runnable release;
@@ -46,13 +48,15 @@ public final class ClientReads<Q, R> {
             NodeParts parts,
             Supplier<@Nullable NodeId> leaderToAsk,
             LeaderForwarding forwarding,
-            Retries retries) {
+            Retries retries,
+            UnaryOperator<RaftException> refusal) {
         this.parts = parts;
         this.loop = loop;
         this.machine = machine;
         this.payloads = new PayloadCodec(parts.limits().entryBytes());
         this.forwarding = forwarding;
         this.retries = retries;
+        this.refusal = refusal;
         this.admission = new Admission(parts.self(), parts.limits());
         this.release = () -> admission.release(0);
         this.waiters = new AppliedIndexWaiters(parts);
@@ -75,7 +79,7 @@ public final class ClientReads<Q, R> {
     private void admit() {
         RaftException overloaded = admission.admit(0);
         if (overloaded != null) {
-            throw overloaded;
+            throw refusal.apply(overloaded);
         }
     }
 

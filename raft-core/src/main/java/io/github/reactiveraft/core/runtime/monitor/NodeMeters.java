@@ -7,7 +7,6 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.RaftResponse;
-import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.core.protocol.Event;
@@ -40,7 +39,6 @@ public final class NodeMeters implements StepObserver {
     private final StepObserver next;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isTimingRead = new AtomicBoolean();
-    private final Consumer<Throwable> onError = this::failed;
 
     /** Bounded by the admission of commands; changed on the loop only. */
     private final Queue<Batch> uncommitted = new ConcurrentLinkedQueue<>();
@@ -112,19 +110,9 @@ public final class NodeMeters implements StepObserver {
         };
     }
 
-    /** Counts a client's request if it is refused. */
-    public <T> Mono<T> request(Mono<T> request) {
-        return listeners.isEmpty() ? request : request.doOnError(onError);
-    }
-
-    /** Like {@link #request}, for one that is protected from its subscriber and must stay so. */
-    public <T> Mono<T> guardedRequest(Mono<T> request) {
-        return listeners.isEmpty() ? request : UserCodeGuard.around(request(request));
-    }
-
-    /** Like {@link #request}; also times the read, unless another one is being timed. */
+    /** Times a read, unless another one is being timed. */
     public <T> Mono<T> read(Mono<T> read) {
-        return request(listeners.isEmpty() || isTimingRead.get() ? read : Mono.defer(() -> timed(read)));
+        return listeners.isEmpty() || isTimingRead.get() ? read : Mono.defer(() -> timed(read));
     }
 
     private <T> Mono<T> timed(Mono<T> read) {
@@ -142,10 +130,9 @@ public final class NodeMeters implements StepObserver {
         }
     }
 
-    private void failed(Throwable failure) {
-        if (failure instanceof RaftException reason && reason.isDefinitelyNotDone()) {
-            tell(listener -> listener.refused(reason));
-        }
+    /** The node has turned a request away. */
+    public void refused(RaftException reason) {
+        tell(listener -> listener.refused(reason));
     }
 
     private void tellTime(ObjLongConsumer<Listener> method, long begunAt) {

@@ -65,12 +65,12 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
 
     @Override
     public Mono<Long> openSession() {
-        return UserCodeGuard.around(meters.request(Mono.defer(frontend::openSession)));
+        return UserCodeGuard.around(Mono.defer(frontend::openSession));
     }
 
     @Override
     public Mono<Bytes> submit(@Nullable Ticket ticket, Bytes command) {
-        return UserCodeGuard.around(meters.request(Mono.defer(() -> frontend.submit(ticket, command))));
+        return UserCodeGuard.around(Mono.defer(() -> frontend.submit(ticket, command)));
     }
 
     @Override
