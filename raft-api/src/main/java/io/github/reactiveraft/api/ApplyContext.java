@@ -28,6 +28,14 @@ public interface ApplyContext<R> {
      */
     Instant timestamp();
 
+    /**
+     * The command version in force at this command: behave as that version did. See
+     * {@link StateMachine#commandVersion}.
+     */
+    default int commandVersion() {
+        return 1;
+    }
+
     /** Random numbers that are the same on every replica, seeded from the command's position. */
     RandomGenerator random();
 

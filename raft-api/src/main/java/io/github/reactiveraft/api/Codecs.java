@@ -20,4 +20,13 @@ public interface Codecs<C, Q, R> {
      * clients may ask for them again. If a new release cannot read an old result, only that result is lost.
      */
     Codec<R> resultCodec();
+
+    /**
+     * The command version that brought a command, see {@link StateMachine#commandVersion}. It is refused with
+     * {@link RaftException.NewerVersion} until that version is in force. Called on any thread; depends on the command
+     * only.
+     */
+    default int commandVersionOf(C command) {
+        return 1;
+    }
 }

@@ -152,6 +152,18 @@ public abstract sealed class RaftException extends RuntimeException {
     }
 
     /**
+     * The command's version is not in force yet, see {@link StateMachine#commandVersion}: send it again when all
+     * members are upgraded, or do without it. The message names those that are not.
+     */
+    public static final class NewerVersion extends Rejected {
+        private static final long serialVersionUID = 1L;
+
+        public NewerVersion(String message) {
+            super(message, null);
+        }
+    }
+
+    /**
      * The command was sent, but its outcome is not known: it may have been executed, or be executed later. Submit it
      * anew only if it may be executed twice, or check the state first.
      */

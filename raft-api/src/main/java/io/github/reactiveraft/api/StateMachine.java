@@ -72,4 +72,14 @@ public interface StateMachine<C, Q, R> extends Codecs<C, Q, R> {
     default long digest() {
         return 0;
     }
+
+    /**
+     * The newest command version that this state machine understands, from 1; asked once, at the start. Raise it with
+     * each new command and each change to what a command does. When all members understand a version, an entry of the
+     * log puts it in force, see {@link ApplyContext#commandVersion}. From there on, a member with a lower version
+     * stops.
+     */
+    default int commandVersion() {
+        return 1;
+    }
 }

@@ -172,8 +172,8 @@ public sealed interface RaftRequest {
             /** Execute a command of a session once, however often this is repeated, and answer with its result. */
             SUBMIT_ONCE,
             /**
-             * Tell the membership, and how much of the log each member has. With a payload of one byte, 1, any member
-             * answers, with the membership that it knows to be committed.
+             * Tell the membership, and how much of the log each member has. A payload names another question about the
+             * members, see {@code docs/wire-format.md}.
              */
             MEMBERS,
             /** Begin to change the membership. The payload names the wanted one, and the one that it is to replace. */

@@ -26,12 +26,19 @@ final class EntryContext<R> implements ApplyContext<R> {
 
     private final EntryBatch batch;
     private final long index;
+    private final int commandVersion;
     private final List<R> emitted = new ArrayList<>(1);
     private @Nullable RandomGenerator random;
 
-    EntryContext(EntryBatch batch, long index) {
+    EntryContext(EntryBatch batch, long index, int commandVersion) {
         this.batch = batch;
         this.index = index;
+        this.commandVersion = commandVersion;
+    }
+
+    @Override
+    public int commandVersion() {
+        return commandVersion;
     }
 
     @Override

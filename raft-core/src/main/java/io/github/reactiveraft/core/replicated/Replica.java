@@ -27,10 +27,23 @@ public final class Replica<C, R> {
     private final StateMachine<C, ?, R> machine;
     private final Codec<R> results;
     private SessionTable<R> sessions = new SessionTable<>();
+    private final int understoodVersion;
+    private volatile int commandVersion = 1;
 
     public Replica(StateMachine<C, ?, R> machine) {
         this.machine = machine;
         this.results = machine.resultCodec();
+        this.understoodVersion = machine.commandVersion();
+    }
+
+    /** The newest command version that the state machine understands; from any thread. */
+    public int understoodVersion() {
+        return understoodVersion;
+    }
+
+    /** The command version in force after the last entry that was applied; from any thread. */
+    public int commandVersion() {
+        return commandVersion;
     }
 
     /**
@@ -42,10 +55,25 @@ public final class Replica<C, R> {
     public Applied<R> apply(EntryBatch batch, long index) {
         sessions.expire(batch.timestamp(index));
         return switch (batch.type(index)) {
-            case NOOP, MEMBERSHIP -> Applied.nothing();
+            case NOOP -> switchTo(VersionEntry.version(batch.payload(index)));
+            case MEMBERSHIP -> Applied.nothing();
             case COMMAND -> batch.session(index) == 0 ? execute(batch, index) : executeOnce(batch, index);
             case OPEN_SESSION -> open(batch, index);
         };
+    }
+
+    private Applied<R> switchTo(int version) {
+        requireUnderstood(version);
+        commandVersion = Math.max(commandVersion, version);
+        return Applied.nothing();
+    }
+
+    private void requireUnderstood(int version) {
+        if (version > understoodVersion) {
+            throw new IllegalStateException("Command version " + version
+                    + " is in force by the log or its snapshot, but this state machine understands " + understoodVersion
+                    + ": upgrade it");
+        }
     }
 
     private Applied<R> open(EntryBatch batch, long index) {
@@ -88,7 +116,7 @@ public final class Replica<C, R> {
 
     /** Catches Throwable, because Reactor does not handle every Error. */
     private Applied<R> execute(EntryBatch batch, long index) {
-        EntryContext<R> context = new EntryContext<>(batch, index);
+        EntryContext<R> context = new EntryContext<>(batch, index, commandVersion);
         try {
             @Nullable R result = machine.apply(machine.commandCodec().decode(batch.payload(index)), context);
             return Applied.executed(result, context.changes());
@@ -101,7 +129,7 @@ public final class Replica<C, R> {
 
     /** Captures sessions and state, see {@link StateMachine#snapshot}. Fails if the state machine throws. */
     public Publisher<ByteBuffer> snapshot() {
-        return Flux.concat(new SessionSnapshotFormat<>(results).chunks(sessions), state());
+        return Flux.concat(new SessionSnapshotFormat<>(results).chunks(sessions, commandVersion), state());
     }
 
     private Publisher<ByteBuffer> state() {
@@ -120,10 +148,14 @@ public final class Replica<C, R> {
         SessionSnapshotReader<R> reader = new SessionSnapshotReader<>(new SessionSnapshotFormat<>(results));
         Flux<ByteBuffer> state = chunks.map(reader::read)
                 .concatWith(Mono.fromSupplier(reader::rest))
+                .doOnNext(chunk -> requireUnderstood(reader.commandVersion()))
                 .filter(ByteBuffer::hasRemaining);
         return Mono.defer(() -> restoreMachine(state))
                 .then(Mono.defer(() -> reader.isDone() ? Mono.empty() : state.then()))
-                .then(Mono.fromRunnable(() -> sessions = reader.table()));
+                .then(Mono.fromRunnable(() -> {
+                    sessions = reader.table();
+                    switchTo(reader.commandVersion());
+                }));
     }
 
     /** Fails with anything that the state machine throws, even within its own stream, which then never ends. */
@@ -141,6 +173,9 @@ public final class Replica<C, R> {
     /** Passes on numbers that represent the state and any sessions. They are the same on all replicas. */
     public void digest(LongConsumer numbers) {
         numbers.accept(machine.digest());
+        if (commandVersion > 1) {
+            numbers.accept(commandVersion);
+        }
         if (sessions.count() > 0) {
             numbers.accept(sessions.timeout());
             for (Session<R> session : sessions.oldestFirst()) {

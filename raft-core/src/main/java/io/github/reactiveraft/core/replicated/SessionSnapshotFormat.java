@@ -15,7 +15,7 @@ import reactor.core.publisher.Mono;
  *
  * <pre>
  * magic i64   then blocks: length u32, contents   and at last a length of 0
- * first block: timeout i64
+ * first block: timeout i64   command version i32, unless it is 1
  * one block for each session, the least recently used first:
  *     id i64   last heard i64   unanswered i64   then for each reply, ascending:
  *     sequence i64   length i32, -1 for none   result
@@ -41,12 +41,16 @@ final class SessionSnapshotFormat<R> {
     }
 
     /** Captures the sessions now, and encodes them chunk by chunk on request, on any thread. */
-    Flux<ByteBuffer> chunks(SessionTable<R> sessions) {
-        ByteBuffer start = buffer(2 * Long.BYTES + Integer.BYTES)
+    Flux<ByteBuffer> chunks(SessionTable<R> sessions, int commandVersion) {
+        int length = Long.BYTES + (commandVersion == 1 ? 0 : Integer.BYTES);
+        ByteBuffer start = buffer(Long.BYTES + Integer.BYTES + length)
                 .putLong(MAGIC)
-                .putInt(Long.BYTES)
-                .putLong(sessions.timeout())
-                .flip();
+                .putInt(length)
+                .putLong(sessions.timeout());
+        if (start.hasRemaining()) {
+            start.putInt(commandVersion);
+        }
+        start.flip();
         List<SessionCopy<R>> captured =
                 sessions.oldestFirst().stream().map(SessionCopy::of).toList();
         ByteBuffer end = buffer(Integer.BYTES).putInt(0).flip();
@@ -127,9 +131,9 @@ final class SessionSnapshotFormat<R> {
         }
     }
 
-    /** Decodes the first block. */
+    /** Decodes the start of the first block. */
     static long timeout(ByteBuffer contents) {
-        if (contents.remaining() != Long.BYTES) {
+        if (contents.remaining() != Long.BYTES && contents.remaining() != Long.BYTES + Integer.BYTES) {
             throw new IllegalStateException(
                     "The session timeout in a snapshot takes " + contents.remaining() + " bytes");
         }

@@ -19,6 +19,7 @@ final class SessionSnapshotReader<R> {
     private int wanted = Long.BYTES;
     private Stage stage = Stage.MAGIC;
     private boolean hasTimeout;
+    private int commandVersion = 1;
 
     private enum Stage {
         MAGIC,
@@ -81,6 +82,7 @@ final class SessionSnapshotReader<R> {
             case LENGTH -> begin(whole.getInt());
             case TIMEOUT -> {
                 table.restoreTimeout(SessionSnapshotFormat.timeout(whole));
+                commandVersion = whole.hasRemaining() ? whole.getInt() : 1;
                 hasTimeout = true;
                 expect(Stage.LENGTH, Integer.BYTES);
             }
@@ -114,5 +116,10 @@ final class SessionSnapshotReader<R> {
             throw new IllegalStateException("The snapshot ends within the sessions");
         }
         return table;
+    }
+
+    /** The version in force; known before any of the application's state. */
+    int commandVersion() {
+        return commandVersion;
     }
 }

@@ -200,6 +200,11 @@ public record ChaosPlan(
         return disturbance;
     }
 
+    /** Whether members run two releases of the state machine: in a third of the seeds with crashes. */
+    boolean mixesReleases() {
+        return Math.floorMod(seed, CHANGING_MEMBERS_EVERY) == 2 && has(Fault.CRASH) && newcomerCount() == 0;
+    }
+
     /** How many nodes wait to become members. */
     int newcomerCount() {
         return Collections.disjoint(faults, CHANGES_OF_MEMBERS) ? 0 : Math.max(2, 4 - nodeCount);

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.chaos;
 
+import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.core.storage.StorageSettings;
 import io.github.reactiveraft.test.history.Verdict;
 import io.github.reactiveraft.test.sim.Fault;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 
@@ -43,7 +45,9 @@ public final class ChaosRun {
     private ChaosRun(ChaosPlan plan, String reproduction, Adversaries adversaries) {
         this.plan = plan;
         this.reproduction = reproduction;
-        this.cluster = SimCluster.of(RegisterMachine::new, spec -> spec.nodes(plan.nodeCount())
+        Supplier<StateMachine<RegisterWrite, Integer, RegisterAnswer>> newest =
+                plan.mixesReleases() ? () -> RollingUpgrade.release(2) : RegisterMachine::new;
+        this.cluster = SimCluster.of(newest, spec -> spec.nodes(plan.nodeCount())
                 .newcomers(plan.newcomerCount())
                 .seed(plan.seed())
                 .reproduction(reproduction)
@@ -124,6 +128,10 @@ public final class ChaosRun {
     }
 
     private Verdict act() {
+        RollingUpgrade upgrade = new RollingUpgrade(cluster, machines);
+        if (plan.mixesReleases()) {
+            upgrade.start(plan.duration());
+        }
         adversary.start();
         cluster.startAll();
         startClients();
@@ -135,6 +143,9 @@ public final class ChaosRun {
                 cluster.runUntil(() -> runningClientCount == 0, LAST_ANSWERS),
                 () -> "A client got no answer and did not give up, " + LAST_ANSWERS + " after all faults");
         new Convergence(cluster, machines, client(plan.clientCount() + 1)).check();
+        if (plan.mixesReleases()) {
+            upgrade.check();
+        }
         endWatches();
         return clientChecks.judge();
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -28,9 +29,34 @@ final class RegisterMachine implements StateMachine<RegisterWrite, Integer, Regi
     private static final int PAIR_EVERY = 5;
 
     private final SortedMap<Integer, Long> registers = new TreeMap<>();
+    private final int version;
+    private final ToIntFunction<RegisterWrite> versions;
+
+    RegisterMachine() {
+        this(1, write -> 1);
+    }
+
+    /** One of several releases, which understands the writes up to its version. */
+    RegisterMachine(int version, ToIntFunction<RegisterWrite> versions) {
+        this.version = version;
+        this.versions = versions;
+    }
+
+    @Override
+    public int commandVersion() {
+        return version;
+    }
+
+    @Override
+    public int commandVersionOf(RegisterWrite write) {
+        return versions.applyAsInt(write);
+    }
 
     @Override
     public RegisterAnswer apply(RegisterWrite write, ApplyContext<RegisterAnswer> context) {
+        Finding.unless(
+                commandVersionOf(write) <= Math.min(version, context.commandVersion()),
+                () -> write + " is newer than its replica, or than the version in force");
         RegisterAnswer answer = apply(write);
         changes(write, answer.isDone()).forEach(context::emit);
         return answer;

@@ -146,6 +146,11 @@ final class ReplicaRun<C, Q, R> {
         }
 
         @Override
+        public int commandVersion() {
+            return machine.commandVersion();
+        }
+
+        @Override
         public RandomGenerator random() {
             return random;
         }

@@ -162,6 +162,16 @@ public final class ComparedMachine<C, Q, R> implements StateMachine<C, Q, R> {
     }
 
     @Override
+    public int commandVersion() {
+        return machine.commandVersion();
+    }
+
+    @Override
+    public int commandVersionOf(C command) {
+        return machine.commandVersionOf(command);
+    }
+
+    @Override
     public Codec<Q> queryCodec() {
         return machine.queryCodec();
     }
@@ -193,6 +203,11 @@ public final class ComparedMachine<C, Q, R> implements StateMachine<C, Q, R> {
         @Override
         public Instant timestamp() {
             return context.timestamp();
+        }
+
+        @Override
+        public int commandVersion() {
+            return context.commandVersion();
         }
 
         @Override

@@ -4,6 +4,9 @@ import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Proposal;
+import io.github.reactiveraft.core.replicated.Applied;
+import io.github.reactiveraft.core.replicated.Replica;
+import io.github.reactiveraft.core.replicated.VersionEntry;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +21,7 @@ final class ComparisonPoint {
     private final long index;
     private final long term;
     private final long timestamp;
+    private final int version;
     private final Codec<?> codec;
     private final Bytes command;
     private @Nullable Seen seen;
@@ -38,10 +42,11 @@ final class ComparisonPoint {
         }
     }
 
-    ComparisonPoint(long index, long term, long timestamp, Codec<?> codec, Bytes command) {
+    ComparisonPoint(long index, long term, long timestamp, int version, Codec<?> codec, Bytes command) {
         this.index = index;
         this.term = term;
         this.timestamp = timestamp;
+        this.version = version;
         this.codec = codec;
         this.command = command;
     }
@@ -50,9 +55,16 @@ final class ComparisonPoint {
         return index;
     }
 
-    /** The log as it has the command, alone. */
-    EntryBatch entry() {
-        return EntryBatch.encode(index, term, timestamp, List.of(Proposal.command(command)));
+    /** Applies the command, with the version that was in force. */
+    <R> Applied<R> applyTo(Replica<?, R> replica) {
+        if (version > replica.commandVersion()) {
+            replica.apply(entry(VersionEntry.of(version)), index);
+        }
+        return replica.apply(entry(Proposal.command(command)), index);
+    }
+
+    private EntryBatch entry(Proposal proposal) {
+        return EntryBatch.encode(index, term, timestamp, List.of(proposal));
     }
 
     /** The name of something at this point, made when somebody reads it. */

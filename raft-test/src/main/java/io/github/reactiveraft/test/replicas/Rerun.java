@@ -36,10 +36,7 @@ final class Rerun<C, Q, R> {
     /** Applies all commands to a machine to which none was applied. */
     void feed(StateMachine<C, Q, R> machine) {
         Replica<C, R> replica = new Replica<>(machine);
-        points.stream()
-                .filter(point -> point.index() > 0)
-                .toList()
-                .forEach(point -> replica.apply(point.entry(), point.index()));
+        points.stream().filter(point -> point.index() > 0).toList().forEach(point -> point.applyTo(replica));
     }
 
     /**
@@ -62,7 +59,7 @@ final class Rerun<C, Q, R> {
                 break;
             }
             if (point.index() > 0) {
-                outputs = outputs(machine, point, replica.apply(point.entry(), point.index()));
+                outputs = outputs(machine, point, point.applyTo(replica));
             }
         }
         return new Fed<>(isRestored ? machine : restored(machine), outputs);
@@ -76,11 +73,11 @@ final class Rerun<C, Q, R> {
         List<Output> then = List.of();
         for (ComparisonPoint point : points) {
             if (point.index() > 0 && point.index() <= before.index()) {
-                applied = replica.apply(point.entry(), point.index());
+                applied = point.applyTo(replica);
                 then = outputs(machine, before, applied);
             }
         }
-        replica.apply(next.entry(), next.index());
+        next.applyTo(replica);
         return Divergence.first(then, "", outputs(machine, before, applied), "").isPresent();
     }
 

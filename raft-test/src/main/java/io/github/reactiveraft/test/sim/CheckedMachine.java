@@ -42,6 +42,16 @@ final class CheckedMachine<C, Q, R> implements StateMachine<C, Q, R> {
     }
 
     @Override
+    public int commandVersion() {
+        return machine.commandVersion();
+    }
+
+    @Override
+    public int commandVersionOf(C command) {
+        return machine.commandVersionOf(command);
+    }
+
+    @Override
     public Codec<Q> queryCodec() {
         return machine.queryCodec();
     }

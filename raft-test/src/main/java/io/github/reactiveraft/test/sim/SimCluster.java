@@ -276,6 +276,11 @@ public final class SimCluster<C, Q, R> {
         }
     }
 
+    /** Lets a member use another release of the state machine from its next start on. */
+    public void install(int node, Supplier<StateMachine<C, Q, R>> release) {
+        nodes.get(node).install(release);
+    }
+
     /** Sets who is told when a member cannot start or stops by itself. By default, this fails the run. */
     public void onNodeFailure(NodeFailures listener) {
         failures = listener;

@@ -32,7 +32,7 @@ final class SimNode<C, Q, R> {
 
     private final Surroundings surroundings;
     private RaftSettings settings;
-    private final Supplier<StateMachine<C, Q, R>> machines;
+    private Supplier<StateMachine<C, Q, R>> machines;
     private final ReplicaComparison<C, Q, R> comparison;
     private final MemberDisk disk;
     /** What anybody applied, by application index: what a snapshot stands for. */
@@ -139,6 +139,11 @@ final class SimNode<C, Q, R> {
     /** Changes the settings for the next start. */
     void use(RaftSettings newSettings) {
         settings = newSettings;
+    }
+
+    /** Changes the state machine for the next start. */
+    void install(Supplier<StateMachine<C, Q, R>> release) {
+        machines = release;
     }
 
     /** Goes on as a new node under the old name, with an empty disk. */

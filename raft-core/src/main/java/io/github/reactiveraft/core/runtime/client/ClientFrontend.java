@@ -1,6 +1,7 @@
 package io.github.reactiveraft.core.runtime.client;
 
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftSettings;
@@ -19,6 +20,7 @@ import io.github.reactiveraft.api.session.Pauses;
 import io.github.reactiveraft.api.session.PayloadCodec;
 import io.github.reactiveraft.api.session.Retries;
 import io.github.reactiveraft.api.session.Submission;
+import io.github.reactiveraft.api.session.VersionGate;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
@@ -54,6 +56,7 @@ public final class ClientFrontend<C, Q, R> {
     private final Proposal opening;
     private final CommandSession session;
     private final Retries retries;
+    private final VersionGate<C> versions;
     private final ClientReads<Q, R> reads;
     private volatile Consumer<RaftException> refusals = reason -> {};
 
@@ -63,7 +66,9 @@ public final class ClientFrontend<C, Q, R> {
             StateMachine<C, Q, R> machine,
             NodeParts parts,
             StatusPublisher publisher,
-            LongSupplier logTime) {
+            LongSupplier logTime,
+            Mono<CommandVersions> commandVersions) {
+        this.versions = new VersionGate<>(machine, commandVersions);
         this.settings = parts.settings();
         this.commandCodec = machine::commandCodec;
         this.resultCodec = machine::resultCodec;
@@ -114,6 +119,10 @@ public final class ClientFrontend<C, Q, R> {
      * again until its outcome is known.
      */
     public Mono<R> submit(C command) {
+        return versions.before(command, submission(command));
+    }
+
+    private Mono<R> submission(C command) {
         return Submission.once(submission -> {
             Bytes payload = payloads.encode(commandCodec, command);
             Runnable release = admit(EntryBatch.ENTRY_OVERHEAD + payload.length());
@@ -138,6 +147,7 @@ public final class ClientFrontend<C, Q, R> {
     private Mono<R> send(@Nullable Ticket ticket, Bytes payload, BooleanSupplier claim) {
         NodeId leader = leaderToAsk();
         if (leader == null) {
+            requireDecodable(payload);
             return proposals.submit(proposal(ticket, payload), claim, NO_RELEASE);
         }
         if (!claim.getAsBoolean()) {
@@ -146,9 +156,12 @@ public final class ClientFrontend<C, Q, R> {
         return forwarding.submit(leader, ticket, payload).map(result -> payloads.decodeDone(resultCodec, result));
     }
 
-    /** Decodes first: a command that no replica can decode, now or after a restart, must not get into the log. */
-    private Proposal proposal(@Nullable Ticket ticket, Bytes payload) {
-        payloads.decode(commandCodec, payload);
+    /** A command that no replica can decode, now or after a restart, must not get into the log. */
+    private C requireDecodable(Bytes payload) {
+        return payloads.decode(commandCodec, payload);
+    }
+
+    private static Proposal proposal(@Nullable Ticket ticket, Bytes payload) {
         return ticket == null ? Proposal.command(payload) : Proposal.command(ticket, payload);
     }
 
@@ -169,8 +182,8 @@ public final class ClientFrontend<C, Q, R> {
 
     private Mono<Bytes> propose(@Nullable Ticket ticket, Bytes payload, PayloadCodec limited) {
         Proposal proposal = proposal(ticket, payload);
-        return proposals
-                .submit(proposal, () -> true, admit(proposal.entryBytes()))
+        Mono<R> submission = Mono.defer(() -> proposals.submit(proposal, () -> true, admit(proposal.entryBytes())));
+        return versions.before(requireDecodable(payload), submission)
                 .map(result -> limited.encodeDone(resultCodec, result));
     }
 
@@ -178,14 +191,14 @@ public final class ClientFrontend<C, Q, R> {
     public Mono<Long> openSession() {
         NodeId leader = leaderToAsk();
         return leader == null
-                ? proposals.openSession(opening, admit(opening.entryBytes()))
+                ? proposals.append(opening, admit(opening.entryBytes()))
                 : Mono.using(
                         () -> admit(opening.entryBytes()), release -> forwarding.openSession(leader), Runnable::run);
     }
 
     private Mono<Long> openOwnSession() {
         NodeId leader = leaderToAsk();
-        return leader == null ? proposals.openSession(opening, NO_RELEASE) : forwarding.openSession(leader);
+        return leader == null ? proposals.append(opening, NO_RELEASE) : forwarding.openSession(leader);
     }
 
     /** Answers what another member has forwarded; never forwards it again. */
@@ -205,7 +218,7 @@ public final class ClientFrontend<C, Q, R> {
                             throw new IllegalStateException("Others answer " + forward.kind());
                         case OPEN_SESSION ->
                             proposals
-                                    .openSession(opening, admit(opening.entryBytes()))
+                                    .append(opening, admit(opening.entryBytes()))
                                     .map(LeaderForwarding::done);
                     };
                 })

@@ -116,11 +116,15 @@ public final class ClientReads<Q, R> {
 
     /** Completes once the state has everything that was acknowledged before; waits for a leader if necessary. */
     public Mono<Void> caughtUp() {
-        return Mono.defer(() -> readIndex(false))
+        return caughtUpOnce()
                 .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, parts.timing().heartbeat())
                         .scheduler(parts.loop())
-                        .filter(ClientReads::isTemporary))
-                .then();
+                        .filter(ClientReads::isTemporary));
+    }
+
+    /** Likewise, but fails without a leader. */
+    public Mono<Void> caughtUpOnce() {
+        return Mono.defer(() -> readIndex(false)).then();
     }
 
     private static boolean isTemporary(Throwable failure) {

@@ -60,9 +60,11 @@ public final class ProposalQueue<R> {
         return Mono.create(sink -> enqueue(new Pending<>(command, claim, ProposalQueue::result, sink, end)));
     }
 
-    /** Opens a session likewise, and returns its number. A session that nobody waits for any more expires by itself. */
-    Mono<Long> openSession(Proposal opening, Runnable end) {
-        return Mono.create(sink -> enqueue(new Pending<>(opening, () -> true, (index, applied) -> index, sink, end)));
+    /**
+     * Proposes an entry that is no command likewise, and returns its index. It counts even if nobody waits any more.
+     */
+    public Mono<Long> append(Proposal entry, Runnable end) {
+        return Mono.create(sink -> enqueue(new Pending<>(entry, () -> true, (index, applied) -> index, sink, end)));
     }
 
     private void enqueue(Pending<R, ?> pending) {

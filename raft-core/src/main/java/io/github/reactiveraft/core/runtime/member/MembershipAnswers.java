@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.member;
 
+import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.model.Bytes;
@@ -39,25 +40,41 @@ public final class MembershipAnswers {
     private final RaftLoop loop;
     private final PeerClients peers;
     private final MembershipProposer proposer;
+    private final VersionSwitch versions;
 
-    public MembershipAnswers(NodeParts parts, RaftLoop loop, PeerClients peers, MembershipProposer proposer) {
+    MembershipAnswers(
+            NodeParts parts, RaftLoop loop, PeerClients peers, MembershipProposer proposer, VersionSwitch versions) {
         this.parts = parts;
         this.loop = loop;
         this.peers = peers;
         this.proposer = proposer;
+        this.versions = versions;
     }
 
     /** Answers another member, or this node itself. */
     public Mono<RaftResponse> answer(Forward request) {
-        if (request.equals(MissedAdmissions.QUESTION)) {
-            return Mono.fromSupplier(() -> LeaderForwarding.done(MissedAdmissions.answer(loop.view())));
-        }
-        Mono<MembershipReport> report = request.kind() == Forward.Kind.MEMBERS
-                ? proposer.onLoop(proposer::report)
-                : Mono.defer(() -> change(request.payload()));
-        return report.map(told -> LeaderForwarding.done(told.encode()))
-                .cast(RaftResponse.class)
+        return Mono.defer(() -> result(request))
+                .<RaftResponse>map(LeaderForwarding::done)
                 .onErrorResume(RaftException.class, refused -> Mono.just(LeaderForwarding.failed(refused)));
+    }
+
+    private Mono<Bytes> result(Forward request) {
+        if (request.kind() == Forward.Kind.CHANGE_MEMBERS) {
+            return change(request.payload()).map(MembershipReport::encode);
+        }
+        if (request.payload().length() == 0) {
+            return proposer.onLoop(proposer::report).map(MembershipReport::encode);
+        }
+        if (request.equals(MissedAdmissions.QUESTION)) {
+            return Mono.just(MissedAdmissions.answer(loop.view()));
+        }
+        if (request.equals(VersionSwitch.UNDERSTOOD)) {
+            return Mono.just(versions.understood());
+        }
+        if (request.equals(VersionSwitch.IN_FORCE)) {
+            return versions.raise().map(told -> Bytes.of(Codec.utf8().encode(told.toString())));
+        }
+        throw new RaftException.Rejected(parts.self() + " does not know this question: upgrade it", null);
     }
 
     /** The version of the membership to replace, 0 for any; then the wanted one. */
@@ -84,6 +101,7 @@ public final class MembershipAnswers {
                 .flatMapMany(view -> Flux.fromIterable(wanted.members().entrySet())
                         .filter(member -> !view.membership().hasMember(member.getKey())))
                 .flatMap(this::dataOf, Membership.MAX_MEMBERS)
+                .delayUntil(newcomer -> versions.requireUnderstoodBy(newcomer.node()))
                 .collectMap(Newcomer::node, Newcomer::data, TreeMap::new)
                 .flatMap(data -> awaitMajority(wanted, data.keySet())
                         .then(proposer.onLoop(() ->

@@ -27,7 +27,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Begins changes of the membership on the leader: checks a target, and proposes it to the core. */
-public final class MembershipProposer {
+final class MembershipProposer {
 
     /** Members of the first release refuse it; others answer, whether they lead or not. */
     private static final Forward PROBE = new Forward(Forward.Kind.MEMBERS, Bytes.empty());
@@ -36,12 +36,15 @@ public final class MembershipProposer {
     private final RaftLoop loop;
     private final PeerClients peers;
     private final RoleFlows roles;
+    private final long ownData;
 
-    public MembershipProposer(NodeParts parts, RaftLoop loop, PeerClients peers, RoleFlows roles) {
+    /** @param ownData the number of this node's data */
+    MembershipProposer(NodeParts parts, RaftLoop loop, PeerClients peers, RoleFlows roles, long ownData) {
         this.parts = parts;
         this.loop = loop;
         this.peers = peers;
         this.roles = roles;
+        this.ownData = ownData;
     }
 
     <T> Mono<T> onLoop(Supplier<T> work) {
@@ -106,6 +109,21 @@ public final class MembershipProposer {
                                 null);
                     }
                 });
+    }
+
+    /**
+     * Makes sure that the log has a membership, because the first release refuses such a log and its directory. It
+     * would pass over the entry that switches the command version.
+     */
+    void shutOutFirstRelease() {
+        RaftView view = leading();
+        if (view.membership().isPlain()) {
+            loop.step(new MembershipProposed(
+                    view.epoch(), withData(view.membership(), Collections.singletonMap(parts.self(), ownData))));
+            if (loop.view().membership().isPlain()) {
+                throw new RaftException.Unavailable(parts.self() + " is handing over its leadership");
+            }
+        }
     }
 
     /** With the addresses at which members answer that have moved, unless the request names another one. */

@@ -1,5 +1,7 @@
 package io.github.reactiveraft.core.runtime.member;
 
+import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.MemberStep;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
@@ -10,6 +12,8 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Member;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftRequest.Forward;
+import io.github.reactiveraft.api.model.RaftResponse;
+import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.protocol.MembershipSteps;
 import io.github.reactiveraft.core.runtime.NodeParts;
@@ -23,6 +27,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
@@ -42,7 +47,7 @@ public final class MembershipRequests {
     private final MembershipAnswers own;
     private final Duration patience;
 
-    public MembershipRequests(NodeParts parts, StatusPublisher publisher, PeerClients peers, MembershipAnswers own) {
+    MembershipRequests(NodeParts parts, StatusPublisher publisher, PeerClients peers, MembershipAnswers own) {
         this(parts, publisher, peers, own, parts.settings().sessions().patience());
     }
 
@@ -131,8 +136,25 @@ public final class MembershipRequests {
         return ask(new Forward(Forward.Kind.MEMBERS, Bytes.empty()));
     }
 
-    /** Both requests can be repeated without harm, so a missing answer is no different from a missing leader. */
+    /** The command versions, after the leader has switched if it can. */
+    public Mono<CommandVersions> commandVersions() {
+        return ask(
+                VersionSwitch.IN_FORCE,
+                (leader, response) ->
+                        response instanceof Refused refused && refused.reason() == Refused.Reason.MALFORMED
+                                // The first release leads.
+                                ? CommandVersions.parse("1 " + leader + "=1")
+                                : CommandVersions.parse(Codec.utf8()
+                                        .decode(LeaderForwarding.result(leader, response)
+                                                .buffer())));
+    }
+
     private Mono<MembershipReport> ask(Forward request) {
+        return ask(request, (leader, response) -> MembershipReport.decode(LeaderForwarding.result(leader, response)));
+    }
+
+    /** All requests can be repeated without harm, so a missing answer is no different from a missing leader. */
+    private <T> Mono<T> ask(Forward request, BiFunction<NodeId, RaftResponse, T> decoder) {
         Duration pause = parts.timing().heartbeat();
         long attempts = patience.isZero() ? 0 : Math.max(1, patience.dividedBy(pause));
         int timeouts = request.kind() == Forward.Kind.MEMBERS ? REPORT_TIMEOUTS : MembershipAnswers.BEGIN_TIMEOUTS;
@@ -145,15 +167,14 @@ public final class MembershipRequests {
                             .orElseThrow(() -> new RaftException.Unavailable(
                                     parts.self() + " knows no leader, who alone changes the members"));
                     return leader.equals(parts.self())
-                            ? own.answer(request).map(response -> LeaderForwarding.result(leader, response))
+                            ? own.answer(request).map(response -> decoder.apply(leader, response))
                             : peers.client(leader)
                                     .call(
                                             request,
                                             parts.timing().electionTimeoutMax().multipliedBy(timeouts))
                                     .map(PeerReply::response)
-                                    .map(response -> LeaderForwarding.result(leader, response));
+                                    .map(response -> decoder.apply(leader, response));
                 })
-                .map(MembershipReport::decode)
                 .onErrorMap(
                         failure -> !(failure instanceof RaftException),
                         failure -> new RaftException.Unavailable("The leader does not answer: "

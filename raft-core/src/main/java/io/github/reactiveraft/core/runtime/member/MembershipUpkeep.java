@@ -19,7 +19,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** The changes that a leader begins by itself: for members that have moved, or have lost their data. */
-public final class MembershipUpkeep {
+final class MembershipUpkeep {
 
     private static final Logger LOG = LoggerFactory.getLogger(MembershipUpkeep.class);
 
@@ -31,7 +31,7 @@ public final class MembershipUpkeep {
     private final MembershipProposer proposer;
     private final RoleFlows roles;
 
-    public MembershipUpkeep(NodeParts parts, RaftLoop loop, MembershipProposer proposer, RoleFlows roles) {
+    MembershipUpkeep(NodeParts parts, RaftLoop loop, MembershipProposer proposer, RoleFlows roles) {
         this.parts = parts;
         this.loop = loop;
         this.proposer = proposer;
@@ -39,7 +39,7 @@ public final class MembershipUpkeep {
     }
 
     /** Runs as long as the node. */
-    public Mono<Void> run() {
+    Mono<Void> run() {
         return Mono.when(moves(), parts.settings().readmitsEmptyMembers() ? readmissions() : Flux.empty());
     }
 

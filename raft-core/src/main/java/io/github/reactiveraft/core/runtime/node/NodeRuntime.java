@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.runtime.node;
 
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
+import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Health;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.NodeMetrics;
@@ -34,10 +35,8 @@ import io.github.reactiveraft.core.runtime.log.LogCache;
 import io.github.reactiveraft.core.runtime.log.LogWriter;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
-import io.github.reactiveraft.core.runtime.member.MembershipAnswers;
-import io.github.reactiveraft.core.runtime.member.MembershipProposer;
+import io.github.reactiveraft.core.runtime.member.MemberParts;
 import io.github.reactiveraft.core.runtime.member.MembershipRequests;
-import io.github.reactiveraft.core.runtime.member.MembershipUpkeep;
 import io.github.reactiveraft.core.runtime.monitor.Measurement;
 import io.github.reactiveraft.core.runtime.monitor.NodeHealth;
 import io.github.reactiveraft.core.runtime.monitor.NodeMeters;
@@ -80,8 +79,7 @@ public final class NodeRuntime<C, Q, R> {
     private final EffectRunner effects;
     private final PeerClients peers;
     private final IdentityChecks identityChecks;
-    private final MembershipProposer proposer;
-    private final MembershipRequests memberships;
+    private final MemberParts members;
     private final ClusterSurvey survey;
     private final NodeDiagnosis diagnosis;
     private final NodeHealth health;
@@ -113,7 +111,7 @@ public final class NodeRuntime<C, Q, R> {
         LogCache log = new LogCache(parts, settings.limits().tailBytes());
         publisher = new StatusPublisher(loop.view());
         shutdown = new GracefulShutdown(parts, loop, publisher, () -> stop(new RaftException.Closed(self)));
-        frontend = new ClientFrontend<>(loop, machine, parts, publisher, logClock::now);
+        frontend = new ClientFrontend<>(loop, machine, parts, publisher, logClock::now, Mono.defer(this::versions));
         SnapshotMeta snapshot = recovered.snapshot();
         // The changes before this state are not told to anybody.
         ChangeRing<R> changes = new ChangeRing<>(
@@ -129,9 +127,7 @@ public final class NodeRuntime<C, Q, R> {
         taker = new SnapshotTaker(
                 parts, replica, index -> loop.view().memberships().at(index), roles::lowestOffer);
         fetcher = new SnapshotFetcher(parts);
-        proposer = new MembershipProposer(parts, loop, peers, roles);
-        MembershipAnswers membershipAnswers = new MembershipAnswers(parts, loop, peers, proposer);
-        memberships = new MembershipRequests(parts, publisher, peers, membershipAnswers);
+        members = new MemberParts(parts, loop, peers, roles, publisher, replica, frontend, recovered);
         survey = new ClusterSurvey(parts, peers::members, loop::view, publisher);
         diagnosis = diagnosis(contacts, logClock);
         clients = new NodeClientGateway<>(
@@ -141,11 +137,11 @@ public final class NodeRuntime<C, Q, R> {
                 publisher,
                 settings.limits().entryBytes(),
                 meters,
-                new NodeClientGateway.Cluster(memberships.once(), survey, diagnosis));
+                new NodeClientGateway.Cluster(members.requests().once(), survey, diagnosis));
         RequestRouter router = new RequestRouter(
                 loop,
                 roles,
-                membershipAnswers,
+                members.answers(),
                 frontend,
                 snapshots,
                 new RepairEntrySource(parts, loop::view, log),
@@ -168,6 +164,10 @@ public final class NodeRuntime<C, Q, R> {
                         identityChecks::lostData,
                         logClock::problem,
                         identityChecks::removal));
+    }
+
+    private Mono<CommandVersions> versions() {
+        return members.requests().commandVersions();
     }
 
     private RaftView view() {
@@ -231,7 +231,7 @@ public final class NodeRuntime<C, Q, R> {
         loop.follow(new LogRepair(parts, peers::members, loop::view, recovered.stranded()).found(), loop::emit);
         loop.follow(new MissingTailProbe(parts, peers::members, loop::view).answers(), loop::emit);
         loop.follow(roles.events(), this::onRoleEvent);
-        loop.follow(new MembershipUpkeep(parts, loop, proposer, roles).run().flux(), never -> {});
+        loop.follow(members.run().flux(), never -> {});
         loop.follow(identityChecks.events(reachable()), loop::emit);
         loop.follow(diagnosis.reports(), report -> {});
         roles.enter(loop.view());
@@ -347,7 +347,7 @@ public final class NodeRuntime<C, Q, R> {
     }
 
     public MembershipRequests memberships() {
-        return memberships;
+        return members.requests();
     }
 
     public ClusterSurvey survey() {

@@ -268,7 +268,7 @@ class CommandRetriesTest {
     private ClientFrontend<Long, Long, Long> frontend() {
         Adder machine = new Adder();
         ClientFrontend<Long, Long, Long> frontend =
-                new ClientFrontend<>(lab.loop, machine, bench.parts(), publisher, bench.time::wallMillis);
+                new ClientFrontend<>(lab.loop, machine, bench.parts(), publisher, bench.time::wallMillis, Mono.never());
         lab.connect(frontend.proposals());
         lab.connect(frontend.reads().requests(), frontend.reads().waiters());
         return frontend;

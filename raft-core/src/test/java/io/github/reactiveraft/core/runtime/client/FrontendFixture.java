@@ -61,7 +61,7 @@ class FrontendFixture {
                 given.random(),
                 given.observer());
         ClientFrontend<Long, Long, Long> frontend =
-                new ClientFrontend<>(lab.loop, machine, parts, publisher, bench.time::wallMillis);
+                new ClientFrontend<>(lab.loop, machine, parts, publisher, bench.time::wallMillis, Mono.never());
         lab.connect(frontend.proposals());
         lab.connect(frontend.reads().requests(), frontend.reads().waiters());
         frontend.reads().answers().subscribe();

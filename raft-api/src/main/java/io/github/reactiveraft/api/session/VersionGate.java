@@ -1,0 +1,58 @@
+package io.github.reactiveraft.api.session;
+
+import io.github.reactiveraft.api.Codecs;
+import io.github.reactiveraft.api.CommandVersions;
+import io.github.reactiveraft.api.RaftException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import reactor.core.publisher.Mono;
+
+/**
+ * Refuses commands whose version is not in force. It stands where commands are made, because an older leader may take a
+ * new command for one that it knows. For any thread.
+ *
+ * @param <C> commands
+ */
+public final class VersionGate<C> {
+
+    private final Codecs<C, ?, ?> codecs;
+    private final Mono<CommandVersions> question;
+    private final AtomicInteger inForce = new AtomicInteger(1);
+
+    /** @param question asks the cluster; only while a command is newer than all that have passed */
+    public VersionGate(Codecs<C, ?, ?> codecs, Mono<CommandVersions> question) {
+        this.codecs = codecs;
+        // Commands that wait at the same time share one question.
+        this.question = question.doOnNext(told -> inForce.accumulateAndGet(told.inForce(), Math::max))
+                .cacheInvalidateIf(told -> true);
+    }
+
+    /** Subscribes to the submission of a command if its version is in force. */
+    public <T> Mono<T> before(C command, Mono<T> submission) {
+        int version;
+        try {
+            version = codecs.commandVersionOf(command);
+        } catch (Throwable thrown) {
+            return Mono.error(new RaftException.Rejected("The command has no version: " + thrown, thrown));
+        }
+        if (version <= inForce.get()) {
+            return submission;
+        }
+        // Once it has passed, it must not be refused: it may have been executed.
+        return UserCodeGuard.around(Mono.defer(() -> version <= inForce.get()
+                ? submission
+                : question.flatMap(
+                        told -> version <= inForce.get() ? submission : Mono.error(refusal(version, told)))));
+    }
+
+    private static RaftException refusal(int version, CommandVersions told) {
+        String behind = told.understood().entrySet().stream()
+                .filter(member -> member.getValue() < version)
+                .map(member -> member.getKey()
+                        + (member.getValue() == 0 ? " does not answer" : " understands " + member.getValue()))
+                .collect(Collectors.joining(", "));
+        return new RaftException.NewerVersion("The command has version " + version + ", but " + told.inForce()
+                + " is in force" + (behind.isEmpty() ? "" : " (" + behind + ")")
+                + ": send it again when all members are upgraded and run");
+    }
+}

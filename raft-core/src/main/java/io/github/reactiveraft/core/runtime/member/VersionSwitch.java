@@ -1,0 +1,157 @@
+package io.github.reactiveraft.core.runtime.member;
+
+import io.github.reactiveraft.api.CommandVersions;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.api.model.RaftRequest.Forward;
+import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
+import io.github.reactiveraft.api.model.RaftResponse.Refused;
+import io.github.reactiveraft.core.replicated.Replica;
+import io.github.reactiveraft.core.replicated.VersionEntry;
+import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.client.ClientFrontend;
+import io.github.reactiveraft.core.runtime.loop.RaftLoop;
+import io.github.reactiveraft.core.runtime.peer.PeerClients;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Puts a command version in force when all members understand it, if this node leads. On the loop only. */
+final class VersionSwitch {
+
+    /** Asks any member for the newest version that it understands. */
+    static final Forward UNDERSTOOD = new Forward(Forward.Kind.MEMBERS, Bytes.of(new byte[] {2}));
+
+    /** Asks the leader for the versions, after it has switched if it can. */
+    static final Forward IN_FORCE = new Forward(Forward.Kind.MEMBERS, Bytes.of(new byte[] {3}));
+
+    private static final Logger LOG = LoggerFactory.getLogger(VersionSwitch.class);
+
+    private final NodeParts parts;
+    private final RaftLoop loop;
+    private final PeerClients peers;
+    private final MembershipProposer proposer;
+    private final Replica<?, ?> replica;
+    private final ClientFrontend<?, ?, ?> frontend;
+
+    VersionSwitch(
+            NodeParts parts,
+            RaftLoop loop,
+            PeerClients peers,
+            MembershipProposer proposer,
+            Replica<?, ?> replica,
+            ClientFrontend<?, ?, ?> frontend) {
+        this.parts = parts;
+        this.loop = loop;
+        this.peers = peers;
+        this.proposer = proposer;
+        this.replica = replica;
+        this.frontend = frontend;
+    }
+
+    /** Tries after each election timeout, until this node's own version is in force. */
+    Flux<CommandVersions> attempts() {
+        Mono<CommandVersions> attempt = Mono.delay(parts.timing().electionTimeoutMax(), parts.loop())
+                .filter(waited -> loop.view().role() == Role.LEADER)
+                .flatMap(waited -> raise())
+                .onErrorResume(RaftException.class, refused -> {
+                    LOG.debug("node={} cannot switch the command version now: {}", parts.self(), refused.getMessage());
+                    return Mono.empty();
+                });
+        return isAhead() ? attempt.repeat(this::isAhead) : Flux.empty();
+    }
+
+    private boolean isAhead() {
+        return replica.understoodVersion() > replica.commandVersion();
+    }
+
+    /** The answer to {@link #UNDERSTOOD}; from any thread. */
+    Bytes understood() {
+        return Bytes.of(ByteBuffer.allocate(Integer.BYTES)
+                .putInt(replica.understoodVersion())
+                .array());
+    }
+
+    /** The answer to {@link #IN_FORCE}; from any thread. It first applies what earlier leaders have committed. */
+    Mono<CommandVersions> raise() {
+        return proposer.onLoop(proposer::leading)
+                .delayUntil(view -> frontend.reads().caughtUpOnce())
+                .flatMapIterable(view -> everybody(view.membership()))
+                .flatMap(node -> understoodBy(node).map(version -> Map.entry(node, version)), Membership.MAX_MEMBERS)
+                .collect(() -> new TreeMap<NodeId, Integer>(), (all, one) -> all.put(one.getKey(), one.getValue()))
+                .delayUntil(this::switchTo)
+                .map(understood -> new CommandVersions(replica.commandVersion(), understood));
+    }
+
+    /** Also those that are about to be added. */
+    private static SortedSet<NodeId> everybody(Membership membership) {
+        SortedSet<NodeId> all = new TreeSet<>(membership.members().keySet());
+        all.addAll(membership.end().members().keySet());
+        return all;
+    }
+
+    private Mono<?> switchTo(SortedMap<NodeId, Integer> understood) {
+        // Members may have been added since they were asked.
+        int common = everybody(proposer.leading().membership()).stream()
+                .mapToInt(node -> understood.getOrDefault(node, 0))
+                .min()
+                .orElseThrow();
+        if (common <= replica.commandVersion()) {
+            return Mono.empty();
+        }
+        proposer.shutOutFirstRelease();
+        return frontend.proposals()
+                .append(VersionEntry.of(common), () -> {})
+                .doOnNext(index ->
+                        LOG.info("node={} index={} command version {} is in force", parts.self(), index, common))
+                .onErrorMap(
+                        RaftException.OutcomeUnknown.class,
+                        lost -> new RaftException.Unavailable(parts.self() + " has lost its leadership"));
+    }
+
+    /** 0 if it does not answer. The first release does not know the question. */
+    private Mono<Integer> understoodBy(NodeId node) {
+        if (node.equals(parts.self())) {
+            return Mono.just(replica.understoodVersion());
+        }
+        return peers.client(node)
+                .ask(UNDERSTOOD, parts.timing().electionTimeoutMax())
+                .map(reply -> {
+                    if (reply.response() instanceof Forwarded answer
+                            && answer.payload().length() == Integer.BYTES) {
+                        return answer.payload().buffer().getInt();
+                    }
+                    return reply.response() instanceof Refused refused && refused.reason() == Refused.Reason.MALFORMED
+                            ? 1
+                            : 0;
+                })
+                .defaultIfEmpty(0);
+    }
+
+    /** Fails if a node that is to be added would stop at the version in force. */
+    Mono<Void> requireUnderstoodBy(NodeId node) {
+        int inForce = replica.commandVersion();
+        return inForce == 1
+                ? Mono.empty()
+                : understoodBy(node)
+                        .filter(version -> version < inForce)
+                        .flatMap(version -> Mono.error(
+                                version == 0
+                                        ? new RaftException.Unavailable(node + " does not tell its command version")
+                                        : new RaftException.Rejected(
+                                                node + " cannot be added, because it understands command version "
+                                                        + version + ", and " + inForce
+                                                        + " is in force: upgrade it first",
+                                                null)));
+    }
+}
