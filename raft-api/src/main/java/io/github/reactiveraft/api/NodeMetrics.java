@@ -2,6 +2,7 @@ package io.github.reactiveraft.api;
 
 import java.time.Duration;
 import reactor.core.Disposable;
+import reactor.core.publisher.Mono;
 
 /**
  * A node that is being measured, until this is disposed; see {@link RaftNode#measure}. Its methods tell present values,
@@ -45,6 +46,14 @@ public interface NodeMetrics extends Disposable {
 
         /** A batch of commands took this long from entering the log of this node, which leads, to being committed. */
         default void appended(long nanos) {}
+
+        /**
+         * This node, which leads, takes a command that has a trace.
+         *
+         * @param outcome completes when the command is applied, or nobody waits for that any more; or fails as the
+         *     command does
+         */
+        default void proposed(TraceContext trace, Mono<Void> outcome) {}
 
         /** A group of writes took this long to be written and synced. */
         default void synced(long nanos) {}

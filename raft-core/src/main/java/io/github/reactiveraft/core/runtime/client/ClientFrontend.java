@@ -26,7 +26,6 @@ import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +57,7 @@ public final class ClientFrontend<C, Q, R> {
     private final Retries retries;
     private final VersionGate<C> versions;
     private final ClientReads<Q, R> reads;
-    private volatile Consumer<RaftException> refusals = reason -> {};
+    private volatile RequestObserver observer = new RequestObserver() {};
 
     /** @param logTime supplies the log's time, if this node leads */
     public ClientFrontend(
@@ -96,13 +95,12 @@ public final class ClientFrontend<C, Q, R> {
                         && (settings.forwarding() || refused.leader().isEmpty()));
     }
 
-    /** Sets who is told of refusals. That happens where they are made, so that other requests pay nothing for it. */
-    public void onRefusal(Consumer<RaftException> listener) {
-        refusals = listener;
+    public void observe(RequestObserver newObserver) {
+        observer = newObserver;
     }
 
     private RaftException refusal(RaftException reason) {
-        refusals.accept(reason);
+        observer.refused(reason);
         return reason;
     }
 
@@ -148,7 +146,7 @@ public final class ClientFrontend<C, Q, R> {
         NodeId leader = leaderToAsk();
         if (leader == null) {
             requireDecodable(payload);
-            return proposals.submit(proposal(ticket, payload), claim, NO_RELEASE);
+            return observer.proposal(proposals.submit(proposal(ticket, payload), claim, NO_RELEASE));
         }
         if (!claim.getAsBoolean()) {
             return Mono.empty();
@@ -183,7 +181,7 @@ public final class ClientFrontend<C, Q, R> {
     private Mono<Bytes> propose(@Nullable Ticket ticket, Bytes payload, PayloadCodec limited) {
         Proposal proposal = proposal(ticket, payload);
         Mono<R> submission = Mono.defer(() -> proposals.submit(proposal, () -> true, admit(proposal.entryBytes())));
-        return versions.before(requireDecodable(payload), submission)
+        return versions.before(requireDecodable(payload), observer.proposal(submission))
                 .map(result -> limited.encodeDone(resultCodec, result));
     }
 

@@ -5,14 +5,17 @@ import io.github.reactiveraft.api.NodeMetrics.Backlog;
 import io.github.reactiveraft.api.NodeMetrics.Listener;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.TraceContext;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.RaftResponse;
+import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.StepObserver;
+import io.github.reactiveraft.core.runtime.client.RequestObserver;
 import io.github.reactiveraft.core.runtime.loop.Stopwatch;
 import java.util.List;
 import java.util.Queue;
@@ -25,12 +28,13 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 
 /**
  * Measures a node for its listeners, by the batch, and does nothing without one. Schedules no task, so a simulated run
  * is the same with listeners. For any thread.
  */
-public final class NodeMeters implements StepObserver {
+public final class NodeMeters implements StepObserver, RequestObserver {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeMeters.class);
 
@@ -123,6 +127,24 @@ public final class NodeMeters implements StepObserver {
         return read.doOnNext(answer -> tellTime(Listener::read, begunAt)).doFinally(end -> isTimingRead.set(false));
     }
 
+    @Override
+    public <T> Mono<T> proposal(Mono<T> proposal) {
+        return listeners.isEmpty()
+                ? proposal
+                : Mono.deferContextual(context -> context.hasKey(TraceContext.class)
+                        ? traced(context.get(TraceContext.class), proposal)
+                        : proposal);
+    }
+
+    private <T> Mono<T> traced(TraceContext trace, Mono<T> proposal) {
+        Sinks.Empty<Void> outcome = Sinks.empty();
+        tell(listener -> listener.proposed(trace, UserCodeGuard.around(outcome.asMono())));
+        // Only the first signal counts.
+        return proposal.doOnSuccess(result -> outcome.tryEmitEmpty())
+                .doOnError(outcome::tryEmitError)
+                .doOnCancel(outcome::tryEmitEmpty);
+    }
+
     /** This answers a request for a piece of a snapshot. */
     public void fetchAnswered(RaftResponse response) {
         if (response instanceof RaftResponse.SnapshotPiece piece) {
@@ -130,7 +152,7 @@ public final class NodeMeters implements StepObserver {
         }
     }
 
-    /** The node has turned a request away. */
+    @Override
     public void refused(RaftException reason) {
         tell(listener -> listener.refused(reason));
     }

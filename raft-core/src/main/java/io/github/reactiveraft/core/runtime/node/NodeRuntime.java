@@ -209,7 +209,7 @@ public final class NodeRuntime<C, Q, R> {
     }
 
     private void run() {
-        frontend.onRefusal(meters::refused);
+        frontend.observe(meters);
         writer.timeWith(meters.stopwatch(NodeMetrics.Listener::synced));
         applier.timeWith(meters.stopwatch(NodeMetrics.Listener::applied));
         loop.follow(writer.durable(), effects::durable);
