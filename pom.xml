@@ -32,6 +32,7 @@
         <module>raft-core</module>
         <module>raft-transport-rsocket</module>
         <module>raft-micrometer</module>
+        <module>raft-cli</module>
         <module>raft-examples</module>
     </modules>
 

@@ -14,9 +14,15 @@
 
     <properties>
         <module.name>io.github.reactiveraft.examples</module.name>
+        <release.phase>none</release.phase>
     </properties>
 
     <dependencies>
+        <dependency>
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-cli</artifactId>
+            <version>${project.version}</version>
+        </dependency>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
             <artifactId>raft-core</artifactId>

@@ -1,5 +1,7 @@
 package io.github.reactiveraft.examples.counter.log;
 
+import io.github.reactiveraft.cli.log.UnsafeRecoverCommand;
+import io.github.reactiveraft.cli.log.VerifyCommand;
 import picocli.CommandLine.Command;
 
 /** The parent of the tools for a node's log; does nothing by itself. */
@@ -7,7 +9,7 @@ import picocli.CommandLine.Command;
         name = "log",
         description = "Looks into the directories of nodes that are not running.",
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = {VerifyCommand.class, DumpCommand.class, UnsafeRecoverCommand.class})
+        subcommands = {VerifyCommand.class, CounterDumpCommand.class, UnsafeRecoverCommand.class})
 public final class LogCommand {
 
     LogCommand() {}

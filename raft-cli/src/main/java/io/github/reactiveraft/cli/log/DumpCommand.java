@@ -1,7 +1,11 @@
-package io.github.reactiveraft.examples.counter.log;
+package io.github.reactiveraft.cli.log;
 
+import io.github.reactiveraft.api.model.Proposal;
+import io.github.reactiveraft.cli.json.Json;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import java.io.PrintWriter;
+import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -14,7 +18,7 @@ import picocli.CommandLine.Option;
         },
         footer = "Exit code 0: that was all. 1: the log is damaged; what can be read was printed. "
                 + "2: it is in use or cannot be read.")
-final class DumpCommand extends InspectCommand {
+public non-sealed class DumpCommand extends InspectCommand {
 
     /** The number of lines between checks for a closed output, so that 'dump | head' ends. */
     private static final int CHECK_INTERVAL = 1_000;
@@ -40,10 +44,15 @@ final class DumpCommand extends InspectCommand {
             throw wrong("--from takes 1 and more, --to no less than that, but they are " + from + " and " + to);
         }
         storage.entries(from, to)
-                .map(EntryLine::of)
+                .map(entry -> EntryLine.of(entry, decode(entry.proposal())))
                 .takeWhile(line -> line.index() % CHECK_INTERVAL != 0 || !out.checkError())
-                .doOnNext(line -> out.println(isJsonWanted() ? Json.line(line) : line.text()))
+                .doOnNext(line -> out.println(isJsonWanted() ? Json.line(line.fields()) : line.text()))
                 .blockLast();
         return SOUND;
+    }
+
+    /** What an application knows of an entry, as more fields of its line; nothing by default. */
+    protected Map<String, Optional<?>> decode(Proposal entry) {
+        return Map.of();
     }
 }

@@ -1,7 +1,8 @@
-package io.github.reactiveraft.examples.counter.log;
+package io.github.reactiveraft.cli.log;
 
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
+import io.github.reactiveraft.cli.json.Json;
 import io.github.reactiveraft.core.storage.LostMajority;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import java.io.PrintWriter;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Spec;
         },
         footer = "Exit code 0: it was told, or done. 1: the directories are damaged or do not belong together. "
                 + "2: one is in use or cannot be read.")
-final class UnsafeRecoverCommand implements Callable<Integer> {
+public final class UnsafeRecoverCommand implements Callable<Integer> {
 
     @Spec
     private CommandSpec spec = CommandSpec.create();

@@ -1,5 +1,6 @@
-package io.github.reactiveraft.examples.counter.log;
+package io.github.reactiveraft.cli.log;
 
+import io.github.reactiveraft.cli.json.Json;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.core.storage.StorageInspection;
 import java.io.PrintWriter;
@@ -10,7 +11,7 @@ import picocli.CommandLine.Command;
         sortOptions = false,
         description = "Reads everything in a node's directory and lists all that is damaged.",
         footer = "Exit code 0: a node can start from it. 1: it is damaged. 2: it is in use or cannot be read.")
-final class VerifyCommand extends InspectCommand {
+public final class VerifyCommand extends InspectCommand {
 
     @Override
     int inspect(RaftStorage storage, PrintWriter out) {

@@ -1,10 +1,10 @@
-package io.github.reactiveraft.examples.counter.log;
+package io.github.reactiveraft.cli.json;
 
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** JSON on one line: the components of a record, in their order, nulls included. */
-final class Json {
+public final class Json {
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
@@ -12,7 +12,7 @@ final class Json {
 
     private Json() {}
 
-    static String line(Object body) {
+    public static String line(Object body) {
         return MAPPER.writeValueAsString(body);
     }
 }

@@ -1,4 +1,4 @@
-package io.github.reactiveraft.examples.counter.log;
+package io.github.reactiveraft.cli.log;
 
 import java.io.IOException;
 import java.nio.file.Files;

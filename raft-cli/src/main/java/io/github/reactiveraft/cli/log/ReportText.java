@@ -1,4 +1,4 @@
-package io.github.reactiveraft.examples.counter.log;
+package io.github.reactiveraft.cli.log;
 
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.HardState;

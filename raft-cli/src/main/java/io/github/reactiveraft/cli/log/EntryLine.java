@@ -1,13 +1,16 @@
-package io.github.reactiveraft.examples.counter.log;
+package io.github.reactiveraft.cli.log;
 
 import io.github.reactiveraft.api.model.EntryType;
 import io.github.reactiveraft.api.model.LogEntry;
 import io.github.reactiveraft.api.model.MembershipCodec;
 import io.github.reactiveraft.api.model.Proposal;
-import io.github.reactiveraft.examples.counter.CounterStateMachine;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param time the log's time in ISO 8601
  * @param bytes the length of the payload
- * @param add the number that the command adds, or null if it is not an add
+ * @param decoded what the application knows of the entry
  * @param members the members that the entry brings, for people to read; null if it changes none
  * @param payload the payload in hex
  */
@@ -25,14 +28,14 @@ record EntryLine(
         EntryType type,
         String time,
         int bytes,
-        @Nullable Long add,
+        Map<String, Optional<?>> decoded,
         @Nullable String members,
         String payload) {
 
     /** The most digits of a payload that is shown in the terminal. */
     private static final int HEX_DIGITS = 64;
 
-    static EntryLine of(LogEntry entry) {
+    static EntryLine of(LogEntry entry, Map<String, Optional<?>> decoded) {
         Proposal proposal = entry.proposal();
         byte[] payload = new byte[proposal.payload().length()];
         proposal.payload().copyTo(payload, 0);
@@ -42,24 +45,24 @@ record EntryLine(
                 proposal.type(),
                 Instant.ofEpochMilli(entry.timestamp()).toString(),
                 payload.length,
-                delta(proposal),
+                decoded,
                 proposal.type() == EntryType.MEMBERSHIP
                         ? MembershipCodec.decode(proposal.payload().buffer()).toString()
                         : null,
                 HexFormat.of().formatHex(payload));
     }
 
-    private static @Nullable Long delta(Proposal proposal) {
-        if (proposal.type() != EntryType.COMMAND) {
-            return null;
-        }
-        try {
-            return new CounterStateMachine()
-                    .commandCodec()
-                    .decode(proposal.payload().buffer());
-        } catch (IllegalArgumentException foreign) {
-            return null;
-        }
+    Map<String, @Nullable Object> fields() {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("index", index);
+        fields.put("term", term);
+        fields.put("type", type);
+        fields.put("time", time);
+        fields.put("bytes", bytes);
+        fields.putAll(decoded);
+        fields.put("members", members);
+        fields.put("payload", payload);
+        return fields;
     }
 
     String text() {
@@ -78,8 +81,11 @@ record EntryLine(
     }
 
     private String command() {
-        if (add != null) {
-            return "add " + add;
+        String known = decoded.entrySet().stream()
+                .flatMap(field -> field.getValue().map(value -> field.getKey() + " " + value).stream())
+                .collect(Collectors.joining(", "));
+        if (!known.isEmpty()) {
+            return known;
         }
         if (members != null) {
             return members;

@@ -1,4 +1,4 @@
-package io.github.reactiveraft.examples.counter.log;
+package io.github.reactiveraft.cli.log;
 
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
@@ -22,7 +22,7 @@ abstract sealed class InspectCommand implements Callable<Integer> permits Verify
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "DIR", description = "A node's directory: what 'node' was given as --data.")
+    @Parameters(paramLabel = "DIR", description = "A node's data directory.")
     private Path directory = Path.of("");
 
     @Option(names = "--json", description = "Print JSON.")

@@ -1,0 +1,24 @@
+package io.github.reactiveraft.cli;
+
+import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftClient;
+import java.util.List;
+import picocli.CommandLine.Command;
+
+@Command(
+        name = "diagnose",
+        description = "Says in a sentence what is wrong, and what to do. Works without a leader.",
+        footer = "Exit code 1: something is wrong.")
+final class DiagnoseCommand extends ClusterCommand {
+
+    private record Finding(Diagnosis.Cause cause, List<String> members, String sentence) {}
+
+    @Override
+    int run(RaftClient<?, ?, byte[]> client) {
+        Diagnosis diagnosis = await(client.diagnose());
+        List<String> members = diagnosis.members().stream().map(NodeId::value).toList();
+        print(new Finding(diagnosis.cause(), members, diagnosis.sentence()), diagnosis.sentence());
+        return diagnosis.isHealthy() ? RaftApp.DONE : RaftApp.REFUSED;
+    }
+}

@@ -1,0 +1,122 @@
+package io.github.reactiveraft.cli;
+
+import io.github.reactiveraft.api.MemberStep;
+import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.RaftClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "members",
+        description =
+                "Shows the members, or changes them and tells each step. New members must run, and wait to be added.")
+final class MembersCommand extends ClusterCommand {
+
+    @Option(names = "--add", split = ",", paramLabel = "NODE[=HOST:PORT]", description = "Give these a vote.")
+    private List<String> added = new ArrayList<>();
+
+    @Option(
+            names = "--learner",
+            split = ",",
+            paramLabel = "NODE[=HOST:PORT]",
+            description = "Let these have the state, but no vote.")
+    private List<String> learners = new ArrayList<>();
+
+    @Option(names = "--remove", split = ",", paramLabel = "NODE", description = "Remove these.")
+    private List<String> removed = new ArrayList<>();
+
+    @Option(
+            names = "--set",
+            split = ",",
+            paramLabel = "NODE[=HOST:PORT]",
+            description = "Begin with these voters, not with the present members. Cancels a change that is under way.")
+    private List<String> voters = new ArrayList<>();
+
+    @Option(
+            names = "--prefer",
+            split = ",",
+            arity = "0..1",
+            paramLabel = "NODE",
+            description = "Let one of these lead; any voter if none is named.")
+    private @Nullable List<String> preferred;
+
+    @Option(names = "--plan", description = "Only tell the steps, and how many failures each one survives.")
+    private boolean isPlan;
+
+    private record Listing(List<Row> members) {}
+
+    private record Row(
+            String node,
+            boolean voter,
+            boolean preferred,
+            @Nullable String address) {}
+
+    private record Step(String member, MemberStep.Kind kind, int percent) {}
+
+    @Override
+    int run(RaftClient<?, ?, byte[]> client) {
+        Members now = await(client.members());
+        Members wanted = wanted(now);
+        if (isPlan) {
+            client.plan(wanted).toIterable().forEach(step -> print(step, step.toString()));
+        } else if (wanted.equals(now)) {
+            show(now);
+        } else {
+            client.members(wanted)
+                    .toIterable()
+                    .forEach(step ->
+                            print(new Step(step.member().value(), step.kind(), step.percent()), step.toString()));
+            show(await(client.members()));
+        }
+        return RaftApp.DONE;
+    }
+
+    private Members wanted(Members now) {
+        Members wanted = voters.isEmpty() ? now : Members.of(name(voters.get(0)));
+        for (String voter : Stream.concat(voters.stream(), added.stream()).toList()) {
+            wanted = located(wanted.with(name(voter)), voter);
+        }
+        for (String learner : learners) {
+            wanted = located(wanted.withLearner(name(learner)), learner);
+        }
+        for (String member : removed) {
+            if (wanted.without(member).equals(wanted)) {
+                throw new IllegalArgumentException(member + " cannot be removed: the members are " + wanted);
+            }
+            wanted = wanted.without(member);
+        }
+        return preferred == null
+                ? wanted
+                : wanted.ledBy(
+                        preferred.stream().filter(name -> !name.isEmpty()).toArray(String[]::new));
+    }
+
+    private static String name(String member) {
+        return member.split("=", 2)[0];
+    }
+
+    private static Members located(Members members, String member) {
+        String[] parts = member.split("=", 2);
+        return parts.length == 1 ? members : members.at(parts[0], parts[1]);
+    }
+
+    private void show(Members members) {
+        List<Row> rows = Stream.concat(members.voters().stream(), members.learners().stream())
+                .map(node -> new Row(
+                        node.value(),
+                        members.voters().contains(node),
+                        members.preferred().contains(node),
+                        members.addresses().get(node)))
+                .toList();
+        Table table = new Table("NODE", "KIND", "ADDRESS");
+        rows.forEach(row -> table.add(
+                row.node(),
+                (row.voter() ? "voter" : "learner") + (row.preferred() ? ", preferred" : ""),
+                row.address()));
+        print(new Listing(rows), table.toString());
+    }
+}

@@ -1,0 +1,71 @@
+package io.github.reactiveraft.cli;
+
+import io.github.reactiveraft.api.MemberStatus;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.Role;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+
+@Command(
+        name = "status",
+        description = "Shows role and progress of every member. Works without a leader.",
+        footer = "Exit code 1: nobody leads, or a member has a problem.")
+final class StatusCommand extends ClusterCommand {
+
+    private record Status(List<Row> members) {}
+
+    /** Has only name, address and problem if the member does not answer. */
+    private record Row(
+            String node,
+            String address,
+            @Nullable Role role,
+            @Nullable Long term,
+            @Nullable Long lastIndex,
+            @Nullable Long commitIndex,
+            @Nullable Long lastApplied,
+            @Nullable String problem) {
+
+        static Row of(MemberStatus member) {
+            String node = member.node().value();
+            return member.status()
+                    .map(status -> new Row(
+                            node,
+                            member.address(),
+                            status.role(),
+                            status.term(),
+                            status.lastIndex(),
+                            status.commitIndex(),
+                            status.lastApplied(),
+                            member.problem().orElse(null)))
+                    .orElseGet(() -> new Row(
+                            node,
+                            member.address(),
+                            null,
+                            null,
+                            null,
+                            null,
+                            null,
+                            member.problem().orElse("no answer")));
+        }
+    }
+
+    @Override
+    int run(RaftClient<?, ?, byte[]> client) {
+        List<Row> rows = await(client.cluster()).stream().map(Row::of).toList();
+        Table table = new Table("NODE", "ADDRESS", "ROLE", "TERM", "LAST", "COMMITTED", "APPLIED", "PROBLEM");
+        rows.forEach(row -> table.add(
+                row.node(),
+                row.address(),
+                row.role(),
+                row.term(),
+                row.lastIndex(),
+                row.commitIndex(),
+                row.lastApplied(),
+                row.problem()));
+        print(new Status(rows), table.toString());
+        boolean isWell = rows.stream().anyMatch(row -> row.role() == Role.LEADER)
+                && rows.stream().allMatch(row -> row.problem() == null);
+        return isWell ? RaftApp.DONE : RaftApp.REFUSED;
+    }
+}

@@ -1,0 +1,5 @@
+/** The output for programs. */
+@NullMarked
+package io.github.reactiveraft.cli.json;
+
+import org.jspecify.annotations.NullMarked;

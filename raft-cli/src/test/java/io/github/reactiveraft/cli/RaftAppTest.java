@@ -1,0 +1,151 @@
+package io.github.reactiveraft.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.RaftSettings;
+import io.github.reactiveraft.benchmarks.process.FreePorts;
+import io.github.reactiveraft.core.RaftServer;
+import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import reactor.core.publisher.Flux;
+
+/** n1 has founded a cluster, on a real socket and disk. */
+class RaftAppTest {
+
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    @TempDir
+    Path directory;
+
+    private final List<Integer> ports = FreePorts.find(2);
+    private final List<RaftNode<String, String, String>> nodes = new ArrayList<>();
+
+    private record Run(int exitCode, String out, String err) {
+
+        String done() {
+            assertThat(exitCode).as("%s", this).isZero();
+            return out;
+        }
+
+        String failed(int expected) {
+            assertThat(exitCode).as("%s", this).isEqualTo(expected);
+            return err;
+        }
+    }
+
+    @BeforeEach
+    void found() {
+        start(1, "n1", spec -> spec.members("n1")).submit("first").block(LIMIT);
+    }
+
+    @AfterEach
+    void stop() {
+        Flux.fromIterable(nodes).flatMap(RaftNode::close).blockLast(LIMIT);
+    }
+
+    private String address(int node) {
+        return "127.0.0.1:" + ports.get(node - 1);
+    }
+
+    private RaftNode<String, String, String> start(int number, String data, Consumer<RaftSettings.Spec> role) {
+        RaftSettings settings = RaftSettings.of(spec -> role.accept(spec.cluster("echo")
+                .node("n" + number)
+                .timing(Duration.ofMillis(50), Duration.ofMillis(500), Duration.ofMillis(1000))));
+        RaftNode<String, String, String> node = Objects.requireNonNull(RaftServer.of(new Echo(), settings)
+                .transport(RSocketRaftTransport.listening(address(number)).peer("n1", address(1)))
+                .directory(directory.resolve(data))
+                .start()
+                .block(LIMIT));
+        nodes.add(node);
+        return node;
+    }
+
+    private Run offline(String line) {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        String[] arguments = Stream.of(line.split(" "))
+                .map(word -> word.replace("DIR", directory.toString()))
+                .toArray(String[]::new);
+        int exitCode = RaftApp.commandLine()
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err))
+                .execute(arguments);
+        return new Run(exitCode, out.toString(), err.toString());
+    }
+
+    private Run raft(String line) {
+        return offline(line + " --cluster echo --seeds " + address(1));
+    }
+
+    @Test
+    void membersAreChangedAndMissed() {
+        start(2, "n2", RaftSettings.Spec::joining);
+
+        assertThat(raft("members --plan --add n2").done()).endsWith("[n1, n2]: survives 0 failures\n");
+        assertThat(raft("members --prefer n1 --add n2=" + address(2)).done())
+                .contains("n2 votes now", "n1    voter, preferred");
+        assertThat(raft("members --prefer").done()).doesNotContain("preferred");
+        assertThat(raft("status").done()).containsPattern("n1 .* LEADER .*\nn2 .* FOLLOWER");
+        assertThat(raft("members --json --set n1 --learner n2").done())
+                .contains("{\"member\":\"n2\",\"kind\":\"DEMOTED\"", "{\"node\":\"n2\",\"voter\":false");
+
+        nodes.get(1).close().block(LIMIT);
+        assertThat(raft("status --json"))
+                .returns(1, Run::exitCode)
+                .extracting(Run::out)
+                .asString()
+                .contains("\"role\":null");
+        assertThat(raft("diagnose --json"))
+                .returns(1, Run::exitCode)
+                .extracting(Run::out)
+                .asString()
+                .startsWith("{\"cause\":\"UNREACHABLE\",\"members\":[\"n2\"]");
+
+        assertThat(raft("members --remove n2").done()).contains("n2 was removed");
+        assertThat(raft("diagnose").out()).startsWith("n1 leads, ").doesNotContain("n2");
+    }
+
+    @Test
+    void watchGoesOnAtAPositionAndKeepsTextOnItsLine() {
+        nodes.get(0).submit("grün\n\u001b[2J").block(LIMIT);
+
+        String[] first = raft("watch --from 1 --count 1").done().strip().split(" ", 2);
+
+        assertThat(first[1]).isEqualTo("6669727374");
+        assertThat(raft("watch --text --count 1 --from " + first[0]).done()).endsWith(" \"grün\\n\\u001B[2J\"\n");
+    }
+
+    @Test
+    void failuresHaveOneLineAndTheirExitCode() {
+        assertThat(raft("members --remove n9").failed(2)).isEqualTo("n9 cannot be removed: the members are [n1]\n");
+        assertThat(raft("watch --from yesterday").failed(2)).isEqualTo("Not a position in a log: 'yesterday'\n");
+        assertThat(offline("status --cluster echo --seeds nowhere").failed(2))
+                .hasLineCount(1)
+                .contains("nowhere");
+        assertThat(offline("status --cluster other --patience 1 --seeds " + address(1))
+                        .failed(1))
+                .contains("echo");
+        assertThat(offline("log verify DIR/n1").failed(2)).contains("in use");
+        stop();
+        assertThat(raft("status --json --patience 0"))
+                .returns(3, Run::exitCode)
+                .extracting(Run::out)
+                .asString()
+                .startsWith("{\"error\":\"Unavailable\"");
+        assertThat(offline("log dump DIR/n1").done()).containsPattern("COMMAND .* 6669727374");
+        assertThat(offline("completion").done()).contains("_picocli_raft_members", "--learner");
+    }
+}
