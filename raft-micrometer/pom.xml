@@ -21,6 +21,12 @@
             <groupId>io.github.reactiveraft</groupId>
             <artifactId>raft-api</artifactId>
         </dependency>
+        <!-- For TlsMetrics only. -->
+        <dependency>
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-transport-rsocket</artifactId>
+            <optional>true</optional>
+        </dependency>
         <dependency>
             <groupId>io.micrometer</groupId>
             <artifactId>micrometer-core</artifactId>

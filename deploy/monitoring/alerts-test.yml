@@ -76,3 +76,17 @@ tests:
       - expr: count(ALERTS{alertname="RaftOverloaded",alertstate="firing"})
         eval_time: 35m
         exp_samples: [{labels: "{}", value: 1}]
+  - interval: 1m
+    input_series:
+      # Two weeks and 20 minutes after the start.
+      - series: raft_tls_expiry{raft_cluster="c",node="n1"}
+        values: 1210800x40
+      - series: raft_tls_reload_failed{raft_cluster="c",node="n1"}
+        values: 0x20 1x20
+    alert_rule_test:
+      - {alertname: RaftCertificateExpires, eval_time: 20m, exp_alerts: []}
+      - {alertname: RaftTlsFilesUnusable, eval_time: 20m, exp_alerts: []}
+    promql_expr_test:
+      - expr: count(ALERTS{alertstate="firing"})
+        eval_time: 35m
+        exp_samples: [{labels: "{}", value: 2}]

@@ -44,3 +44,15 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.node }} refuses requests: send less at a time, or find what is slow"
+      - alert: RaftCertificateExpires
+        expr: raft_tls_expiry - time() < 14 * 86400
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The certificate of {{ $labels.node }} expires within two weeks: renew it"
+      - alert: RaftTlsFilesUnusable
+        expr: raft_tls_reload_failed == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} cannot use its new TLS files: its log says why"

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.micrometer;
 
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import reactor.core.Disposable;
@@ -50,6 +52,15 @@ final class MeterSet implements Disposable {
 
     Counter counter(String name, String description, String... moreTags) {
         return kept(Counter.builder(name)
+                .description(description)
+                .tags(tags.and(moreTags))
+                .register(registry));
+    }
+
+    /** For a count that is kept elsewhere. */
+    void counter(String name, String description, LongSupplier count, String... moreTags) {
+        // The function holds the supplier, which the meter alone would let go.
+        kept(FunctionCounter.builder(name, count, held -> count.getAsLong())
                 .description(description)
                 .tags(tags.and(moreTags))
                 .register(registry));

@@ -12,11 +12,15 @@ import io.github.reactiveraft.examples.members.Nodes;
 import io.github.reactiveraft.examples.members.Running;
 import io.github.reactiveraft.examples.members.StartFailure;
 import io.github.reactiveraft.micrometer.RaftMetrics;
+import io.github.reactiveraft.micrometer.TlsMetrics;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
+import io.github.reactiveraft.transport.rsocket.SecurityStatus;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import reactor.core.publisher.Mono;
 
 /**
@@ -29,14 +33,21 @@ import reactor.core.publisher.Mono;
 record CounterService(Running nodes, RaftClient<Long, CounterQuery, CounterResult> client, CounterDoor.Open door) {
 
     /** One node, with an HTTP server that uses the node directly, without a connection. */
-    static Mono<CounterService> node(Member member, Address http) {
+    static Mono<CounterService> node(Member member, Address http, Supplier<Optional<SecurityStatus>> security) {
         CounterDoor door = CounterDoor.listening(http.host(), http.port());
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         Tags tags = Tags.of("raft_cluster", member.cluster());
-        return Nodes.start(List.of(member), CounterStateMachine::new)
-                .flatMap(nodes -> opened(nodes, nodes.first(), door.openMonitored(nodes.first(), registry), http)
-                        // On the server's thread, because loading Micrometer would hold up the node's.
-                        .doOnNext(service -> new RaftMetrics(nodes.first(), tags).bindTo(registry)));
+        return Nodes.start(List.of(member), CounterStateMachine::new).flatMap(nodes -> opened(
+                        nodes,
+                        nodes.first(),
+                        door.openMonitored(
+                                nodes.first(), registry, security.get().isEmpty()),
+                        http)
+                // On the server's thread, because loading Micrometer would hold up the node's.
+                .doOnNext(service -> {
+                    new RaftMetrics(nodes.first(), tags).bindTo(registry);
+                    security.get().ifPresent(status -> new TlsMetrics(nodes.first(), status, tags).bindTo(registry));
+                }));
     }
 
     /**

@@ -7,10 +7,15 @@ import io.github.reactiveraft.examples.members.Address;
 import io.github.reactiveraft.examples.members.Member;
 import io.github.reactiveraft.examples.members.Nodes;
 import io.github.reactiveraft.examples.members.Peers;
+import io.github.reactiveraft.transport.rsocket.Authorizer;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
+import io.github.reactiveraft.transport.rsocket.SecurityStatus;
 import io.github.reactiveraft.transport.rsocket.Tls;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -104,6 +109,14 @@ final class NodeCommand extends RunCommand {
     private @Nullable Path tls;
 
     @Option(
+            names = "--admin",
+            split = ",",
+            paramLabel = "NAME",
+            description =
+                    "With --tls, the clients that may change members and take backups, by the names in their certificates. Nobody can do that over HTTP then.")
+    private List<String> admins = new ArrayList<>();
+
+    @Option(
             names = "--unsafe-connect-plain",
             description = "With --tls, as a running cluster's first step: still open and accept plain connections.")
     private boolean connectsPlain;
@@ -113,9 +126,12 @@ final class NodeCommand extends RunCommand {
             description = "With --tls, as the second step: still accept plain connections.")
     private boolean acceptsPlain;
 
+    /** Known when the node starts, if it has TLS. */
+    private volatile @Nullable SecurityStatus security;
+
     @Override
     Mono<CounterService> start() {
-        return CounterService.node(member(), given(http));
+        return CounterService.node(member(), given(http), () -> Optional.ofNullable(security));
     }
 
     private Member member() {
@@ -128,6 +144,9 @@ final class NodeCommand extends RunCommand {
         }
         if (tls == null && (connectsPlain || acceptsPlain)) {
             throw wrong((connectsPlain ? "--unsafe-connect-plain" : "--unsafe-accept-plain") + " needs --tls");
+        }
+        if (tls == null && !admins.isEmpty()) {
+            throw wrong("--admin needs --tls: without it, everybody may do everything");
         }
         return new Member(
                 given(cluster).value(),
@@ -145,12 +164,14 @@ final class NodeCommand extends RunCommand {
         if (tls == null) {
             return plain;
         }
-        RSocketRaftTransport secured =
-                plain.tls(Tls.pem(tls.resolve("cert.pem"), tls.resolve("key.pem"), tls.resolve("ca.pem")));
-        if (connectsPlain) {
-            return secured.unsafeConnectPlain();
+        RSocketRaftTransport secured = plain.tls(
+                        Tls.pem(tls.resolve("cert.pem"), tls.resolve("key.pem"), tls.resolve("ca.pem")))
+                .authorizer((caller, access) -> access != Authorizer.Access.ADMIN || admins.contains(caller.name()));
+        if (connectsPlain || acceptsPlain) {
+            secured = connectsPlain ? secured.unsafeConnectPlain() : secured.unsafeAcceptPlain();
         }
-        return acceptsPlain ? secured.unsafeAcceptPlain() : secured;
+        security = secured.security();
+        return secured;
     }
 
     private SnapshotPolicy snapshots() {
@@ -166,7 +187,9 @@ final class NodeCommand extends RunCommand {
         Address door = new Address(given(http).host(), service.door().address().getPort());
         out.println(id + " of cluster " + cluster + " listens on " + listen + ", keeps its data in " + data
                 + " and counts at http://" + door + "/"
-                + (isWaiting(service) ? "; it waits to be added with 'counter members'" : ""));
+                + (isWaiting(service)
+                        ? "; it waits to be added with '" + (tls == null ? "counter" : "raft") + " members'"
+                        : ""));
         out.flush();
     }
 

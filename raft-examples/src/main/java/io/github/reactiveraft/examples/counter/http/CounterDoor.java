@@ -67,17 +67,25 @@ public final class CounterDoor {
      * @param node to be closed by the caller
      */
     public Mono<Open> open(RaftNode<Long, CounterQuery, CounterResult> node) {
-        return open(node, routesOf(node));
+        return open(node, routesOf(node, true));
     }
 
-    /** Like {@link #open(RaftNode)}; also serves the node's health, and the meters of a registry. */
+    /**
+     * Like {@link #open(RaftNode)}; also serves the node's health, and the meters of a registry.
+     *
+     * @param changesMembers false if only administrators may, whom HTTP does not know
+     */
     public Mono<Open> openMonitored(
-            RaftNode<Long, CounterQuery, CounterResult> node, PrometheusMeterRegistry registry) {
-        return open(node, routesOf(node).andThen((routes, requests) -> new MonitoringRoutes(node, registry, requests)
+            RaftNode<Long, CounterQuery, CounterResult> node,
+            PrometheusMeterRegistry registry,
+            boolean changesMembers) {
+        return open(node, routesOf(node, changesMembers).andThen((routes, requests) -> new MonitoringRoutes(
+                        node, registry, requests)
                 .addTo(routes)));
     }
 
-    private static BiConsumer<HttpServerRoutes, Requests> routesOf(RaftNode<Long, CounterQuery, CounterResult> node) {
+    private static BiConsumer<HttpServerRoutes, Requests> routesOf(
+            RaftNode<Long, CounterQuery, CounterResult> node, boolean changesMembers) {
         return (routes, requests) -> {
             ClusterMembers members = new ClusterMembers(() -> Optional.of(node), requests.lane());
             // The diagnosis comes last: the members' answers are a part of what the node concludes from.
@@ -86,7 +94,7 @@ public final class CounterDoor {
                     members.votes(),
                     (statuses, votes) -> Json.Cluster.of(statuses, Optional.of(node.diagnosis()), votes));
             new ClusterRoutes(cluster, requests).addTo(routes);
-            new MemberRoutes(members, requests).addTo(routes);
+            new MemberRoutes(members, changesMembers, requests).addTo(routes);
         };
     }
 
@@ -100,7 +108,7 @@ public final class CounterDoor {
         return open(client, (routes, requests) -> {
             ClusterMembers members = new ClusterMembers(switches::node, requests.lane());
             new SwitchRoutes(switches, members, requests).addTo(routes);
-            new MemberRoutes(members, requests).addTo(routes);
+            new MemberRoutes(members, true, requests).addTo(routes);
         });
     }
 

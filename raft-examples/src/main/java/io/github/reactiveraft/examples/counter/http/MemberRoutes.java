@@ -8,9 +8,11 @@ import reactor.netty.http.server.HttpServerRoutes;
 final class MemberRoutes {
 
     private final ClusterMembers members;
+    private final boolean isAllowed;
     private final Requests requests;
 
-    MemberRoutes(ClusterMembers members, Requests requests) {
+    MemberRoutes(ClusterMembers members, boolean isAllowed, Requests requests) {
+        this.isAllowed = isAllowed;
         this.members = members;
         this.requests = requests;
     }
@@ -24,6 +26,10 @@ final class MemberRoutes {
 
     /** The change goes on if the client goes away. */
     private Mono<Answer> change(HttpServerRequest request) {
+        if (!isAllowed) {
+            throw new RefusedRequest(
+                    WholeAnswer.problem(403, "administrators only", "This cluster is secured: use 'raft members'"));
+        }
         SameOrigin.require(request.requestHeaders());
         WantedMembers wanted = WantedMembers.of(RequestQuery.of(request.uri()));
         return Mono.just(new StepStream(members.change(wanted), requests.events()));

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -66,7 +67,7 @@ class MonitoringTest {
     }
 
     private CounterService start(Member member) {
-        CounterService service = CounterService.node(member, new Address("127.0.0.1", 0))
+        CounterService service = CounterService.node(member, new Address("127.0.0.1", 0), Optional::empty)
                 .blockOptional(PATIENCE)
                 .orElseThrow();
         services.add(service);
@@ -123,9 +124,12 @@ class MonitoringTest {
             assertThat(dashboardQueries()).isNotEmpty().allSatisfy(query -> assertThat(prometheus.query(query))
                     .as(query)
                     .anyMatch(Double::isFinite));
-            assertThat(alertSeries()).isNotEmpty().allSatisfy(series -> assertThat(prometheus.query(series))
-                    .as(series)
-                    .isNotEmpty());
+            // Only secured nodes have the meters of TLS; DeploymentGuideIT looks for those.
+            assertThat(alertSeries())
+                    .filteredOn(series -> !series.startsWith("raft_tls_"))
+                    .isNotEmpty()
+                    .allSatisfy(series ->
+                            assertThat(prometheus.query(series)).as(series).isNotEmpty());
             assertThat(load).isNotDone();
             load.cancel(false);
         }

@@ -1,0 +1,55 @@
+package io.github.reactiveraft.micrometer;
+
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.transport.rsocket.SecurityStatus;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tag;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.Locale;
+import java.util.Objects;
+
+/**
+ * The meters of a node's transport with TLS. They have the tag {@code node}, and leave their registries when the node
+ * ends.
+ */
+public final class TlsMetrics implements MeterBinder {
+
+    private final RaftNode<?, ?, ?> node;
+    private final SecurityStatus security;
+    private final Tags tags;
+
+    /** @param security of the transport that the node was started with */
+    public TlsMetrics(RaftNode<?, ?, ?> node, SecurityStatus security, Iterable<Tag> tags) {
+        this.node = node;
+        this.security = Objects.requireNonNull(security, "security");
+        this.tags = Tags.of("node", node.id().value()).and(tags);
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        MeterSet meters = new MeterSet(registry, tags);
+        for (RaftException.Denied.Reason reason : RaftException.Denied.Reason.values()) {
+            meters.counter(
+                    "raft.denials",
+                    "Connections and requests that were refused",
+                    () -> security.refusals(reason),
+                    "reason",
+                    reason.name().toLowerCase(Locale.ROOT));
+        }
+        meters.gauge(
+                "raft.tls.expiry",
+                "When the certificate expires, in seconds since 1970",
+                () -> security.certificateExpiry()
+                        .map(end -> (double) end.getEpochSecond())
+                        .orElse(Double.NaN));
+        meters.gauge(
+                "raft.tls.reload.failed",
+                "1 if the files cannot be used as they are now",
+                () -> security.reloadFailure().isPresent() ? 1 : 0);
+        meters.gauge("raft.tls.plain.connections", "Open connections without TLS", security::plainConnections);
+        // The node has logged why it failed.
+        node.terminated().subscribe(null, failure -> meters.dispose(), meters::dispose);
+    }
+}
