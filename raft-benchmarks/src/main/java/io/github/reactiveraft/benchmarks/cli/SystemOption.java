@@ -16,8 +16,9 @@ final class SystemOption {
             names = "--system",
             defaultValue = "ours",
             paramLabel = "NAME",
-            description = "ours; limit or limit-batched, which are only the network and the disk without a protocol;"
-                    + " or a rival that was built (default: ${DEFAULT-VALUE}).")
+            description =
+                    "ours, ours-tls; limit or limit-batched, which are only the network and the disk without a protocol;"
+                            + " or a rival that was built (default: ${DEFAULT-VALUE}).")
     private String name = "";
 
     /** The system's name; throws if it was not built. */

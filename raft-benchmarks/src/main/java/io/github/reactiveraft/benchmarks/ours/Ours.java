@@ -17,15 +17,18 @@ import io.github.reactiveraft.core.storage.MemoryStorage;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
+import io.github.reactiveraft.transport.rsocket.Tls;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 
 /** This library with its defaults, except where the measurement needs other settings. */
-public final class Ours implements MeasuredSystem {
+public class Ours implements MeasuredSystem {
 
-    private static final String CLUSTER = "benchmark";
+    /** As in the certificates of docs/security.md. */
+    private static final String CLUSTER = "tally";
 
     /** The system property that makes commands emit changes. */
     private static final String CHANGES = "benchmark.changes";
@@ -43,9 +46,10 @@ public final class Ours implements MeasuredSystem {
     @Override
     public RunningMember serve(MemberSpec member) {
         LongAdder forces = new LongAdder();
+        RSocketRaftTransport plain = transport(member);
         RaftNode<byte[], Long, Long> node = Objects.requireNonNull(
                 RaftServer.of(new BallastCounter(Boolean.getBoolean(CHANGES), member.ballast()), settings(member))
-                        .transport(transport(member))
+                        .transport(tls(name(member.number())).map(plain::tls).orElse(plain))
                         .storage(
                                 member.isDurable()
                                         ? RaftStorage.on(new CountingDisk(Disk.in(member.directory()), forces))
@@ -54,6 +58,11 @@ public final class Ours implements MeasuredSystem {
                         .start()
                         .block());
         return new Member(node, forces);
+    }
+
+    /** The files of a member or client, if connections are secured. */
+    Optional<Tls> tls(String owner) {
+        return Optional.empty();
     }
 
     private static RaftSettings settings(MemberSpec member) {
@@ -94,9 +103,11 @@ public final class Ours implements MeasuredSystem {
     @Override
     public Caller connect(ClientSpec client) {
         RaftLimits usual = RaftLimits.defaults();
-        RSocketRaftClient<byte[], Long, Long> described = RSocketRaftClient.of(new BallastCounter(), CLUSTER)
+        RSocketRaftClient<byte[], Long, Long> plain = RSocketRaftClient.of(new BallastCounter(), CLUSTER)
                 .seeds(client.addresses().toArray(String[]::new))
                 .pending(Math.max(client.inFlight(), usual.pendingCount()), usual.pendingBytes());
+        RSocketRaftClient<byte[], Long, Long> described =
+                tls("admin").map(plain::tls).orElse(plain);
         return new ReactiveCaller(connect(described), () -> connect(described.readsFromFollowers()));
     }
 
