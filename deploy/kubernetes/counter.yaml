@@ -1,0 +1,142 @@
+# Three members with mutual TLS; see docs/deployment.md.
+apiVersion: v1
+kind: Service
+metadata:
+  name: counter-members
+spec:
+  clusterIP: None
+  # Members have to find each other before any of them is ready.
+  publishNotReadyAddresses: true
+  selector: {app: counter}
+  ports:
+    - {name: raft, port: 7001}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: counter
+spec:
+  selector: {app: counter}
+  ports:
+    - {name: http, port: 8080}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: counter
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app: counter}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: counter
+spec:
+  serviceName: counter-members
+  replicas: 3
+  # One pod alone never gets ready. Updates still go one by one.
+  podManagementPolicy: Parallel
+  minReadySeconds: 5
+  selector:
+    matchLabels: {app: counter}
+  template:
+    metadata:
+      labels: {app: counter}
+    spec:
+      automountServiceAccountToken: false
+      # At SIGTERM, a leader hands over before it stops.
+      terminationGracePeriodSeconds: 30
+      securityContext:
+        runAsNonRoot: true
+        fsGroup: 10001
+        seccompProfile: {type: RuntimeDefault}
+      topologySpreadConstraints:
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
+          whenUnsatisfiable: DoNotSchedule
+          labelSelector:
+            matchLabels: {app: counter}
+      containers:
+        - name: counter
+          image: counter:0.1.0
+          env:
+            - name: POD
+              valueFrom:
+                fieldRef: {fieldPath: metadata.name}
+          # The first three pods found the cluster; later ones wait to be added. A pod that has moved has another IP
+          # address, so Java keeps names for a second only.
+          command:
+            - sh
+            - -c
+            - |
+              peers=counter-0=counter-0.counter-members:7001
+              peers=$peers,counter-1=counter-1.counter-members:7001
+              peers=$peers,counter-2=counter-2.counter-members:7001
+              [ "${POD##*-}" -lt 3 ] || { join=--join; peers=$peers,$POD=$POD.counter-members:7001; }
+              exec java -Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1 -jar /opt/counter/counter.jar node \
+                --id "$POD" --listen 0.0.0.0:7001 --http 0.0.0.0:8080 --peers "$peers" $join --refill-empty-disks \
+                --data /var/lib/counter/data --tls "/etc/counter/$POD" --admin admin
+          ports:
+            - {name: raft, containerPort: 7001}
+            - {name: http, containerPort: 8080}
+          startupProbe:
+            httpGet: {path: /health/live, port: http}
+            periodSeconds: 2
+            failureThreshold: 150
+          livenessProbe:
+            httpGet: {path: /health/live, port: http}
+            periodSeconds: 10
+            timeoutSeconds: 5
+          readinessProbe:
+            httpGet: {path: /health/ready, port: http}
+            periodSeconds: 2
+          lifecycle:
+            # The service stops sending requests meanwhile.
+            preStop:
+              exec:
+                command: [sleep, "3"]
+          resources:
+            requests: {cpu: 500m, memory: 1Gi}
+            limits: {memory: 1Gi}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/counter}
+            - {name: tls, mountPath: /etc/counter, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        - name: tmp
+          emptyDir: {}
+        - name: tls
+          projected:
+            defaultMode: 0440
+            sources:
+              - secret:
+                  name: counter-0
+                  items:
+                    - {key: cert.pem, path: counter-0/cert.pem}
+                    - {key: key.pem, path: counter-0/key.pem}
+                    - {key: ca.pem, path: counter-0/ca.pem}
+              - secret:
+                  name: counter-1
+                  items:
+                    - {key: cert.pem, path: counter-1/cert.pem}
+                    - {key: key.pem, path: counter-1/key.pem}
+                    - {key: ca.pem, path: counter-1/ca.pem}
+              - secret:
+                  name: counter-2
+                  items:
+                    - {key: cert.pem, path: counter-2/cert.pem}
+                    - {key: key.pem, path: counter-2/key.pem}
+                    - {key: ca.pem, path: counter-2/ca.pem}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: {storage: 10Gi}
