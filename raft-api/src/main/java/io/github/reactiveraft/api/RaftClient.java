@@ -1,6 +1,7 @@
 package io.github.reactiveraft.api;
 
 import io.github.reactiveraft.api.RaftException.OutcomeUnknown;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -143,6 +144,55 @@ public interface RaftClient<C, Q, R> {
      */
     default Mono<Diagnosis> diagnose() {
         return Mono.error(new UnsupportedOperationException("This implementation cannot ask the members"));
+    }
+
+    /** Makes another voter the leader, whichever is fittest; see {@link #transferLeadership(NodeId)}. */
+    default Mono<NodeId> transferLeadership() {
+        return Mono.error(new UnsupportedOperationException("This implementation cannot transfer the leadership"));
+    }
+
+    /**
+     * Makes a voter the leader (thesis §3.10). Commands and reads wait meanwhile: if it does not take over, for an
+     * election timeout.
+     *
+     * @return the voter, once it leads; or {@link RaftException.Rejected} if it is no voter, does not answer, is far
+     *     behind or has not taken over in time; or {@link RaftException.Unavailable} if no leader can be reached
+     */
+    default Mono<NodeId> transferLeadership(NodeId voter) {
+        return Mono.error(new UnsupportedOperationException("This implementation cannot transfer the leadership"));
+    }
+
+    /**
+     * Has one member take a snapshot with everything that was acknowledged before the subscription, unless it has one.
+     * A node does so itself; a client in another process asks the leader, if it can.
+     *
+     * @return the last index in the snapshot, once that is on disk; or {@link RaftException.Unavailable} if no leader
+     *     can be reached; or {@link RaftException.Rejected} if the state machine or the disk fails at it
+     */
+    default Mono<Long> snapshot() {
+        return Mono.error(new UnsupportedOperationException("This implementation cannot take snapshots"));
+    }
+
+    /** Like {@link #snapshot()}, on this member. A node rejects any name but its own. */
+    default Mono<Long> snapshot(NodeId member) {
+        return Mono.error(new UnsupportedOperationException("This implementation cannot take snapshots"));
+    }
+
+    /**
+     * The bytes of a backup file, with everything that was acknowledged before the subscription. One member takes a
+     * {@link #snapshot()} and reads it as fast as the subscriber requests; a slow one holds up nothing. {@code Backups}
+     * in raft-core saves, verifies and restores such files.
+     *
+     * @return read-only pieces of up to about 64 KiB, which are a backup only if the stream completes; or an error as
+     *     for a snapshot; or {@link RaftException.Overloaded} if the member sends too many backups already
+     */
+    default Flux<ByteBuffer> backup() {
+        return Flux.error(new UnsupportedOperationException("This implementation cannot take backups"));
+    }
+
+    /** Like {@link #backup()}, from this member. A node rejects any name but its own. */
+    default Flux<ByteBuffer> backup(NodeId member) {
+        return Flux.error(new UnsupportedOperationException("This implementation cannot take backups"));
     }
 
     /** Closes the client and releases what it holds. Further calls complete together with the first one. */

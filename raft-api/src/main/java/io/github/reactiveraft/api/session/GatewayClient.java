@@ -8,6 +8,7 @@ import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.MemberStatus;
 import io.github.reactiveraft.api.MemberStep;
 import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.PlannedStep;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
@@ -15,6 +16,7 @@ import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.spi.ClientGateway;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Signal;
 import reactor.core.publisher.Sinks;
 import reactor.core.publisher.Sinks.EmitFailureHandler;
 import reactor.core.scheduler.Scheduler;
@@ -197,6 +200,45 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     @Override
     public Mono<Diagnosis> diagnose() {
         return UserCodeGuard.around(asked(cluster.diagnose()));
+    }
+
+    @Override
+    public Mono<NodeId> transferLeadership() {
+        return UserCodeGuard.around(asked(cluster.transferLeadership(null)));
+    }
+
+    @Override
+    public Mono<NodeId> transferLeadership(NodeId voter) {
+        return UserCodeGuard.around(asked(cluster.transferLeadership(voter)));
+    }
+
+    @Override
+    public Mono<Long> snapshot() {
+        return UserCodeGuard.around(asked(cluster.snapshot(null)));
+    }
+
+    @Override
+    public Mono<Long> snapshot(NodeId member) {
+        return UserCodeGuard.around(asked(cluster.snapshot(member)));
+    }
+
+    @Override
+    public Flux<ByteBuffer> backup() {
+        return oneFile(cluster.backup(null));
+    }
+
+    @Override
+    public Flux<ByteBuffer> backup(NodeId member) {
+        return oneFile(cluster.backup(member));
+    }
+
+    /** Asks again only until the first piece has come: another attempt would send another file. */
+    private Flux<ByteBuffer> oneFile(Flux<Bytes> once) {
+        Flux<Bytes> pieces = once.switchOnFirst(
+                        (first, all) -> first.hasValue() ? all.materialize() : all.map(Signal::next))
+                .retryWhen(retries.whileItMayPass())
+                .dematerialize();
+        return UserCodeGuard.around(untilClosed(pieces).map(Bytes::buffer));
     }
 
     /** For questions, which can be asked again at any member. */

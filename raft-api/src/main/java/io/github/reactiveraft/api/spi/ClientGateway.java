@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.MemberStatus;
 import io.github.reactiveraft.api.MemberStep;
 import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.PlannedStep;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
@@ -89,6 +90,25 @@ public interface ClientGateway {
      */
     default Flux<Members> knownMembers() {
         return Flux.empty();
+    }
+
+    /** Makes this voter the leader, or any other one if it is null; answers when that leads. */
+    default Mono<NodeId> transferLeadership(@Nullable NodeId voter) {
+        return Mono.error(ClientGateway::withoutOperators);
+    }
+
+    /** Takes a snapshot on this member, or on any if it is null, and answers with its last index. */
+    default Mono<Long> snapshot(@Nullable NodeId member) {
+        return Mono.error(ClientGateway::withoutOperators);
+    }
+
+    /** The bytes of a backup file from this member, or from any if it is null. */
+    default Flux<Bytes> backup(@Nullable NodeId member) {
+        return Flux.error(ClientGateway::withoutOperators);
+    }
+
+    private static RaftException withoutOperators() {
+        return new RaftException.Unavailable("This node does not serve operators: ask another one");
     }
 
     private static RaftException withoutMembers() {

@@ -119,11 +119,7 @@ final class SimGateway implements ClientGateway {
     /** The end of the steps travels as a message, too. */
     @Override
     public Flux<MemberStep> members(Members wanted) {
-        return listen(
-                        "change members to " + wanted,
-                        gateway -> gateway.members(wanted).map(Optional::of).concatWith(Mono.just(Optional.empty())))
-                .takeWhile(Optional::isPresent)
-                .map(Optional::orElseThrow);
+        return finite("change members to " + wanted, null, gateway -> gateway.members(wanted));
     }
 
     @Override
@@ -140,6 +136,31 @@ final class SimGateway implements ClientGateway {
     @Override
     public Mono<Diagnosis> diagnose() {
         return query("diagnose", ClientGateway::diagnose);
+    }
+
+    @Override
+    public Mono<NodeId> transferLeadership(@Nullable NodeId voter) {
+        return query("transfer to " + voter, gateway -> gateway.transferLeadership(voter));
+    }
+
+    @Override
+    public Mono<Long> snapshot(@Nullable NodeId member) {
+        return finite("snapshot", member, gateway -> gateway.snapshot(member).flux())
+                .single();
+    }
+
+    @Override
+    public Flux<Bytes> backup(@Nullable NodeId member) {
+        return finite("backup", member, gateway -> gateway.backup(member));
+    }
+
+    /** A stream that completes, from one member or from any. */
+    private <T> Flux<T> finite(String what, @Nullable NodeId member, Function<ClientGateway, Flux<T>> source) {
+        return listen(what, member, gateway -> source.apply(gateway)
+                        .map(Optional::of)
+                        .concatWith(Mono.just(Optional.empty())))
+                .takeWhile(Optional::isPresent)
+                .map(Optional::orElseThrow);
     }
 
     private <T> Mono<T> query(String what, Function<ClientGateway, Mono<T>> asking) {
@@ -162,8 +183,12 @@ final class SimGateway implements ClientGateway {
 
     /** What one member tells, until a message is lost: a connection has no gaps. */
     private <T> Flux<T> listen(String what, Function<ClientGateway, Flux<T>> source) {
+        return listen(what, null, source);
+    }
+
+    private <T> Flux<T> listen(String what, @Nullable NodeId member, Function<ClientGateway, Flux<T>> source) {
         Flux<T> told = Flux.defer(() -> {
-            int chosen = choose();
+            int chosen = member != null && members.contains(member) ? members.indexOf(member) : choose();
             SimLink there = network.link(client, members.get(chosen));
             ClientSubscription<T> subscription = new ClientSubscription<>(source);
             return call(chosen, new Question<>(what, false, subscription::next))

@@ -23,6 +23,7 @@ import io.github.reactiveraft.core.storage.log.Extent;
 import io.github.reactiveraft.core.storage.log.LogIndex;
 import io.github.reactiveraft.core.storage.log.Segment;
 import io.github.reactiveraft.core.storage.recovery.FirstStart;
+import io.github.reactiveraft.core.storage.recovery.RestoredDirectory;
 import io.github.reactiveraft.core.storage.recovery.SegmentedLog;
 import io.github.reactiveraft.core.storage.snapshot.SnapshotName;
 import java.io.Closeable;
@@ -129,6 +130,7 @@ public final class DirectoryInspector implements Closeable {
 
     private void inspect() throws IOException {
         List<String> names = disk.list("");
+        RestoredDirectory.requireFinished(disk, names);
         if (names.stream().noneMatch(DirectoryInspector::isData)) {
             throw StorageErrors.noStorage(disk.locate(""));
         }

@@ -76,6 +76,7 @@ public final class SegmentedLog implements LogStorage {
 
     private Recovered recover(StorageIdentity identity) throws IOException {
         List<String> names = disk.list("");
+        RestoredDirectory.requireFinished(disk, names);
         if (!names.contains(IdentityFile.NAME)) {
             new FirstStart(disk, identity, settings.segmentBytes()).run(names);
         }

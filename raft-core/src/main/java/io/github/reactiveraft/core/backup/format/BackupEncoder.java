@@ -1,0 +1,46 @@
+package io.github.reactiveraft.core.backup.format;
+
+import io.github.reactiveraft.api.model.Bytes;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+/** Makes the pieces of one backup file, in order: the head, a record for each chunk of a snapshot, and the end. */
+public final class BackupEncoder {
+
+    static final int MAX_CHUNK_BYTES = 64 * 1024;
+
+    private final MessageDigest digest = sha256();
+
+    public static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("Every Java platform has SHA-256", impossible);
+        }
+    }
+
+    public Bytes head(BackupHead head) {
+        return digested(head.encode());
+    }
+
+    /** @param chunk from 1 byte to 64 KiB */
+    public Bytes chunk(Bytes chunk) {
+        return digested(ByteBuffer.allocate(Integer.BYTES + chunk.length())
+                .putInt(chunk.length())
+                .put(chunk.buffer()));
+    }
+
+    public Bytes end() {
+        digest.update(new byte[Integer.BYTES]);
+        return Bytes.of(ByteBuffer.allocate(Integer.BYTES + digest.getDigestLength())
+                .putInt(0)
+                .put(digest.digest())
+                .array());
+    }
+
+    private Bytes digested(ByteBuffer piece) {
+        digest.update(piece.array());
+        return Bytes.of(piece.array());
+    }
+}

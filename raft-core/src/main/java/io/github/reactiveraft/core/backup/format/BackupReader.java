@@ -1,0 +1,93 @@
+package io.github.reactiveraft.core.backup.format;
+
+import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.core.backup.Backup;
+import io.github.reactiveraft.core.backup.BackupProgress;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.function.Consumer;
+
+/** Reads a backup file once, a chunk at a time. Nothing of it can be trusted until {@link #read} has returned. */
+public final class BackupReader {
+
+    private final MessageDigest digest = BackupEncoder.sha256();
+    private final Path file;
+    private final DataInputStream in;
+    private final BackupHead head;
+
+    /** Reads the head. The caller closes the stream. */
+    public BackupReader(Path file, InputStream content) throws IOException {
+        this.file = file;
+        this.in = new DataInputStream(new DigestInputStream(new BufferedInputStream(content), digest));
+        try {
+            this.head = BackupHead.read(in, file);
+        } catch (EOFException end) {
+            throw damaged(file, "it is cut off");
+        }
+    }
+
+    public BackupHead head() {
+        return head;
+    }
+
+    /** Passes on the chunks of the snapshot, and verifies the whole file, which has so many bytes. */
+    public Backup read(long byteCount, Consumer<ByteBuffer> chunks, BackupProgress progress) throws IOException {
+        try {
+            long doneBytes = 0;
+            for (int length = in.readInt(); length != 0; length = in.readInt()) {
+                if (length < 0 || length > BackupEncoder.MAX_CHUNK_BYTES) {
+                    throw damaged(file, "a record claims " + Integer.toUnsignedString(length) + " bytes");
+                }
+                chunks.accept(ByteBuffer.wrap(bytes(length)));
+                doneBytes += length;
+                progress.advanced(doneBytes, byteCount);
+            }
+            String checksum = verifiedChecksum();
+            progress.advanced(byteCount, byteCount);
+            return new Backup(
+                    file,
+                    head.cluster(),
+                    head.group(),
+                    head.last().index(),
+                    Instant.ofEpochMilli(head.timestamp()),
+                    byteCount,
+                    checksum);
+        } catch (EOFException end) {
+            throw damaged(file, "it is cut off");
+        }
+    }
+
+    private String verifiedChecksum() throws IOException {
+        byte[] computed = digest.digest();
+        if (!Arrays.equals(computed, bytes(computed.length))) {
+            throw damaged(file, "its checksum does not match");
+        }
+        if (in.read() >= 0) {
+            throw damaged(file, "there are bytes behind its end");
+        }
+        return HexFormat.of().formatHex(computed);
+    }
+
+    private byte[] bytes(int length) throws IOException {
+        byte[] bytes = new byte[length];
+        in.readFully(bytes);
+        return bytes;
+    }
+
+    public static StorageException damaged(Path file, String what) {
+        return new StorageException(
+                StorageException.Reason.CORRUPT,
+                "The backup " + file + " is damaged: " + what + ". Use another copy, or another backup",
+                null);
+    }
+}

@@ -1,0 +1,78 @@
+package io.github.reactiveraft.core.replicated;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.function.Consumer;
+
+/**
+ * Copies a snapshot without its sessions and its {@link HistoryMark}, however it is cut into chunks. The first block of
+ * the {@link SessionSnapshotFormat} and the application's state stay as they are.
+ */
+public final class SessionRemover {
+
+    private enum Stage {
+        MAGIC,
+        FIRST_LENGTH,
+        LENGTH,
+        STATE
+    }
+
+    private final Consumer<ByteBuffer> output;
+    private final HistoryMark mark = new HistoryMark();
+    private ByteBuffer field = ByteBuffer.allocate(Long.BYTES);
+    private Stage stage = Stage.MAGIC;
+
+    /** What is left of the present block. */
+    private long blockBytes;
+
+    private boolean isKept;
+
+    public SessionRemover(Consumer<ByteBuffer> output) {
+        this.output = output;
+    }
+
+    public void accept(ByteBuffer chunk) {
+        copy(mark.read(chunk));
+    }
+
+    private void copy(ByteBuffer chunk) {
+        while (stage != Stage.STATE && chunk.hasRemaining()) {
+            if (blockBytes > 0) {
+                int length = (int) Math.min(blockBytes, chunk.remaining());
+                if (isKept) {
+                    output.accept(chunk.slice(chunk.position(), length));
+                }
+                chunk.position(chunk.position() + length);
+                blockBytes -= length;
+            } else if (!field.put(chunk.get()).hasRemaining()) {
+                advance(field.flip().order(ByteOrder.LITTLE_ENDIAN));
+                field = ByteBuffer.allocate(Integer.BYTES);
+            }
+        }
+        output.accept(chunk);
+    }
+
+    private void advance(ByteBuffer whole) {
+        if (stage == Stage.MAGIC) {
+            isKept = true;
+            stage = whole.getLong(0) == SessionSnapshotFormat.MAGIC ? Stage.FIRST_LENGTH : Stage.STATE;
+        } else {
+            blockBytes = Integer.toUnsignedLong(whole.getInt(0));
+            isKept = stage == Stage.FIRST_LENGTH || blockBytes == 0;
+            stage = blockBytes == 0 ? Stage.STATE : Stage.LENGTH;
+        }
+        if (isKept) {
+            output.accept(whole);
+        }
+    }
+
+    /** Call after the last chunk. False if the snapshot has ended within the sessions. */
+    public boolean finish() {
+        copy(mark.rest());
+        if (stage == Stage.MAGIC) {
+            output.accept(field.flip());
+            stage = Stage.STATE;
+        }
+        return stage == Stage.STATE;
+    }
+}

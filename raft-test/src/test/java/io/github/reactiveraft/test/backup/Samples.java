@@ -1,0 +1,51 @@
+package io.github.reactiveraft.test.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.EntryId;
+import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.core.backup.format.BackupEncoder;
+import io.github.reactiveraft.core.backup.format.BackupHead;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Backups that no cluster had to run for. */
+final class Samples {
+
+    static final Instant NOW = Instant.parse("2026-03-01T00:00:00Z");
+
+    private Samples() {}
+
+    static byte[] backup(String cluster, String state) {
+        BackupEncoder encoder = new BackupEncoder();
+        Bytes head = encoder.head(new BackupHead(100, new EntryId(3, 40), 5, cluster, "g"));
+        Bytes chunk = encoder.chunk(Bytes.of(state.getBytes(StandardCharsets.UTF_8)));
+        Bytes end = encoder.end();
+        return ByteBuffer.allocate(head.length() + chunk.length() + end.length())
+                .put(head.buffer())
+                .put(chunk.buffer())
+                .put(end.buffer())
+                .array();
+    }
+
+    static Flux<ByteBuffer> source(byte[] bytes) {
+        return Flux.range(0, bytes.length).map(at -> ByteBuffer.wrap(bytes, at, 1));
+    }
+
+    static void fails(StorageException.Reason reason, Runnable work) {
+        assertThatThrownBy(work::run)
+                .isInstanceOfSatisfying(StorageException.class, failure -> assertThat(failure.reason())
+                        .isEqualTo(reason));
+    }
+
+    static <T> T await(Mono<T> work) {
+        return Objects.requireNonNull(work.block(Duration.ofSeconds(60)));
+    }
+}
