@@ -24,6 +24,7 @@ import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.core.storage.StorageVerdict;
 import io.github.reactiveraft.test.disk.CrashDisk;
+import io.github.reactiveraft.test.disk.Quiet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,8 +34,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
+@ExtendWith(Quiet.class)
 class RestoreTest {
 
     private static final String STATE = "a state without any sessions";

@@ -13,7 +13,7 @@ public interface Authorizer {
         READ,
         /** Commands and their sessions. */
         WRITE,
-        /** Planning and changing the members. */
+        /** Planning and changing the members, transfers of the leadership, snapshots, and backups of all data. */
         ADMIN
     }
 

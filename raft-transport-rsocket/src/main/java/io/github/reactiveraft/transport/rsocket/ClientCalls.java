@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.MemberStatus;
 import io.github.reactiveraft.api.MemberStep;
 import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.PlannedStep;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftException.Denied;
@@ -37,6 +38,7 @@ final class ClientCalls implements ClientGateway {
     private final ClusterLinks links;
     private final String prefix;
     private final CallRoute leaderRoute;
+    private final OperatorCalls operator;
     private final Batcher commands;
     private final Batcher reads;
     private final @Nullable ReadBalancer balancer;
@@ -45,6 +47,7 @@ final class ClientCalls implements ClientGateway {
         this.links = links;
         this.prefix = settings.prefix();
         this.leaderRoute = links.tracker();
+        this.operator = new OperatorCalls(links, prefix);
         this.commands = batcher(leaderRoute);
         this.reads = batcher(leaderRoute);
         this.balancer = settings.readsFromFollowers()
@@ -148,6 +151,21 @@ final class ClientCalls implements ClientGateway {
     @Override
     public Mono<Diagnosis> diagnose() {
         return question(ClientRequest.of(Operation.CLUSTER), MembersText::diagnosis);
+    }
+
+    @Override
+    public Mono<NodeId> transferLeadership(@Nullable NodeId voter) {
+        return operator.transfer(voter);
+    }
+
+    @Override
+    public Mono<Long> snapshot(@Nullable NodeId member) {
+        return operator.snapshot(member);
+    }
+
+    @Override
+    public Flux<Bytes> backup(@Nullable NodeId member) {
+        return operator.backup(member);
     }
 
     /** It can be asked again, so a missing or unreadable answer is no different from a member that does not serve. */

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param position the metadata of the last change before a {@link Operation#WATCH}; empty if there is none, but
  *     positions are wanted; null if only indexes are
  * @param withMembers whether {@link Operation#LEADERS} also tells where all members are
- * @param data the command, query or wanted members
+ * @param data the command, query, wanted members or a member's name
  */
 record ClientRequest(
         Operation operation,
@@ -59,7 +59,10 @@ record ClientRequest(
         LEADERS,
         MEMBERS,
         PLAN,
-        CLUSTER;
+        CLUSTER,
+        TRANSFER,
+        SNAPSHOT,
+        BACKUP;
 
         String route() {
             return name().toLowerCase(Locale.ROOT);
@@ -87,6 +90,16 @@ record ClientRequest(
 
     static ClientRequest of(Operation operation) {
         return new ClientRequest(operation, null, -1, Bytes.empty());
+    }
+
+    /** The member that an operator's request names; null for any. */
+    @Nullable
+    NodeId member() {
+        try {
+            return data.length() == 0 ? null : NodeId.of(MembersText.text(data));
+        } catch (IllegalArgumentException malformed) {
+            throw new RaftException.Rejected("Malformed name of a member: " + malformed.getMessage(), malformed);
+        }
     }
 
     /** The start of all routes to a cluster's group; the name of an operation follows. */
@@ -176,7 +189,7 @@ record ClientRequest(
         int limit =
                 switch (operation) {
                     case BATCH -> Math.max(maxBytes, Batch.MAX_BYTES);
-                    case MEMBERS, PLAN -> MembersText.MAX_BYTES;
+                    case MEMBERS, PLAN, TRANSFER, SNAPSHOT, BACKUP -> MembersText.MAX_BYTES;
                     default -> maxBytes;
                 };
         if (payload.sliceData().readableBytes() > limit) {

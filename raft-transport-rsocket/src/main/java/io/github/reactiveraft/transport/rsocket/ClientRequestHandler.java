@@ -102,7 +102,7 @@ final class ClientRequestHandler implements RSocket {
     /** For a question about the members, the node has to ask others. */
     private static int cost(ClientRequest request) {
         return switch (request.operation()) {
-            case BATCH, MEMBERS, PLAN, CLUSTER -> Batch.MAX_COUNT;
+            case BATCH, MEMBERS, PLAN, CLUSTER, TRANSFER, SNAPSHOT, BACKUP -> Batch.MAX_COUNT;
             default -> 1;
         };
     }
@@ -126,7 +126,7 @@ final class ClientRequestHandler implements RSocket {
             case SESSION, SUBMIT -> Access.WRITE;
             case READ, WATCH, CLUSTER -> Access.READ;
             case MEMBERS -> isStream ? Access.ADMIN : Access.READ;
-            case PLAN -> Access.ADMIN;
+            case PLAN, TRANSFER, SNAPSHOT, BACKUP -> Access.ADMIN;
             case BATCH, LEADERS -> null;
         };
     }
@@ -149,7 +149,10 @@ final class ClientRequestHandler implements RSocket {
                 });
             case READ -> read(request);
             case BATCH -> batch(request);
-            case WATCH, LEADERS -> Mono.error(wrongInteraction("response", "stream"));
+            case TRANSFER ->
+                text(request, gateway.transferLeadership(request.member()).map(NodeId::value));
+            case SNAPSHOT -> gateway.snapshot(request.member()).map(index -> () -> DefaultPayload.create(bytes(index)));
+            case WATCH, LEADERS, BACKUP -> Mono.error(wrongInteraction("response", "stream"));
             case MEMBERS -> text(request, members(request));
             case PLAN ->
                 text(request, gateway.plan(wanted(request)).collectList().map(MembersText::of));
@@ -240,7 +243,13 @@ final class ClientRequestHandler implements RSocket {
             case LEADERS -> request.withMembers() ? leadersAndMembers() : leaders();
             case MEMBERS ->
                 gateway.members(wanted(request)).map(step -> () -> DefaultPayload.create(MembersText.of(step)));
-            case SESSION, SUBMIT, READ, BATCH, PLAN, CLUSTER -> Flux.error(wrongInteraction("stream", "response"));
+            case BACKUP ->
+                gateway.backup(request.member())
+                        .concatMap(this::whenRoom, 1)
+                        .doOnNext(piece -> require(Access.ADMIN))
+                        .map(piece -> () -> payload(piece));
+            case SESSION, SUBMIT, READ, BATCH, PLAN, CLUSTER, TRANSFER, SNAPSHOT ->
+                Flux.error(wrongInteraction("stream", "response"));
         };
     }
 
@@ -278,8 +287,8 @@ final class ClientRequestHandler implements RSocket {
     }
 
     /** Lets changes for a slow reader wait in the buffer that all watchers share, not in a queue of its own. */
-    private Mono<Change<Bytes>> whenRoom(Change<Bytes> change) {
-        return connection.hasRoom() ? Mono.just(change) : connection.whenRoom().thenReturn(change);
+    private <T> Mono<T> whenRoom(T next) {
+        return connection.hasRoom() ? Mono.just(next) : connection.whenRoom().thenReturn(next);
     }
 
     private static RaftException wrongInteraction(String asked, String answered) {

@@ -71,7 +71,7 @@ final class ClusterLinks {
         return tracker.members().all().stream().map(links::get).allMatch(link -> link != null && link.failures() > 0);
     }
 
-    private Flux<LeaderReport> reports(Endpoint member) {
+    Flux<LeaderReport> reports(Endpoint member) {
         return connection(member).flatMapMany(open -> open.socket()
                 .requestStream(ClientRequest.leadersAndMembers().payload(settings.prefix()))
                 .map(payload -> {

@@ -3,7 +3,9 @@ package io.github.reactiveraft.transport.rsocket;
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.model.Era;
 import java.io.IOException;
+import java.lang.annotation.Target;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -266,7 +268,9 @@ final class LeaderTracker implements CallRoute {
         if (last == null || report.change().term() > last.term()) {
             return true;
         }
-        return report.change().term() == last.term() && (known == null || !known.isUsable());
+        // The terms of a cluster that was restored from a backup may be lower than those of the one before.
+        boolean isOfOtherEra = !Era.of(report.change().term()).equals(Era.of(last.term())) && !hasNoLeader(report);
+        return (report.change().term() == last.term() || isOfOtherEra) && (known == null || !known.isUsable());
     }
 
     private void update(LeaderChange change, @Nullable Endpoint address) {

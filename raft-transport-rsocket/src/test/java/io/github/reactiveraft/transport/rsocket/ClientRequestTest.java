@@ -69,7 +69,8 @@ class ClientRequestTest {
         assertThatThrownBy(() -> ClientRequest.read(DefaultPayload.create("data"), PREFIX, 10))
                 .isInstanceOf(Rejected.class)
                 .hasMessageContaining(
-                        "raft/v1/orders/main/[session, submit, read, batch, watch, leaders, members, plan, cluster]");
+                        "raft/v1/orders/main/[session, submit, read, batch, watch, leaders, members, plan, cluster,"
+                                + " transfer, snapshot, backup]");
     }
 
     private static ClientRequest read(ClientRequest request, String prefix) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.model.Era;
 import io.github.reactiveraft.transport.rsocket.CallRoute.Target;
 import io.github.reactiveraft.transport.rsocket.LeaderTracker.LeaderReport;
 import java.io.IOException;
@@ -332,5 +333,16 @@ class LeaderTrackerTest {
         assertThat(other.target().endpoint()).isEqualTo(ONE);
         assertThat(listenedTo).as("and again, because it failed").containsExactly(ONE, ONE);
         subscription.dispose();
+    }
+
+    @Test
+    void restoredClusterIsFollowedThoughItsTermsAreLower() {
+        report(ONE, new Era(1, 9).firstTerm(), ONE);
+        report(TWO, new Era(1, 4).firstTerm(), THREE);
+        assertThat(asked()).isEqualTo(ONE);
+
+        tracker.reportFailure(ONE);
+        report(TWO, new Era(1, 4).firstTerm(), THREE);
+        assertThat(changes).last().extracting(LeaderChange::leader).isEqualTo(Optional.of(NodeId.of("three")));
     }
 }

@@ -1,0 +1,244 @@
+package io.github.reactiveraft.test.backup;
+
+import static io.github.reactiveraft.core.backup.BackupProgress.NONE;
+import static io.github.reactiveraft.test.backup.Samples.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.RaftSettings;
+import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.ReadToken;
+import io.github.reactiveraft.api.model.EntryType;
+import io.github.reactiveraft.api.model.Era;
+import io.github.reactiveraft.core.Backups;
+import io.github.reactiveraft.core.RaftServer;
+import io.github.reactiveraft.core.backup.Backup;
+import io.github.reactiveraft.core.storage.RaftStorage;
+import io.github.reactiveraft.core.storage.StorageSettings;
+import io.github.reactiveraft.test.disk.Quiet;
+import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
+import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Nodes in this process, with real sockets and files. Old and new clusters have the same names and addresses. */
+@ExtendWith(Quiet.class)
+class RestoredClusterTest {
+
+    private static final String[] THREE = {"n1", "n2", "n3"};
+    private static final String[] FIVE = {"n1", "n2", "n3", "n4", "n5"};
+
+    private final Path root;
+    private final Map<String, String> addresses = new TreeMap<>();
+    private final Map<String, RaftNode<Long, String, Long>> nodes = new TreeMap<>();
+    private final Map<String, Ledger> ledgers = new TreeMap<>();
+    private final RaftClient<Long, String, Long> client;
+
+    RestoredClusterTest(@TempDir Path root) throws IOException {
+        this.root = root;
+        List<ServerSocket> reserved = new ArrayList<>();
+        for (String name : FIVE) {
+            ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+            reserved.add(socket);
+            addresses.put(name, "127.0.0.1:" + socket.getLocalPort());
+        }
+        for (ServerSocket socket : reserved) {
+            socket.close();
+        }
+        client = await(RSocketRaftClient.of(new Ledger(), "c")
+                .seeds(address("n1"))
+                .patience(Duration.ofSeconds(50))
+                .connect());
+    }
+
+    private String address(String name) {
+        return Objects.requireNonNull(addresses.get(name));
+    }
+
+    private RaftNode<Long, String, Long> node(String name) {
+        return Objects.requireNonNull(nodes.get(name));
+    }
+
+    private static RaftSettings settings(String name, String... members) {
+        return RaftSettings.of(spec -> (members.length == 0 ? spec.joining() : spec.members(members))
+                .cluster("c")
+                .node(name)
+                .timing(Duration.ofMillis(50), Duration.ofMillis(300), Duration.ofMillis(900)));
+    }
+
+    private void start(String history, String name, String... members) {
+        RSocketRaftTransport transport = RSocketRaftTransport.listening(address(name));
+        for (String peer : members) {
+            transport = peer.equals(name) ? transport : transport.peer(peer, address(peer));
+        }
+        Ledger ledger = new Ledger();
+        ledgers.put(name, ledger);
+        nodes.put(
+                name,
+                await(RaftServer.of(ledger, settings(name, members))
+                        .transport(transport)
+                        .storage(RaftStorage.in(root.resolve(history + name))
+                                .with(new StorageSettings(1 << 18))
+                                .log())
+                        .start()));
+    }
+
+    private void restore(Backup backup, String history, String... members) {
+        Instant moment = Instant.now();
+        for (String name : members) {
+            Backups.restore(backup, moment, settings(name, members), root.resolve(history + name), NONE);
+        }
+    }
+
+    private void startAll(String history, String... members) {
+        for (String name : members) {
+            start(history, name, members);
+        }
+    }
+
+    private void stopAll() {
+        await(Flux.fromIterable(nodes.values()).flatMap(RaftNode::close).count());
+        nodes.clear();
+    }
+
+    @AfterEach
+    void close() {
+        await(client.close().thenReturn(true));
+        stopAll();
+    }
+
+    private List<Long> entries(String name, long index) {
+        await(node(name)
+                .statuses()
+                .filter(status -> status.lastApplied() >= index)
+                .next());
+        return List.copyOf(Objects.requireNonNull(ledgers.get(name)).entries);
+    }
+
+    private static void isCompacted(RaftClient<Long, String, Long> through, Change<Long> seen) {
+        for (Mono<?> old : List.of(
+                through.watch(seen.position()).next(),
+                through.watch(seen.index() + 1).next(),
+                through.read("", ReadMode.local(ReadToken.at(seen.index()))))) {
+            assertThatThrownBy(() -> await(old)).isInstanceOf(RaftException.Compacted.class);
+        }
+    }
+
+    private Change<Long> write(long entry) {
+        return await(client.watch(await(client.submit(entry))).next());
+    }
+
+    @Test
+    void backupUnderLoadIsRestoredIntoFiveNodes() {
+        startAll("old", THREE);
+        assertThat(await(client.transferLeadership(NodeId.of("n2")))).hasToString("n2");
+        assertThatThrownBy(() -> await(client.snapshot(NodeId.of("n9")))).isInstanceOf(RaftException.Rejected.class);
+        Mono<Void> watcher = Mono.fromFuture(client.watch(1).then().toFuture());
+        Flux<Long> load = Flux.range(0, Integer.MAX_VALUE)
+                .flatMap(entry -> client.submit((long) entry), 16)
+                .share();
+        Disposable running = load.subscribe();
+        long acknowledged = await(load.take(1000).reduce(Math::max));
+        Backup backup = await(Backups.save(client.backup(NodeId.of("n3")), root.resolve("backup"), NONE));
+        running.dispose();
+        Change<Long> lost = write(-1);
+        List<Change<Long>> saved = await(client.watch(1)
+                .takeWhile(change -> change.index() <= backup.index())
+                .collectList());
+        assertThat(backup.index()).isBetween(acknowledged, lost.index() - 1);
+        stopAll();
+
+        restore(backup, "new", FIVE);
+        startAll("new", FIVE);
+
+        for (String name : FIVE) {
+            assertThat(entries(name, 1))
+                    .isEqualTo(saved.stream().map(Change::value).toList());
+        }
+        assertThatThrownBy(() -> await(watcher)).isInstanceOf(RaftException.Compacted.class);
+        isCompacted(client, saved.get(saved.size() - 1));
+        isCompacted(client, lost);
+        ReadToken token = ReadToken.start();
+        assertThat(await(client.read("", ReadMode.local(token)))).isEqualTo(saved.size());
+        await(client.submit(-2L));
+        assertThat(await(client.watch(token.index() + 1).next()).value()).isEqualTo(-2);
+        assertThat(await(client.read("", ReadMode.local(token)))).isGreaterThanOrEqualTo(saved.size());
+    }
+
+    @Test
+    void secondRestoreEndsSessionsAndPositionsOfTheFirstOnLaterMembersToo() {
+        startAll("old", "n1");
+        write(1);
+        Backup backup = await(Backups.save(node("n1").backup(), root.resolve("backup"), NONE));
+        stopAll();
+        restore(backup, "first", "n1");
+        startAll("first", "n1");
+        Change<Long> ofFirst = write(2);
+        stopAll();
+        assertThat(await(RaftStorage.in(root.resolve("firstn1"))
+                        .entries(1, Long.MAX_VALUE)
+                        .map(entry -> entry.proposal().type())
+                        .collectList()))
+                .as("the client's session has expired, so it opens another")
+                .containsSubsequence(EntryType.COMMAND, EntryType.OPEN_SESSION, EntryType.COMMAND);
+
+        restore(backup, "second", "n1");
+        startAll("second", "n1");
+        long index = write(3).index();
+        assertThat(await(client.snapshot())).isGreaterThanOrEqualTo(index);
+        start("second", "n2");
+        await(client.members(Members.of("n1", "n2").at("n2", address("n2"))).count());
+
+        assertThat(entries("n2", index)).containsExactly(1L, 3L);
+        isCompacted(node("n1"), ofFirst);
+        isCompacted(node("n2"), ofFirst);
+    }
+
+    @Test
+    void memberOfTheOldClusterStaysApart() {
+        startAll("old", THREE);
+        write(1);
+        Backup backup = await(Backups.save(client.backup(), root.resolve("backup"), NONE));
+        entries("n3", write(2).index());
+        stopAll();
+        restore(backup, "new", THREE);
+        start("old", "n3", THREE);
+        start("new", "n1", THREE);
+        start("new", "n2", THREE);
+
+        long index = await(node("n1").submit(3L));
+        RaftStatus stranger = await(node("n3")
+                .statuses()
+                .filter(status -> status.problem().isPresent())
+                .next());
+        assertThat(Era.of(stranger.term()).number()).isZero();
+        assertThat(node("n3").status().lastIndex()).isLessThan(100);
+
+        await(node("n3").close().thenReturn(true));
+        start("new", "n3", THREE);
+        assertThat(entries("n3", index)).containsExactly(1L, 3L);
+    }
+}
