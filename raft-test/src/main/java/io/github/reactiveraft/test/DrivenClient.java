@@ -2,9 +2,11 @@ package io.github.reactiveraft.test;
 
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.LeaderChange;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.WatchPosition;
+import java.nio.ByteBuffer;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -57,6 +59,36 @@ final class DrivenClient<C, Q, R> implements RaftClient<C, Q, R> {
     @Override
     public Flux<LeaderChange> leaders() {
         return driven(client.leaders());
+    }
+
+    @Override
+    public Mono<NodeId> transferLeadership() {
+        return driven(client.transferLeadership());
+    }
+
+    @Override
+    public Mono<NodeId> transferLeadership(NodeId voter) {
+        return driven(client.transferLeadership(voter));
+    }
+
+    @Override
+    public Mono<Long> snapshot() {
+        return driven(client.snapshot());
+    }
+
+    @Override
+    public Mono<Long> snapshot(NodeId member) {
+        return driven(client.snapshot(member));
+    }
+
+    @Override
+    public Flux<ByteBuffer> backup() {
+        return driven(client.backup());
+    }
+
+    @Override
+    public Flux<ByteBuffer> backup(NodeId member) {
+        return driven(client.backup(member));
     }
 
     @Override

@@ -17,11 +17,14 @@ import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.RoleChange;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.session.UserCodeGuard;
+import io.github.reactiveraft.core.runtime.admin.Administration.Caller;
 import io.github.reactiveraft.core.runtime.client.ClientFrontend;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.node.NodeRuntime;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import org.reactivestreams.Publisher;
@@ -64,7 +67,8 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
 
     @Override
     public Mono<R> read(Q query, ReadMode mode) {
-        return UserCodeGuard.around(runtime.meters().read(frontend.reads().read(query, mode)));
+        return UserCodeGuard.around(runtime.meters()
+                .read(runtime.history().checked(mode, used -> frontend.reads().read(query, used))));
     }
 
     @Override
@@ -145,6 +149,38 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
     @Override
     public Flux<PlannedStep> plan(Members wanted) {
         return UserCodeGuard.around(runtime.memberships().plan(wanted));
+    }
+
+    @Override
+    public Mono<NodeId> transferLeadership() {
+        return UserCodeGuard.around(runtime.administration().transfer(null, Caller.LOCAL));
+    }
+
+    @Override
+    public Mono<NodeId> transferLeadership(NodeId voter) {
+        return UserCodeGuard.around(runtime.administration().transfer(voter, Caller.LOCAL));
+    }
+
+    @Override
+    public Mono<Long> snapshot() {
+        return UserCodeGuard.around(runtime.administration().snapshot(null, Caller.LOCAL));
+    }
+
+    @Override
+    public Mono<Long> snapshot(NodeId member) {
+        return UserCodeGuard.around(runtime.administration().snapshot(member, Caller.LOCAL));
+    }
+
+    @Override
+    public Flux<ByteBuffer> backup() {
+        return UserCodeGuard.around(
+                runtime.administration().backup(null, Caller.LOCAL).map(Bytes::buffer));
+    }
+
+    @Override
+    public Flux<ByteBuffer> backup(NodeId member) {
+        return UserCodeGuard.around(
+                runtime.administration().backup(member, Caller.LOCAL).map(Bytes::buffer));
     }
 
     @Override

@@ -147,13 +147,16 @@ class RestoredClusterTest {
         }
     }
 
+    /** Reads first: a command that is sent into a dead connection has no known outcome after a restore. */
     private Change<Long> write(long entry) {
+        await(client.read(""));
         return await(client.watch(await(client.submit(entry))).next());
     }
 
     @Test
     void backupUnderLoadIsRestoredIntoFiveNodes() {
         startAll("old", THREE);
+        entries("n2", 1);
         assertThat(await(client.transferLeadership(NodeId.of("n2")))).hasToString("n2");
         assertThatThrownBy(() -> await(client.snapshot(NodeId.of("n9")))).isInstanceOf(RaftException.Rejected.class);
         Mono<Void> watcher = Mono.fromFuture(client.watch(1).then().toFuture());

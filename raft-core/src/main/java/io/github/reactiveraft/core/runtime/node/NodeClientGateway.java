@@ -8,6 +8,7 @@ import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.MemberStatus;
 import io.github.reactiveraft.api.MemberStep;
 import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.PlannedStep;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.StateMachine;
@@ -18,6 +19,8 @@ import io.github.reactiveraft.api.session.PayloadCodec;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.admin.Administration;
+import io.github.reactiveraft.core.runtime.admin.Administration.Caller;
 import io.github.reactiveraft.core.runtime.client.ClientFrontend;
 import io.github.reactiveraft.core.runtime.client.WatchRegistry;
 import io.github.reactiveraft.core.runtime.diagnosis.NodeDiagnosis;
@@ -25,6 +28,7 @@ import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.member.MembershipRequests;
 import io.github.reactiveraft.core.runtime.monitor.NodeMeters;
 import io.github.reactiveraft.core.runtime.peer.ClusterSurvey;
+import io.github.reactiveraft.core.runtime.state.HistoryStart;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
@@ -43,8 +47,13 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
     private final NodeMeters meters;
     private final Sinks.Many<Members> knownMembers = Sinks.many().replay().latest();
 
-    /** What answers questions about the members. */
-    record Cluster(MembershipRequests memberships, ClusterSurvey survey, NodeDiagnosis diagnosis) {}
+    /** What answers requests about the cluster as a whole. */
+    record Cluster(
+            MembershipRequests memberships,
+            ClusterSurvey survey,
+            NodeDiagnosis diagnosis,
+            Administration administration,
+            HistoryStart history) {}
 
     NodeClientGateway(
             StateMachine<C, Q, R> machine,
@@ -75,9 +84,10 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
 
     @Override
     public Mono<Bytes> read(Bytes query, ReadMode mode) {
-        return UserCodeGuard.around(meters.read(
-                        Mono.defer(() -> frontend.reads().readOnce(payloads.decode(machine::queryCodec, query), mode)))
-                .map(answer -> payloads.encode(machine::resultCodec, answer)));
+        return UserCodeGuard.around(
+                meters.read(Mono.defer(() -> cluster.history().checked(mode, used -> frontend.reads()
+                                .readOnce(payloads.decode(machine::queryCodec, query), used))))
+                        .map(answer -> payloads.encode(machine::resultCodec, answer)));
     }
 
     @Override
@@ -127,6 +137,21 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
     @Override
     public Mono<Diagnosis> diagnose() {
         return UserCodeGuard.around(Mono.fromSupplier(cluster.diagnosis()::diagnose));
+    }
+
+    @Override
+    public Mono<NodeId> transferLeadership(@Nullable NodeId voter) {
+        return UserCodeGuard.around(cluster.administration().transfer(voter, Caller.REMOTE));
+    }
+
+    @Override
+    public Mono<Long> snapshot(@Nullable NodeId member) {
+        return UserCodeGuard.around(cluster.administration().snapshot(member, Caller.REMOTE));
+    }
+
+    @Override
+    public Flux<Bytes> backup(@Nullable NodeId member) {
+        return UserCodeGuard.around(cluster.administration().backup(member, Caller.REMOTE));
     }
 
     /** Ends with the node, as its leaders do. */

@@ -24,6 +24,7 @@ import io.github.reactiveraft.core.replicated.Applied;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.IoLane;
 import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.admin.Administration;
 import io.github.reactiveraft.core.runtime.client.ChangeRing;
 import io.github.reactiveraft.core.runtime.client.ClientFrontend;
 import io.github.reactiveraft.core.runtime.client.WatchRegistry;
@@ -50,8 +51,10 @@ import io.github.reactiveraft.core.runtime.peer.RepairEntrySource;
 import io.github.reactiveraft.core.runtime.role.RoleFlows;
 import io.github.reactiveraft.core.runtime.state.Applier;
 import io.github.reactiveraft.core.runtime.state.DivergenceDetector;
+import io.github.reactiveraft.core.runtime.state.HistoryStart;
 import io.github.reactiveraft.core.runtime.state.SnapshotCatalog;
 import io.github.reactiveraft.core.runtime.state.SnapshotFetcher;
+import io.github.reactiveraft.core.runtime.state.SnapshotRequests;
 import io.github.reactiveraft.core.runtime.state.SnapshotTaker;
 import io.github.reactiveraft.core.runtime.state.StateDigests;
 import org.slf4j.Logger;
@@ -90,6 +93,7 @@ public final class NodeRuntime<C, Q, R> {
     private final SnapshotTaker taker;
     private final SnapshotFetcher fetcher;
     private final GracefulShutdown shutdown;
+    private final Administration administration;
     private final Sinks.One<Void> terminated = Sinks.one();
     private boolean isStopping;
 
@@ -125,11 +129,12 @@ public final class NodeRuntime<C, Q, R> {
         identityChecks = new IdentityChecks(parts, loop, log, recovered, publisher, peers);
         roles = new RoleFlows(parts, peers, loop::view, loop.views(), log, snapshots, disk);
         taker = new SnapshotTaker(
-                parts, replica, index -> loop.view().memberships().at(index), roles::lowestOffer);
+                parts, replica, index -> loop.view().memberships().at(index), roles::lowestOffer, snapshots.history());
         fetcher = new SnapshotFetcher(parts);
         members = new MemberParts(parts, loop, peers, roles, publisher, replica, frontend, recovered);
         survey = new ClusterSurvey(parts, peers::members, loop::view, publisher);
         diagnosis = diagnosis(contacts, logClock);
+        administration = newAdministration();
         clients = new NodeClientGateway<>(
                 machine,
                 frontend,
@@ -137,19 +142,29 @@ public final class NodeRuntime<C, Q, R> {
                 publisher,
                 settings.limits().entryBytes(),
                 meters,
-                new NodeClientGateway.Cluster(members.requests().once(), survey, diagnosis));
-        RequestRouter router = new RequestRouter(
+                new NodeClientGateway.Cluster(members.requests().once(), survey, diagnosis, administration, history()));
+        rpcs = new InboundRpcs(loop, publisher, identityChecks.founding(), router(log));
+        effects = new EffectRunner(parts, loop, log, writer, disk, rpcs, roles, frontend, applier, taker, fetcher);
+    }
+
+    private RequestRouter router(LogCache log) {
+        return new RequestRouter(
                 loop,
                 roles,
                 members.answers(),
+                administration,
                 frontend,
                 snapshots,
                 new RepairEntrySource(parts, loop::view, log),
                 digests,
                 meters,
                 clients);
-        rpcs = new InboundRpcs(loop, publisher, identityChecks.founding(), router);
-        effects = new EffectRunner(parts, loop, log, writer, disk, rpcs, roles, frontend, applier, taker, fetcher);
+    }
+
+    private Administration newAdministration() {
+        SnapshotRequests requests = new SnapshotRequests(parts, loop, publisher, applier, taker, snapshots);
+        return new Administration(
+                parts, loop, publisher, peers, roles::isReady, frontend.reads().caughtUp(), requests);
     }
 
     private NodeDiagnosis diagnosis(InboundContacts contacts, EntryTimestamps logClock) {
@@ -368,5 +383,13 @@ public final class NodeRuntime<C, Q, R> {
 
     public NodeMetrics measure(NodeMetrics.Listener listener) {
         return new Measurement(new Measurement.Sources(meters, health, loop, writer, applier, watches), listener);
+    }
+
+    public Administration administration() {
+        return administration;
+    }
+
+    public HistoryStart history() {
+        return snapshots.history();
     }
 }

@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.RequestHandler;
+import io.github.reactiveraft.core.runtime.admin.Administration;
 import io.github.reactiveraft.core.runtime.client.ClientFrontend;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.member.MembershipAnswers;
@@ -24,6 +25,7 @@ record RequestRouter(
         RaftLoop loop,
         RoleFlows roles,
         MembershipAnswers memberships,
+        Administration administration,
         ClientFrontend<?, ?, ?> frontend,
         SnapshotCatalog snapshots,
         RepairEntrySource repairSource,
@@ -34,6 +36,9 @@ record RequestRouter(
 
     @Override
     public Mono<RaftResponse> handle(Sender from, RaftRequest request) {
+        if (request instanceof Forward forward && Administration.isTransfer(forward)) {
+            return administration.answerTransfer(forward);
+        }
         if (request instanceof Forward forward) {
             return switch (forward.kind()) {
                 case MEMBERS, CHANGE_MEMBERS -> memberships.answer(forward);

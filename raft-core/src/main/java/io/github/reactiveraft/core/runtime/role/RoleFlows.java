@@ -213,7 +213,7 @@ public final class RoleFlows {
     }
 
     /** Whether a member answers, and has everything that the log had when it was asked last. */
-    private boolean isReady(NodeId node) {
+    public boolean isReady(NodeId node) {
         ReplicationPipeline pipeline = pipelines.get(node);
         return node.equals(parts.self()) || (pipeline != null && pipeline.isAnswering() && pipeline.isCaughtUp());
     }

@@ -33,14 +33,23 @@ public final class SnapshotTaker {
     private final Replica<?, ?> replica;
     private final LongFunction<Membership> memberships;
     private final LongSupplier lowestOffer;
+    private final HistoryStart history;
     private final Sinks.Many<Capture> captures = Sinks.many().unicast().onBackpressureBuffer();
     private long entryCount;
     private long byteCount;
     private boolean isTaking;
+    private Applier.Slice latest = Applier.Slice.RESTORED;
+    private long failureCount;
+    private String lastFailure = "";
 
     /** @param lowestOffer the last index of the oldest snapshot that is offered to a peer, or a very high one */
     public SnapshotTaker(
-            NodeParts parts, Replica<?, ?> replica, LongFunction<Membership> memberships, LongSupplier lowestOffer) {
+            NodeParts parts,
+            Replica<?, ?> replica,
+            LongFunction<Membership> memberships,
+            LongSupplier lowestOffer,
+            HistoryStart history) {
+        this.history = history;
         this.parts = parts;
         this.replica = replica;
         this.memberships = memberships;
@@ -49,6 +58,7 @@ public final class SnapshotTaker {
 
     /** These commands were applied last; none if a snapshot was restored. No other is applied before this returns. */
     public void applied(Applier.Slice slice) {
+        latest = slice;
         if (slice.isRestored()) {
             resetCounts();
             return;
@@ -57,14 +67,32 @@ public final class SnapshotTaker {
         byteCount += slice.byteCount();
         SnapshotPolicy policy = parts.settings().snapshots();
         if (!isTaking && (entryCount >= policy.entryCount() || byteCount >= policy.byteCount())) {
-            isTaking = true;
-            resetCounts();
-            SnapshotMeta meta = new SnapshotMeta(
-                    slice.last(),
-                    slice.timestamp(),
-                    memberships.apply(slice.last().index()));
-            captures.emitNext(new Capture(meta, Flux.from(replica.snapshot())), FAIL_FAST);
+            capture(slice);
         }
+    }
+
+    /** Takes a snapshot whatever the policy says, if none is under way and this is the index that was applied last. */
+    void takeAt(long index) {
+        if (!isTaking && latest.last().index() == index) {
+            capture(latest);
+        }
+    }
+
+    /** How many snapshots were given up. */
+    long failureCount() {
+        return failureCount;
+    }
+
+    String lastFailure() {
+        return lastFailure;
+    }
+
+    private void capture(Applier.Slice slice) {
+        isTaking = true;
+        resetCounts();
+        SnapshotMeta meta = new SnapshotMeta(
+                slice.last(), slice.timestamp(), memberships.apply(slice.last().index()));
+        captures.emitNext(new Capture(meta, history.marked(Flux.from(replica.snapshot()))), FAIL_FAST);
     }
 
     private void resetCounts() {
@@ -94,6 +122,8 @@ public final class SnapshotTaker {
                 what,
                 capture.meta().lastIncluded(),
                 cause);
+        failureCount++;
+        lastFailure = String.valueOf(cause);
         isTaking = false;
         return Mono.empty();
     }

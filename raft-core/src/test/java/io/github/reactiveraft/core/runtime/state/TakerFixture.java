@@ -39,7 +39,11 @@ class TakerFixture {
         }
         bench.policy = policy;
         taker = new SnapshotTaker(
-                bench.parts(), new Replica<>(new Captured()), index -> Words.members(N1, N2, N3), () -> lowestOffer);
+                bench.parts(),
+                new Replica<>(new Captured()),
+                index -> Words.members(N1, N2, N3),
+                () -> lowestOffer,
+                new HistoryStart());
         taker.taken().subscribe(taken::add, failures::add);
         return taker;
     }

@@ -1,0 +1,118 @@
+package io.github.reactiveraft.core.runtime.admin;
+
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.RaftRequest.Forward;
+import io.github.reactiveraft.api.model.RaftResponse;
+import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.loop.RaftLoop;
+import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
+import io.github.reactiveraft.core.runtime.peer.PeerClients;
+import io.github.reactiveraft.core.runtime.state.SnapshotRequests;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** What operators order: a transfer of the leadership, a snapshot, a backup. From any thread; answers on the loop. */
+public final class Administration {
+
+    /** Each backup under way may keep one more snapshot on the disk. */
+    private static final int MAX_BACKUPS = 4;
+
+    /** For a client that can ask another member, this node waits for a leader for so many election timeouts. */
+    private static final int BRIEF_TIMEOUTS = 2;
+
+    private final NodeParts parts;
+    private final StatusPublisher publisher;
+    private final Mono<Void> caughtUp;
+    private final SnapshotRequests snapshots;
+    private final Handovers handovers;
+    private final AtomicInteger backupCount = new AtomicInteger();
+
+    /**
+     * @param isReady whether a member answers this node, which leads, and has almost the whole log
+     * @param caughtUp completes once this replica has everything that was acknowledged before the subscription
+     */
+    public Administration(
+            NodeParts parts,
+            RaftLoop loop,
+            StatusPublisher publisher,
+            PeerClients peers,
+            Predicate<NodeId> isReady,
+            Mono<Void> caughtUp,
+            SnapshotRequests snapshots) {
+        this.parts = parts;
+        this.publisher = publisher;
+        this.caughtUp = caughtUp;
+        this.snapshots = snapshots;
+        this.handovers = new Handovers(parts, loop, publisher, peers, isReady);
+    }
+
+    /** Who asks: the application waits for a leader with the node's patience, a remote client has its own. */
+    public enum Caller {
+        LOCAL,
+        REMOTE
+    }
+
+    public Mono<NodeId> transfer(@Nullable NodeId voter, Caller caller) {
+        return untilEnded(caughtUp(caller).thenMany(Mono.defer(() -> handovers.transfer(voter))))
+                .single();
+    }
+
+    public static boolean isTransfer(Forward request) {
+        return Handovers.isRequest(request);
+    }
+
+    public Mono<RaftResponse> answerTransfer(Forward request) {
+        return handovers.answer(request);
+    }
+
+    public Mono<Long> snapshot(@Nullable NodeId member, Caller caller) {
+        return untilEnded(freshSnapshot(member, caller).flux()).single().map(SnapshotMeta::index);
+    }
+
+    public Flux<Bytes> backup(@Nullable NodeId member, Caller caller) {
+        Flux<Bytes> pieces = freshSnapshot(member, caller)
+                .flatMapMany(snapshot -> BackupStream.of(parts, snapshot))
+                .publishOn(parts.loop(), 1);
+        return untilEnded(Flux.using(
+                backupCount::incrementAndGet,
+                count -> count <= MAX_BACKUPS
+                        ? pieces
+                        : Flux.error(new RaftException.Overloaded(parts.self() + " sends " + MAX_BACKUPS
+                                + " backups already: wait, or ask another member")),
+                count -> backupCount.decrementAndGet()));
+    }
+
+    private Mono<SnapshotMeta> freshSnapshot(@Nullable NodeId member, Caller caller) {
+        if (member != null && !member.equals(parts.self())) {
+            return Mono.error(() -> new RaftException.Rejected(
+                    "This is " + parts.self() + ", not " + member + ": ask that member itself", null));
+        }
+        return caughtUp(caller).then(snapshots.ofPresentState());
+    }
+
+    private Mono<Void> caughtUp(Caller caller) {
+        Duration brief = parts.timing().electionTimeoutMax().multipliedBy(BRIEF_TIMEOUTS);
+        Duration patience = parts.settings().sessions().patience();
+        return caughtUp.timeout(
+                caller == Caller.LOCAL && patience.compareTo(brief) > 0 ? patience : brief,
+                Mono.error(() -> new RaftException.Unavailable(
+                        parts.self() + " reaches no leader, or is far behind it: ask another member, or again later")),
+                parts.loop());
+    }
+
+    /** The node's lanes end with it, and with them everything that waits there. */
+    private <T> Flux<T> untilEnded(Flux<T> work) {
+        Mono<T> ended = Mono.error(
+                () -> StatusPublisher.ended(publisher.status().problem().orElseThrow()));
+        return Flux.defer(() -> publisher.status().hasEnded()
+                ? ended
+                : work.takeUntilOther(publisher.leaders().onErrorComplete().then(ended)));
+    }
+}

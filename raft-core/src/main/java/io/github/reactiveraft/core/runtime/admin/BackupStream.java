@@ -1,0 +1,90 @@
+package io.github.reactiveraft.core.runtime.admin;
+
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.api.spi.SnapshotReader;
+import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.core.backup.format.BackupEncoder;
+import io.github.reactiveraft.core.backup.format.BackupHead;
+import io.github.reactiveraft.core.runtime.NodeParts;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
+
+/**
+ * One snapshot as the bytes of a backup file. Each piece is a task of its own on the io lane, between the log's writes,
+ * and is read when the one before was taken. The snapshot's file stays until the stream ends.
+ */
+final class BackupStream {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BackupStream.class);
+
+    private final NodeParts parts;
+    private final SnapshotMeta snapshot;
+
+    // On the io lane only.
+    private final BackupEncoder encoder = new BackupEncoder();
+    private @Nullable SnapshotReader reader;
+    private boolean hasEnded;
+
+    private BackupStream(NodeParts parts, SnapshotMeta snapshot) {
+        this.parts = parts;
+        this.snapshot = snapshot;
+    }
+
+    static Flux<Bytes> of(NodeParts parts, SnapshotMeta snapshot) {
+        return Flux.usingWhen(
+                parts.onIo(() -> new BackupStream(parts, snapshot)),
+                BackupStream::pieces,
+                // If the lane has ended, the storage has closed its readers.
+                stream -> parts.runOnIo(stream::close).onErrorComplete(RejectedExecutionException.class));
+    }
+
+    private Flux<Bytes> pieces() {
+        return parts.onIo(this::next)
+                .repeat()
+                .takeWhile(piece -> piece.length() > 0)
+                .onErrorMap(StorageException.class, this::unreadable);
+    }
+
+    private Bytes next() {
+        if (hasEnded) {
+            return Bytes.empty();
+        }
+        if (reader == null) {
+            reader = parts.storage()
+                    .snapshots()
+                    .open(snapshot.lastIncluded())
+                    .orElseThrow(() ->
+                            new RaftException.Unavailable(parts.self() + " has just replaced its snapshot: try again"));
+            return encoder.head(new BackupHead(
+                    reader.byteCount(),
+                    snapshot.lastIncluded(),
+                    snapshot.timestamp(),
+                    parts.settings().cluster(),
+                    parts.settings().group()));
+        }
+        Bytes chunk = reader.next();
+        hasEnded = chunk.length() == 0;
+        return hasEnded ? encoder.end() : encoder.chunk(chunk);
+    }
+
+    /** The node goes on: its state is sound, and its next snapshot replaces this one. */
+    private RaftException unreadable(StorageException cause) {
+        LOG.warn("node={} cannot read its snapshot for a backup, and goes on", parts.self(), cause);
+        return new RaftException.Rejected(
+                parts.self() + " cannot read its snapshot " + snapshot.lastIncluded() + " (" + cause.reason()
+                        + "): check its disk, and take the backup from another member",
+                cause);
+    }
+
+    private void close() {
+        hasEnded = true;
+        if (reader != null) {
+            reader.close();
+        }
+    }
+}

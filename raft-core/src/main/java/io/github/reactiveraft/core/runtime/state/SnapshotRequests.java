@@ -1,0 +1,50 @@
+package io.github.reactiveraft.core.runtime.state;
+
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.StorageHealth;
+import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.loop.RaftLoop;
+import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
+import reactor.core.publisher.Mono;
+
+/** Snapshots that somebody asks for. Those who ask at the same time share one. */
+public record SnapshotRequests(
+        NodeParts parts,
+        RaftLoop loop,
+        StatusPublisher publisher,
+        Applier<?, ?> applier,
+        SnapshotTaker taker,
+        SnapshotCatalog catalog) {
+
+    /** An adopted snapshot with everything that is applied at the subscription; answers on the loop. */
+    public Mono<SnapshotMeta> ofPresentState() {
+        return Mono.defer(() -> {
+                    long index = applier.lastApplied();
+                    long failureCount = taker.failureCount();
+                    return Mono.defer(() -> adopted(index, failureCount))
+                            .repeatWhenEmpty(empties ->
+                                    empties.delayElements(parts.timing().heartbeat(), parts.loop()));
+                })
+                .subscribeOn(parts.loop());
+    }
+
+    /** Empty if there is none yet; then one is begun, unless another one is under way. */
+    private Mono<SnapshotMeta> adopted(long index, long failureCount) {
+        SnapshotMeta newest = catalog.newest();
+        if (newest != null && newest.index() >= index) {
+            return Mono.just(newest);
+        }
+        StorageHealth disk = publisher.status().storage();
+        if (taker.failureCount() > failureCount || !disk.isWritable()) {
+            String why = disk.isWritable() ? taker.lastFailure() : "its disk is " + disk;
+            return Mono.error(new RaftException.Rejected(
+                    parts.self() + " cannot take a snapshot (" + why + "): mend that, or ask another member", null));
+        }
+        // Otherwise a leader's snapshot is about to replace the state.
+        if (applier.lastApplied() > loop.view().log().base().index()) {
+            taker.takeAt(applier.lastApplied());
+        }
+        return Mono.empty();
+    }
+}

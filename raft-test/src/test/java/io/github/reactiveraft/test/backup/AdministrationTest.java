@@ -1,0 +1,159 @@
+package io.github.reactiveraft.test.backup;
+
+import static io.github.reactiveraft.core.backup.BackupProgress.NONE;
+import static io.github.reactiveraft.test.backup.Samples.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.core.Backups;
+import io.github.reactiveraft.test.ClusterNode;
+import io.github.reactiveraft.test.RaftCluster;
+import io.github.reactiveraft.test.Sum;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.test.StepVerifier;
+
+class AdministrationTest {
+
+    private final RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(Sum::new);
+
+    private static RaftNode<Long, String, Long> raft(ClusterNode<Long, String, Long> node) {
+        return node.raft().orElseThrow();
+    }
+
+    private void isRejected(Mono<?> call, String why) {
+        assertThatThrownBy(() -> await(cluster.drive(call)))
+                .isInstanceOf(RaftException.Rejected.class)
+                .hasMessageContaining(why);
+    }
+
+    @BeforeEach
+    void start() {
+        await(cluster.submit(1L));
+        cluster.awaitConverged().block();
+    }
+
+    @Test
+    void anyMemberMakesAnyVoterTheLeader() {
+        for (ClusterNode<Long, String, Long> asked : cluster.nodes()) {
+            for (int number : List.of(1, 2, 2, 3)) {
+                ClusterNode<Long, String, Long> wanted = cluster.node(number);
+                assertThat(await(cluster.drive(raft(asked).transferLeadership(wanted.id()))))
+                        .isEqualTo(wanted.id());
+                assertThat(wanted.isLeader()).isTrue();
+            }
+        }
+        assertThat(await(cluster.client("operator").transferLeadership()))
+                .isEqualTo(cluster.leader().id())
+                .isNotEqualTo(cluster.node(3).id());
+    }
+
+    @Test
+    void unfitSuccessorsAreRefused() {
+        ClusterNode<Long, String, Long> down = cluster.followers().get(0);
+        RaftNode<Long, String, Long> other = raft(cluster.followers().get(1));
+        cluster.crash(down);
+        cluster.advance(Duration.ofSeconds(5));
+        isRejected(other.transferLeadership(NodeId.of("n9")), "is no voter");
+        isRejected(other.transferLeadership(down.id()), "silent or far behind");
+        isRejected(other.snapshot(down.id()), "ask that member");
+        assertThat(await(cluster.drive(other.transferLeadership()))).isEqualTo(other.id());
+    }
+
+    @Test
+    void leaderGoesOnIfTheSuccessorIsLostOnTheWay() {
+        ClusterNode<Long, String, Long> leader = cluster.leader();
+        ClusterNode<Long, String, Long> lost = cluster.followers().get(0);
+        cluster.crash(lost);
+        await(leader.submit(1L));
+        isRejected(raft(leader).transferLeadership(lost.id()), "not seen to take over");
+        assertThat(await(leader.submit(1L))).isEqualTo(3);
+    }
+
+    @Test
+    void backupOfALaggingMemberHasAllThatWasAcknowledged(@TempDir Path directory) {
+        ClusterNode<Long, String, Long> slow = cluster.followers().get(0);
+        RaftClient<Long, String, Long> client = cluster.client("operator");
+        long before = await(client.snapshot(slow.id()));
+        assertThat(await(client.snapshot(slow.id()))).isEqualTo(before);
+        cluster.slowLink(cluster.leader(), slow, Duration.ofMillis(100));
+        await(cluster.leader().submit(1L));
+        long acknowledged = raft(cluster.leader()).status().commitIndex();
+
+        List<ByteBuffer> pieces = await(client.backup(slow.id()).collectList());
+
+        assertThat(await(Backups.save(Flux.fromIterable(pieces), directory.resolve("b"), NONE))
+                        .index())
+                .isEqualTo(acknowledged)
+                .isGreaterThan(before);
+    }
+
+    @Test
+    void leaderThatIsCutOffGivesNoBackup() {
+        RaftNode<Long, String, Long> former = raft(cluster.leader());
+        cluster.isolate(cluster.leader());
+        StepVerifier.create(cluster.drive(former.backup())).verifyError(RaftException.Unavailable.class);
+    }
+
+    @Test
+    void clientNeverJoinsTwoFiles() {
+        ClusterNode<Long, String, Long> source = cluster.followers().get(0);
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        Flux<ByteBuffer> pieces = cluster.client("operator").backup(source.id()).doOnNext(piece -> {
+            if (isFirst.getAndSet(false)) {
+                cluster.restart(source);
+            }
+        });
+        StepVerifier.create(pieces.then()).verifyError(RaftException.Unavailable.class);
+    }
+
+    @Test
+    void stalledBackupsAreLimitedHoldUpNothingAndEndWithTheNode() {
+        RaftNode<Long, String, Long> node = raft(cluster.leader());
+        List<Throwable> ends = new ArrayList<>();
+        Flux<Object> stalled = node.backup().concatMap(piece -> Mono.never(), 0);
+        Disposable first = stalled.subscribe(piece -> {}, ends::add);
+        for (int i = 0; i < 3; i++) {
+            stalled.subscribe(piece -> {}, ends::add);
+        }
+        cluster.advance(Duration.ofSeconds(1));
+        assertThat(await(cluster.submit(1L))).isEqualTo(2);
+        StepVerifier.create(cluster.drive(node.backup())).verifyError(RaftException.Overloaded.class);
+        first.dispose();
+        assertThat(await(cluster.drive(node.backup().count()))).isGreaterThan(2);
+
+        cluster.stop(cluster.leader()).block();
+        assertThat(ends).hasSize(3).hasOnlyElementsOfType(RaftException.Closed.class);
+        StepVerifier.create(node.snapshot()).verifyError(RaftException.Closed.class);
+    }
+
+    @Test
+    void fullDiskFailsTheSnapshotOnly() {
+        RaftCluster<Long, String, Long> alone =
+                RaftCluster.simulated(Sum::new, spec -> spec.nodes(1).disks(65_536));
+        await(alone.submit(1L));
+        RaftClient<Long, String, Long> client = alone.client("operator");
+        alone.fullDisk(alone.node(1));
+        assertThatThrownBy(() -> await(client.snapshot()))
+                .isInstanceOf(RaftException.Rejected.class)
+                .hasMessageContaining("no room");
+        alone.freeDisk(alone.node(1));
+        assertThat(await(client.snapshot()))
+                .isEqualTo(raft(alone.node(1)).status().lastApplied());
+        assertThatThrownBy(() -> await(client.transferLeadership())).hasMessageContaining("only voter");
+    }
+}
