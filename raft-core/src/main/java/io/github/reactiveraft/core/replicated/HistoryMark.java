@@ -50,7 +50,7 @@ public final class HistoryMark {
     public ByteBuffer rest() {
         int length = isDone ? 0 : start.position();
         isDone = true;
-        return ByteBuffer.wrap(start.array(), 0, length);
+        return start.slice(0, length);
     }
 
     /** The index in the mark, 0 if there was none. */

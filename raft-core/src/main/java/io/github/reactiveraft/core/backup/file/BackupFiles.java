@@ -61,8 +61,9 @@ public final class BackupFiles {
         return Mono.usingWhen(
                 Mono.fromSupplier(() -> new AtomicReference<PartialBackup>()),
                 opened -> call(here -> {
-                            opened.set(create(name, progress));
-                            return opened.get();
+                            PartialBackup partial = create(name, progress);
+                            opened.set(partial);
+                            return partial;
                         })
                         .flatMap(partial -> write(pieces, partial)),
                 opened -> lane.call(() -> close(opened.get())));

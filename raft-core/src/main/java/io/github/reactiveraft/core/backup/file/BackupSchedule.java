@@ -59,7 +59,7 @@ public final class BackupSchedule {
         this.wallMillis = wallMillis;
     }
 
-    /** @param pause completes after the given time */
+    /** Runs until it is cancelled. A pause completes after the time that it is given. */
     public Flux<Backup> run(Flux<ByteBuffer> pieces, Function<Duration, Mono<?>> pause, Consumer<Throwable> onFailure) {
         Mono<Backup> one = Mono.defer(() -> files.save(pieces, NAME.format(now()), BackupProgress.NONE))
                 .flatMap(saved -> files.call(disk -> prune(disk, saved)))

@@ -24,11 +24,12 @@ public final class BackupEncoder {
         return digested(head.encode());
     }
 
-    /** @param chunk from 1 byte to 64 KiB */
+    /** The record for a chunk of 1 byte to 64 KiB. */
     public Bytes chunk(Bytes chunk) {
         return digested(ByteBuffer.allocate(Integer.BYTES + chunk.length())
                 .putInt(chunk.length())
-                .put(chunk.buffer()));
+                .put(chunk.buffer())
+                .flip());
     }
 
     public Bytes end() {
@@ -40,7 +41,7 @@ public final class BackupEncoder {
     }
 
     private Bytes digested(ByteBuffer piece) {
-        digest.update(piece.array());
-        return Bytes.of(piece.array());
+        digest.update(piece.duplicate());
+        return Bytes.copyOf(piece);
     }
 }
