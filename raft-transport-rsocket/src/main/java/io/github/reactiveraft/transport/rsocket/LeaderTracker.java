@@ -268,8 +268,10 @@ final class LeaderTracker implements CallRoute {
         if (last == null || report.change().term() > last.term()) {
             return true;
         }
-        // The terms of a cluster that was restored from a backup may be lower than those of the one before.
-        boolean isOfOtherEra = !Era.of(report.change().term()).equals(Era.of(last.term())) && !hasNoLeader(report);
+        // A second restore of one backup may have lower terms than the first. Earlier eras stay ignored.
+        Era told = Era.of(report.change().term());
+        Era before = Era.of(last.term());
+        boolean isOfOtherEra = told.number() == before.number() && !told.equals(before) && !hasNoLeader(report);
         return (report.change().term() == last.term() || isOfOtherEra) && (known == null || !known.isUsable());
     }
 

@@ -342,6 +342,8 @@ class LeaderTrackerTest {
         assertThat(asked()).isEqualTo(ONE);
 
         tracker.reportFailure(ONE);
+        report(TWO, 900, TWO);
+        assertThat(changes).as("an earlier era is ignored").hasSize(1);
         report(TWO, new Era(1, 4).firstTerm(), THREE);
         assertThat(changes).last().extracting(LeaderChange::leader).isEqualTo(Optional.of(NodeId.of("three")));
     }
