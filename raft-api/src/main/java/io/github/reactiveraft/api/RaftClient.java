@@ -146,6 +146,13 @@ public interface RaftClient<C, Q, R> {
         return Mono.error(new UnsupportedOperationException("This implementation cannot ask the members"));
     }
 
+    /**
+     * The command version in force, and the one that each member understands; see {@link StateMachine#commandVersion}.
+     */
+    default Mono<CommandVersions> commandVersions() {
+        return Mono.error(new UnsupportedOperationException("This implementation cannot ask the members"));
+    }
+
     /** Makes another voter the leader, whichever is fittest; see {@link #transferLeadership(NodeId)}. */
     default Mono<NodeId> transferLeadership() {
         return Mono.error(new UnsupportedOperationException("This implementation cannot transfer the leadership"));

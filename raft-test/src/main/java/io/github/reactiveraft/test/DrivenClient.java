@@ -1,12 +1,19 @@
 package io.github.reactiveraft.test;
 
 import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.CommandVersions;
+import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.LeaderChange;
+import io.github.reactiveraft.api.MemberStatus;
+import io.github.reactiveraft.api.MemberStep;
+import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.PlannedStep;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.WatchPosition;
 import java.nio.ByteBuffer;
+import java.util.List;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -59,6 +66,36 @@ final class DrivenClient<C, Q, R> implements RaftClient<C, Q, R> {
     @Override
     public Flux<LeaderChange> leaders() {
         return driven(client.leaders());
+    }
+
+    @Override
+    public Mono<Members> members() {
+        return driven(client.members());
+    }
+
+    @Override
+    public Flux<MemberStep> members(Members wanted) {
+        return driven(client.members(wanted));
+    }
+
+    @Override
+    public Flux<PlannedStep> plan(Members wanted) {
+        return driven(client.plan(wanted));
+    }
+
+    @Override
+    public Mono<List<MemberStatus>> cluster() {
+        return driven(client.cluster());
+    }
+
+    @Override
+    public Mono<Diagnosis> diagnose() {
+        return driven(client.diagnose());
+    }
+
+    @Override
+    public Mono<CommandVersions> commandVersions() {
+        return driven(client.commandVersions());
     }
 
     @Override

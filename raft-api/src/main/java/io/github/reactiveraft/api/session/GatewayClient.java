@@ -3,6 +3,7 @@ package io.github.reactiveraft.api.session;
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.Codecs;
+import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.MemberStatus;
@@ -54,6 +55,7 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     private final ClientGateway cluster;
     private final CommandSession session;
     private final Retries retries;
+    private final VersionGate<C> versions;
     private final Admission admission;
     private final PayloadCodec payloads;
     private final Duration patience;
@@ -80,6 +82,7 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
         this.session = new CommandSession(cluster.openSession(), () -> pauses(electionPause()), patience, timers);
         this.retries = new Retries(
                 () -> pauses(FIRST_PAUSE), patience, () -> timers.now(TimeUnit.NANOSECONDS), GatewayClient::mayPass);
+        this.versions = new VersionGate<>(codecs, Mono.defer(this::commandVersions));
         this.payloads = new PayloadCodec(bounds.entryBytes());
         this.admission = new Admission("this client", bounds.maxCount(), bounds.maxBytes());
         this.close = Mono.defer(() -> closeAll(ways)).cache();
@@ -106,6 +109,10 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
 
     @Override
     public Mono<R> submit(C command) {
+        return versions.before(command, submission(command));
+    }
+
+    private Mono<R> submission(C command) {
         return Submission.once(submission -> {
             Bytes payload = payloads.encode(commandCodec, command);
             admit(payload);
@@ -172,6 +179,11 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     @Override
     public Flux<LeaderChange> leaders() {
         return UserCodeGuard.around(untilClosed(cluster.leaders().distinctUntilChanged()));
+    }
+
+    @Override
+    public Mono<CommandVersions> commandVersions() {
+        return UserCodeGuard.around(asked(cluster.commandVersions()));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.api.spi;
 
 import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.MemberStatus;
@@ -72,6 +73,11 @@ public interface ClientGateway {
     /** The steps that a change would take; changes nothing. */
     default Flux<PlannedStep> plan(Members wanted) {
         return Flux.error(ClientGateway::withoutMembers);
+    }
+
+    /** The command versions, as the leader finds them. */
+    default Mono<CommandVersions> commandVersions() {
+        return Mono.error(ClientGateway::withoutMembers);
     }
 
     /** Asks every member for its status. */

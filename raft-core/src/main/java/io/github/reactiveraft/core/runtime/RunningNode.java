@@ -1,6 +1,7 @@
 package io.github.reactiveraft.core.runtime;
 
 import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.Health;
 import io.github.reactiveraft.api.LeaderChange;
@@ -129,6 +130,11 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
                     ? Mono.error(StatusPublisher.ended(now.problem().orElseThrow()))
                     : runtime.survey().ask();
         }));
+    }
+
+    @Override
+    public Mono<CommandVersions> commandVersions() {
+        return UserCodeGuard.around(runtime.memberships().commandVersions());
     }
 
     @Override

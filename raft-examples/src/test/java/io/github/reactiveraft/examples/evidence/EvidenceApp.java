@@ -19,6 +19,7 @@ import picocli.CommandLine.ScopeType;
             LargeSnapshotCommand.class,
             RestartCommand.class,
             RollingRestartCommand.class,
+            UpgradeCommand.class,
             LostMembersCommand.class,
             ReplaceMembersCommand.class,
             TurmoilCommand.class,

@@ -19,6 +19,7 @@ abstract sealed class EvidenceCommand implements Callable<Integer>
                 LargeSnapshotCommand,
                 RestartCommand,
                 RollingRestartCommand,
+                UpgradeCommand,
                 LostMembersCommand,
                 ReplaceMembersCommand,
                 TurmoilCommand,

@@ -23,12 +23,29 @@ final class LedgerMachine implements StateMachine<Long, Long, List<Entry>> {
     static final int PAGE_COUNT = 2_000;
 
     private final long ballastBytes;
+    private final int commandVersion;
     private final NavigableMap<Long, Entry> entries = new TreeMap<>();
     private long digest;
     private volatile long restoredBytes;
 
     LedgerMachine(long ballastBytes) {
+        this(ballastBytes, 1);
+    }
+
+    LedgerMachine(long ballastBytes, int commandVersion) {
         this.ballastBytes = ballastBytes;
+        this.commandVersion = commandVersion;
+    }
+
+    @Override
+    public int commandVersion() {
+        return commandVersion;
+    }
+
+    /** Negative ids came with version 2. */
+    @Override
+    public int commandVersionOf(Long id) {
+        return id < 0 ? 2 : 1;
     }
 
     @Override

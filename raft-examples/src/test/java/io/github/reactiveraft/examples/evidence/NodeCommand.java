@@ -20,9 +20,12 @@ final class NodeCommand implements Callable<Integer> {
     @Option(names = "--ballast-mib")
     private long ballastMib;
 
+    @Option(names = "--command-version")
+    private int commandVersion = 1;
+
     @Override
     public Integer call() throws IOException {
-        LedgerMachine machine = new LedgerMachine(ballastMib << 20);
+        LedgerMachine machine = new LedgerMachine(ballastMib << 20, commandVersion);
         return options.run(
                 machine,
                 node -> new NodeDoor(node, machine).open(options.httpPort()).block(),

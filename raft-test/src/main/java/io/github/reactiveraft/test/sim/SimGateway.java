@@ -1,6 +1,7 @@
 package io.github.reactiveraft.test.sim;
 
 import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.MemberStatus;
@@ -109,6 +110,11 @@ final class SimGateway implements ClientGateway {
     @Override
     public Flux<LeaderChange> leaders() {
         return listen("leaders", ClientGateway::leaders);
+    }
+
+    @Override
+    public Mono<CommandVersions> commandVersions() {
+        return query("versions", ClientGateway::commandVersions);
     }
 
     @Override

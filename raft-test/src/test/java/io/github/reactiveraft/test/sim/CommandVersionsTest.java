@@ -112,6 +112,8 @@ class CommandVersionsTest {
     void newCommandIsRefusedUntilTheLastMemberIsUpgraded() {
         start(1, 2, 2);
         assertRefused(1, "has version 2, but 1 is in force (n1 understands 1)");
+        assertThatThrownBy(() -> result(cluster.client("c1", LIMIT, 0).submit("new")))
+                .hasCauseInstanceOf(RaftException.NewerVersion.class);
         restart(2, 1);
         restart(0, 2);
         assertRefused(0, "(n3 understands 1)");

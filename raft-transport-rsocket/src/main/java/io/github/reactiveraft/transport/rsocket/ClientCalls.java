@@ -1,6 +1,7 @@
 package io.github.reactiveraft.transport.rsocket;
 
 import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.MemberStatus;
@@ -12,6 +13,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftException.Denied;
 import io.github.reactiveraft.api.RaftException.Denied.Reason;
 import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.TraceContext;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
@@ -74,9 +76,12 @@ final class ClientCalls implements ClientGateway {
     @Override
     public Mono<Bytes> submit(@Nullable Ticket ticket, Bytes command) {
         ClientRequest request = new ClientRequest(Operation.SUBMIT, ticket, -1, command);
-        return Batch.isBatchable(request)
+        return Mono.deferContextual(context -> Batch.isBatchable(request) && !context.hasKey(TraceContext.class)
                 ? commands.send(request)
-                : ask(request).map(Answer::data);
+                : ask(
+                        leaderRoute,
+                        () -> request.payload(prefix, TraceMetadata.encode(context)),
+                        (target, payload) -> answer(payload).data()));
     }
 
     /** Without an answer, the read was not done: it can be repeated. */
@@ -129,6 +134,11 @@ final class ClientCalls implements ClientGateway {
     @Override
     public Flux<LeaderChange> leaders() {
         return links.tracker().leaders();
+    }
+
+    @Override
+    public Mono<CommandVersions> commandVersions() {
+        return operator.commandVersions();
     }
 
     @Override

@@ -84,13 +84,17 @@ final class ClientErrors {
      * another cluster does so too, but its routes have another start.
      */
     static RaftException withAdvice(RaftException.Rejected refused, String prefix, ClientRequest.Operation operation) {
-        String message = String.valueOf(refused.getMessage());
-        return message.contains(prefix + "[")
+        return isUnknownRoute(refused, prefix)
                 ? new RaftException.Rejected(
                         "The member must be upgraded: its release does not know the request '" + operation.route()
-                                + "'. It said: " + message,
+                                + "'. It said: " + refused.getMessage(),
                         refused)
                 : refused;
+    }
+
+    static boolean isUnknownRoute(Throwable failure, String prefix) {
+        return failure instanceof RaftException.Rejected
+                && String.valueOf(failure.getMessage()).contains(prefix + "[");
     }
 
     private static RaftException rejected(String node, String text, @Nullable Throwable error) {

@@ -62,7 +62,8 @@ record ClientRequest(
         CLUSTER,
         TRANSFER,
         SNAPSHOT,
-        BACKUP;
+        BACKUP,
+        VERSIONS;
 
         String route() {
             return name().toLowerCase(Locale.ROOT);
@@ -124,6 +125,10 @@ record ClientRequest(
 
     /** Encodes the request. RSocket releases the payload when it is sent, so it can be used only once. */
     Payload payload(String prefix) {
+        return payload(prefix, null);
+    }
+
+    Payload payload(String prefix, @Nullable ByteBuf trace) {
         ByteBufAllocator allocator = ByteBufAllocator.DEFAULT;
         CompositeByteBuf metadata = route(prefix, operation);
         Ticket given = ticket;
@@ -139,6 +144,9 @@ record ClientRequest(
         if (position != null) {
             ByteBuf header = Unpooled.wrappedBuffer(position.buffer());
             CompositeMetadataCodec.encodeAndAddMetadata(metadata, allocator, POSITION_MIME, header);
+        }
+        if (trace != null) {
+            CompositeMetadataCodec.encodeAndAddMetadata(metadata, allocator, TraceMetadata.MIME, trace);
         }
         if (withMembers) {
             CompositeMetadataCodec.encodeAndAddMetadata(metadata, allocator, MEMBERS_MIME, Unpooled.EMPTY_BUFFER);

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.transport.rsocket;
 
 import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
@@ -28,6 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.util.context.Context;
 
 /** Serves one client's connection. A request is decoded, copied and released before anything else happens. */
 final class ClientRequestHandler implements RSocket {
@@ -88,21 +90,26 @@ final class ClientRequestHandler implements RSocket {
 
     private Flux<Reply> answer(Payload payload, Function<ClientRequest, Flux<Reply>> operation) {
         ClientRequest request;
+        Context trace;
         try {
             request = ClientRequest.read(payload, prefix, maxBytes);
+            trace = request.operation() == ClientRequest.Operation.SUBMIT
+                    ? TraceMetadata.find(payload.sliceMetadata())
+                    : Context.empty();
         } catch (RaftException.Rejected refused) {
             return Flux.error(ClientErrors.encode(refused));
         } finally {
             payload.release();
         }
         return Flux.using(() -> reserve(cost(request)), reserved -> operation.apply(request), this::release)
+                .contextWrite(trace)
                 .onErrorMap(failure -> ClientErrors.encode(asRaftException(failure)));
     }
 
     /** For a question about the members, the node has to ask others. */
     private static int cost(ClientRequest request) {
         return switch (request.operation()) {
-            case BATCH, MEMBERS, PLAN, CLUSTER, TRANSFER, SNAPSHOT, BACKUP -> Batch.MAX_COUNT;
+            case BATCH, MEMBERS, PLAN, CLUSTER, TRANSFER, SNAPSHOT, BACKUP, VERSIONS -> Batch.MAX_COUNT;
             default -> 1;
         };
     }
@@ -120,14 +127,14 @@ final class ClientRequestHandler implements RSocket {
         inFlight.addAndGet(-count);
     }
 
-    /** Null for a batch, whose items are decided one by one, and for the leaders, which every client needs. */
+    /** Null for a batch, whose items are decided one by one, and for leaders and versions, which every client needs. */
     private static @Nullable Access access(ClientRequest request, boolean isStream) {
         return switch (request.operation()) {
             case SESSION, SUBMIT -> Access.WRITE;
             case READ, WATCH, CLUSTER -> Access.READ;
             case MEMBERS -> isStream ? Access.ADMIN : Access.READ;
             case PLAN, TRANSFER, SNAPSHOT, BACKUP -> Access.ADMIN;
-            case BATCH, LEADERS -> null;
+            case BATCH, LEADERS, VERSIONS -> null;
         };
     }
 
@@ -149,6 +156,7 @@ final class ClientRequestHandler implements RSocket {
                 });
             case READ -> read(request);
             case BATCH -> batch(request);
+            case VERSIONS -> text(request, gateway.commandVersions().map(CommandVersions::toString));
             case TRANSFER ->
                 text(request, gateway.transferLeadership(request.member()).map(NodeId::value));
             case SNAPSHOT -> gateway.snapshot(request.member()).map(index -> () -> DefaultPayload.create(bytes(index)));
@@ -248,7 +256,7 @@ final class ClientRequestHandler implements RSocket {
                         .concatMap(this::whenRoom, 1)
                         .doOnNext(piece -> require(Access.ADMIN))
                         .map(piece -> () -> payload(piece));
-            case SESSION, SUBMIT, READ, BATCH, PLAN, CLUSTER, TRANSFER, SNAPSHOT ->
+            case SESSION, SUBMIT, READ, BATCH, PLAN, CLUSTER, TRANSFER, SNAPSHOT, VERSIONS ->
                 Flux.error(wrongInteraction("stream", "response"));
         };
     }

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
+import reactor.util.context.Context;
 
 /**
  * Serves the requests of one member's connection. A request is decoded, copied and released before anything else
@@ -71,10 +72,12 @@ final class MemberRequestHandler implements RSocket {
      */
     @Nullable
     Runnable refusal(int stream, ByteBuf head) {
+        if (FrameHeaderCodec.hasMetadata(head)) {
+            // Only forwarded requests have a trace.
+            return () -> refuse(stream);
+        }
         int typeAt = head.readerIndex() + FrameHeaderCodec.size() + WireFormat.TYPE_AT;
-        boolean isForward = !FrameHeaderCodec.hasMetadata(head)
-                && head.writerIndex() > typeAt
-                && head.getUnsignedByte(typeAt) == WireFormat.FORWARD;
+        boolean isForward = head.writerIndex() > typeAt && head.getUnsignedByte(typeAt) == WireFormat.FORWARD;
         return isForward ? () -> refuse(stream) : null;
     }
 
@@ -110,9 +113,10 @@ final class MemberRequestHandler implements RSocket {
     }
 
     private Mono<RaftResponse> answer(Payload payload) {
+        Context trace = TraceMetadata.decode(payload.sliceMetadata());
         Received received = receive(payload);
         return received instanceof Received.Request request
-                ? handle(request.from(), request.request())
+                ? handle(request.from(), request.request()).contextWrite(trace)
                 : refuse((Received.Refusal) received);
     }
 

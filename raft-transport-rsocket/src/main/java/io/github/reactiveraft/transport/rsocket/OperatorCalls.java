@@ -1,5 +1,6 @@
 package io.github.reactiveraft.transport.rsocket;
 
+import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
@@ -30,6 +31,15 @@ final class OperatorCalls {
 
     Mono<NodeId> transfer(@Nullable NodeId voter) {
         return ask(leader(), request(Operation.TRANSFER, voter), answer -> NodeId.of(MembersText.text(answer)));
+    }
+
+    /** A member of the first release does not know the route. While there is one, no other version is in force. */
+    Mono<CommandVersions> commandVersions() {
+        return ask(
+                        leader(),
+                        ClientRequest.of(Operation.VERSIONS),
+                        answer -> CommandVersions.parse(MembersText.text(answer)))
+                .onErrorReturn(failure -> ClientErrors.isUnknownRoute(failure, prefix), CommandVersions.parse("1"));
     }
 
     Mono<Long> snapshot(@Nullable NodeId member) {

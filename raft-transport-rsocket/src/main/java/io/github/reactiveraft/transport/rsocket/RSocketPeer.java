@@ -13,6 +13,7 @@ import io.rsocket.RSocket;
 import io.rsocket.util.ByteBufPayload;
 import java.util.Set;
 import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
 
 /** Sends requests to one member, and checks that it was the one that answered. */
 final class RSocketPeer implements RaftPeer {
@@ -66,15 +67,16 @@ final class RSocketPeer implements RaftPeer {
     }
 
     private Mono<PeerReply> exchange(PeerLink.Open open, RaftRequest request) {
-        return Mono.defer(() -> send(open.socket(), request).map(payload -> receive(open, payload)))
+        return Mono.deferContextual(
+                        context -> send(open.socket(), request, context).map(payload -> receive(open, payload)))
                 .onErrorMap(error -> !(error instanceof PeerException), this::unanswered)
                 .switchIfEmpty(Mono.error(() -> new PeerException(this + " sent an empty answer", true, null)));
     }
 
     /** Encodes the request for each subscription, because RSocket releases a payload however the call ends. */
-    private Mono<Payload> send(RSocket socket, RaftRequest request) {
-        return socket.requestResponse(
-                ByteBufPayload.create(RequestCodec.encode(ByteBufAllocator.DEFAULT, header, request)));
+    private Mono<Payload> send(RSocket socket, RaftRequest request, ContextView context) {
+        return socket.requestResponse(ByteBufPayload.create(
+                RequestCodec.encode(ByteBufAllocator.DEFAULT, header, request), TraceMetadata.encode(context)));
     }
 
     private PeerReply receive(PeerLink.Open open, Payload payload) {
