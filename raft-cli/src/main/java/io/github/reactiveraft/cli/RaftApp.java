@@ -19,6 +19,12 @@ import picocli.CommandLine.ScopeType;
             StatusCommand.class,
             DiagnoseCommand.class,
             MembersCommand.class,
+            TransferCommand.class,
+            VersionsCommand.class,
+            SnapshotCommand.class,
+            BackupCommand.class,
+            VerifyBackupCommand.class,
+            RestoreCommand.class,
             WatchCommand.class,
             LogCommand.class,
             CompletionCommand.class

@@ -1,10 +1,14 @@
 package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.cli.json.Json;
+import io.github.reactiveraft.cli.log.InspectCommand;
+import io.github.reactiveraft.core.backup.BackupProgress;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -12,6 +16,8 @@ import reactor.core.publisher.Mono;
 
 /** Prints results for people or as JSON, and turns failures into one line and an exit code. */
 abstract class ReportingCommand implements Callable<Integer> {
+
+    private static final long MIB = 1 << 20;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -30,6 +36,8 @@ abstract class ReportingCommand implements Callable<Integer> {
             return run();
         } catch (RaftException failure) {
             return failed(failure, exitCode(failure));
+        } catch (StorageException refusal) {
+            return failed(refusal, InspectCommand.exitCode(refusal));
         } catch (IllegalArgumentException | UncheckedIOException wrong) {
             return failed(wrong, RaftApp.WRONG_USE);
         }
@@ -49,12 +57,28 @@ abstract class ReportingCommand implements Callable<Integer> {
         if (isJsonWanted) {
             print(new Failure(failure.getClass().getSimpleName(), message), message);
         }
-        spec.commandLine().getErr().println(message);
+        tell(message);
         return exitCode;
     }
 
     final void print(Object json, String text) {
         spec.commandLine().getOut().println(isJsonWanted ? Json.line(json) : text);
+    }
+
+    /** Writes a line for people to standard error. */
+    final void tell(String line) {
+        spec.commandLine().getErr().println(line);
+    }
+
+    /** Tells each tenth of work on a backup, unless that is small. */
+    final BackupProgress progress(String doing) {
+        AtomicLong toldTenths = new AtomicLong();
+        return (done, total) -> {
+            long tenths = Math.min(10, done * 10 / Math.max(1, total));
+            if (total >= MIB && toldTenths.getAndSet(tenths) != tenths) {
+                tell(doing + ": " + tenths * 10 + " % of " + total / MIB + " MiB");
+            }
+        };
     }
 
     /** Whether nobody reads the output any more, as after {@code | head}. */

@@ -7,11 +7,15 @@ import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.benchmarks.process.FreePorts;
 import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -61,9 +65,8 @@ class RaftAppTest {
     }
 
     private RaftNode<String, String, String> start(int number, String data, Consumer<RaftSettings.Spec> role) {
-        RaftSettings settings = RaftSettings.of(spec -> role.accept(spec.cluster("echo")
-                .node("n" + number)
-                .timing(Duration.ofMillis(50), Duration.ofMillis(500), Duration.ofMillis(1000))));
+        RaftSettings settings =
+                RaftSettings.of(spec -> role.accept(spec.cluster("echo").node("n" + number)));
         RaftNode<String, String, String> node = Objects.requireNonNull(RaftServer.of(new Echo(), settings)
                 .transport(RSocketRaftTransport.listening(address(number)).peer("n1", address(1)))
                 .directory(directory.resolve(data))
@@ -99,6 +102,9 @@ class RaftAppTest {
                 .contains("n2 votes now", "n1    voter, preferred");
         assertThat(raft("members --prefer").done()).doesNotContain("preferred");
         assertThat(raft("status").done()).containsPattern("n1 .* LEADER .*\nn2 .* FOLLOWER");
+        assertThat(raft("transfer --json").done()).isEqualTo("{\"leader\":\"n2\"}\n");
+        assertThat(raft("versions --json").done()).isEqualTo("{\"inForce\":1,\"understood\":{\"n1\":1,\"n2\":1}}\n");
+        assertThat(raft("transfer n1").done()).isEqualTo("n1 leads\n");
         assertThat(raft("members --json --set n1 --learner n2").done())
                 .contains("{\"member\":\"n2\",\"kind\":\"DEMOTED\"", "{\"node\":\"n2\",\"voter\":false");
 
@@ -147,5 +153,26 @@ class RaftAppTest {
                 .startsWith("{\"error\":\"Unavailable\"");
         assertThat(offline("log dump DIR/n1").done()).containsPattern("COMMAND .* 6669727374");
         assertThat(offline("completion").done()).contains("_picocli_raft_members", "--learner");
+    }
+
+    @Test
+    void backupIsSavedVerifiedAndRestored() throws IOException {
+        String large = "x".repeat(2 << 20);
+        nodes.get(0).submit(large).block(LIMIT);
+        assertThat(raft("snapshot --node n1 --json").done()).matches("\\{\"index\":\\d+}\n");
+
+        Run saved = raft("backup DIR/saved");
+        assertThat(saved.done()).isEqualTo(offline("verify-backup DIR/saved").done());
+        assertThat(saved.err()).contains("Saving: 50 % of ");
+        assertThat(raft("backup DIR/saved").failed(2)).contains("exists");
+        assertThat(raft("backup DIR/many --every PT1H").failed(2)).contains("--keep");
+        Files.write(directory.resolve("cut"), Arrays.copyOf(Files.readAllBytes(directory.resolve("saved")), 1000));
+        assertThat(offline("verify-backup DIR/cut").failed(1)).hasLineCount(1);
+
+        stop();
+        offline("restore DIR/saved --members n2 --node n2 --data DIR/new --moment " + Instant.now())
+                .done();
+        assertThat(start(2, "new", spec -> spec.members("n2")).read("").block(LIMIT))
+                .isEqualTo(large);
     }
 }

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Inspects the directory of a node. Errors are one line. */
-abstract sealed class InspectCommand implements Callable<Integer> permits VerifyCommand, DumpCommand {
+public abstract sealed class InspectCommand implements Callable<Integer> permits VerifyCommand, DumpCommand {
 
     static final int SOUND = 0;
     static final int DAMAGED = 1;
@@ -48,7 +48,8 @@ abstract sealed class InspectCommand implements Callable<Integer> permits Verify
         return exitCode;
     }
 
-    static int exitCode(StorageException refusal) {
+    /** Tells damage from files that cannot be used. */
+    public static int exitCode(StorageException refusal) {
         return refusal.reason() == Reason.IN_USE || refusal.reason() == Reason.IO ? CANNOT_READ : DAMAGED;
     }
 

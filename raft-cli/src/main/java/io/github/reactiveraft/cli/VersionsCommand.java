@@ -1,0 +1,20 @@
+package io.github.reactiveraft.cli;
+
+import io.github.reactiveraft.api.CommandVersions;
+import io.github.reactiveraft.api.RaftClient;
+import picocli.CommandLine.Command;
+
+@Command(
+        name = "versions",
+        description = "Shows the command version in force, and the one that each member understands.")
+final class VersionsCommand extends ClusterCommand {
+
+    @Override
+    int run(RaftClient<?, ?, byte[]> client) {
+        CommandVersions versions = await(client.commandVersions());
+        Table table = new Table("NODE", "UNDERSTANDS");
+        versions.understood().forEach((node, version) -> table.add(node, version == 0 ? "no answer" : version));
+        print(versions, "Version " + versions.inForce() + " is in force" + System.lineSeparator() + table);
+        return RaftApp.DONE;
+    }
+}
