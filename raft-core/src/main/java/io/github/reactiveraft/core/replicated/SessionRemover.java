@@ -5,8 +5,8 @@ import java.nio.ByteOrder;
 import java.util.function.Consumer;
 
 /**
- * Copies a snapshot without its sessions and its {@link HistoryMark}, however it is cut into chunks. The first block of
- * the {@link SessionSnapshotFormat} and the application's state stay as they are.
+ * Copies a snapshot without its sessions, however it is cut into chunks. The first block of the
+ * {@link SessionSnapshotFormat} and the application's state stay as they are.
  */
 public final class SessionRemover {
 
@@ -18,7 +18,7 @@ public final class SessionRemover {
     }
 
     private final Consumer<ByteBuffer> output;
-    private final HistoryMark mark = new HistoryMark();
+
     private ByteBuffer field = ByteBuffer.allocate(Long.BYTES);
     private Stage stage = Stage.MAGIC;
 
@@ -32,10 +32,7 @@ public final class SessionRemover {
     }
 
     public void accept(ByteBuffer chunk) {
-        copy(mark.read(chunk));
-    }
 
-    private void copy(ByteBuffer chunk) {
         while (stage != Stage.STATE && chunk.hasRemaining()) {
             if (blockBytes > 0) {
                 int length = (int) Math.min(blockBytes, chunk.remaining());
@@ -68,7 +65,7 @@ public final class SessionRemover {
 
     /** Call after the last chunk. False if the snapshot has ended within the sessions. */
     public boolean finish() {
-        copy(mark.rest());
+
         if (stage == Stage.MAGIC) {
             output.accept(field.flip());
             stage = Stage.STATE;

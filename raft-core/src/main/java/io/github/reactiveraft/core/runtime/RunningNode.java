@@ -68,8 +68,7 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
 
     @Override
     public Mono<R> read(Q query, ReadMode mode) {
-        return UserCodeGuard.around(runtime.meters()
-                .read(runtime.history().checked(mode, used -> frontend.reads().read(query, used))));
+        return UserCodeGuard.around(runtime.meters().read(frontend.reads().read(query, mode)));
     }
 
     @Override

@@ -10,11 +10,8 @@ import org.junit.jupiter.api.Test;
 
 class SessionRemoverTest {
 
-    private static ByteBuffer snapshot(boolean isMarked, String... blocks) {
+    private static ByteBuffer snapshot(String... blocks) {
         ByteBuffer all = ByteBuffer.allocate(200).order(ByteOrder.LITTLE_ENDIAN);
-        if (isMarked) {
-            all.put(HistoryMark.encode(77));
-        }
         all.putLong(SessionSnapshotFormat.MAGIC);
         for (String block : blocks) {
             all.putInt(block.length()).put(block.getBytes(StandardCharsets.UTF_8));
@@ -37,8 +34,7 @@ class SessionRemoverTest {
     @Test
     void firstBlockAndStateStayHoweverTheyAreCut() {
         for (String first : List.of("8 bytes.", "a first block of a later release")) {
-            becomes(snapshot(false, first, "one", "two"), snapshot(false, first));
-            becomes(snapshot(true, first, "one"), snapshot(false, first));
+            becomes(snapshot(first, "one", "two"), snapshot(first));
         }
     }
 
@@ -53,7 +49,7 @@ class SessionRemoverTest {
     @Test
     void endWithinTheSessionsIsNoticed() {
         SessionRemover remover = new SessionRemover(chunk -> {});
-        remover.accept(snapshot(false, "8 bytes.", "one").limit(25));
+        remover.accept(snapshot("8 bytes.", "one").limit(25));
         assertThat(remover.finish()).isFalse();
     }
 }

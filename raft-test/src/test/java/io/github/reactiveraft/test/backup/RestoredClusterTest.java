@@ -141,8 +141,7 @@ class RestoredClusterTest {
     private static void isCompacted(RaftClient<Long, String, Long> through, Change<Long> seen) {
         for (Mono<?> old : List.of(
                 through.watch(seen.position()).next(),
-                through.watch(seen.index() + 1).next(),
-                through.read("", ReadMode.local(ReadToken.at(seen.index()))))) {
+                through.watch(seen.index() + 1).next())) {
             assertThatThrownBy(() -> await(old)).isInstanceOf(RaftException.Compacted.class);
         }
     }
@@ -184,7 +183,7 @@ class RestoredClusterTest {
         assertThatThrownBy(() -> await(watcher)).isInstanceOf(RaftException.Compacted.class);
         isCompacted(client, saved.get(saved.size() - 1));
         isCompacted(client, lost);
-        ReadToken token = ReadToken.start();
+        ReadToken token = ReadToken.at(lost.index());
         assertThat(await(client.read("", ReadMode.local(token)))).isEqualTo(saved.size());
         await(client.submit(-2L));
         assertThat(await(client.watch(token.index() + 1).next()).value()).isEqualTo(-2);

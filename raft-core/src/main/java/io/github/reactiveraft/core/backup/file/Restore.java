@@ -13,7 +13,6 @@ import io.github.reactiveraft.core.backup.BackupProgress;
 import io.github.reactiveraft.core.backup.format.BackupEncoder;
 import io.github.reactiveraft.core.backup.format.BackupHead;
 import io.github.reactiveraft.core.backup.format.BackupReader;
-import io.github.reactiveraft.core.replicated.HistoryMark;
 import io.github.reactiveraft.core.replicated.SessionRemover;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.file.OwnerStamp;
@@ -108,7 +107,7 @@ public final class Restore {
     }
 
     private void copy(BackupReader reader, SnapshotWriter writer, BackupProgress progress) throws IOException {
-        writer.write(HistoryMark.encode(index));
+
         SessionRemover sessions = new SessionRemover(writer::write);
         Backup read = reader.read(backup.byteCount(), sessions::accept, progress);
         if (!read.checksum().equals(backup.checksum())) {

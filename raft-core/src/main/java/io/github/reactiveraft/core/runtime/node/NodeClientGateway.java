@@ -29,7 +29,6 @@ import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.member.MembershipRequests;
 import io.github.reactiveraft.core.runtime.monitor.NodeMeters;
 import io.github.reactiveraft.core.runtime.peer.ClusterSurvey;
-import io.github.reactiveraft.core.runtime.state.HistoryStart;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
@@ -53,8 +52,7 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
             MembershipRequests memberships,
             ClusterSurvey survey,
             NodeDiagnosis diagnosis,
-            Administration administration,
-            HistoryStart history) {}
+            Administration administration) {}
 
     NodeClientGateway(
             StateMachine<C, Q, R> machine,
@@ -85,10 +83,9 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
 
     @Override
     public Mono<Bytes> read(Bytes query, ReadMode mode) {
-        return UserCodeGuard.around(
-                meters.read(Mono.defer(() -> cluster.history().checked(mode, used -> frontend.reads()
-                                .readOnce(payloads.decode(machine::queryCodec, query), used))))
-                        .map(answer -> payloads.encode(machine::resultCodec, answer)));
+        return UserCodeGuard.around(meters.read(
+                        Mono.defer(() -> frontend.reads().readOnce(payloads.decode(machine::queryCodec, query), mode)))
+                .map(answer -> payloads.encode(machine::resultCodec, answer)));
     }
 
     @Override

@@ -51,7 +51,6 @@ import io.github.reactiveraft.core.runtime.peer.RepairEntrySource;
 import io.github.reactiveraft.core.runtime.role.RoleFlows;
 import io.github.reactiveraft.core.runtime.state.Applier;
 import io.github.reactiveraft.core.runtime.state.DivergenceDetector;
-import io.github.reactiveraft.core.runtime.state.HistoryStart;
 import io.github.reactiveraft.core.runtime.state.SnapshotCatalog;
 import io.github.reactiveraft.core.runtime.state.SnapshotFetcher;
 import io.github.reactiveraft.core.runtime.state.SnapshotRequests;
@@ -129,7 +128,7 @@ public final class NodeRuntime<C, Q, R> {
         identityChecks = new IdentityChecks(parts, loop, log, recovered, publisher, peers);
         roles = new RoleFlows(parts, peers, loop::view, loop.views(), log, snapshots, disk);
         taker = new SnapshotTaker(
-                parts, replica, index -> loop.view().memberships().at(index), roles::lowestOffer, snapshots.history());
+                parts, replica, index -> loop.view().memberships().at(index), roles::lowestOffer);
         fetcher = new SnapshotFetcher(parts);
         members = new MemberParts(parts, loop, peers, roles, publisher, replica, frontend, recovered);
         survey = new ClusterSurvey(parts, peers::members, loop::view, publisher);
@@ -142,7 +141,7 @@ public final class NodeRuntime<C, Q, R> {
                 publisher,
                 settings.limits().entryBytes(),
                 meters,
-                new NodeClientGateway.Cluster(members.requests().once(), survey, diagnosis, administration, history()));
+                new NodeClientGateway.Cluster(members.requests().once(), survey, diagnosis, administration));
         rpcs = new InboundRpcs(loop, publisher, identityChecks.founding(), router(log));
         effects = new EffectRunner(parts, loop, log, writer, disk, rpcs, roles, frontend, applier, taker, fetcher);
     }
@@ -387,9 +386,5 @@ public final class NodeRuntime<C, Q, R> {
 
     public Administration administration() {
         return administration;
-    }
-
-    public HistoryStart history() {
-        return snapshots.history();
     }
 }

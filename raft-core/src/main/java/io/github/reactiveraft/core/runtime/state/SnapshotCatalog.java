@@ -35,7 +35,6 @@ public final class SnapshotCatalog {
 
     private final NodeParts parts;
     private final SnapshotVerifier verifier;
-    private final HistoryStart history = new HistoryStart();
     private final AtomicInteger waitingCount = new AtomicInteger();
     private @Nullable SnapshotMeta newest;
     /** Whether a failure was logged since a snapshot was last opened; on the io lane only. */
@@ -46,10 +45,6 @@ public final class SnapshotCatalog {
         this.newest = newest;
         this.verifier =
                 new SnapshotVerifier(Math.max(1, parts.settings().members().size() - 1), this::readThrough);
-    }
-
-    public HistoryStart history() {
-        return history;
     }
 
     public SnapshotVerifier verifier() {
@@ -80,8 +75,8 @@ public final class SnapshotCatalog {
                         full -> LOG.warn("node={} waits to restore its state: {}", parts.self(), full.getMessage()));
         return Mono.usingWhen(
                         opened,
-                        reader -> Mono.defer(() -> replica.restore(
-                                        history.unmarked(chunks(reader).map(Bytes::buffer))))
+                        reader -> Mono.defer(
+                                        () -> replica.restore(chunks(reader).map(Bytes::buffer)))
                                 .onErrorMap(thrown -> new IllegalStateException(
                                         "The state of " + snapshot + " could not be restored: " + thrown, thrown)),
                         reader -> parts.runOnIo(reader::close))

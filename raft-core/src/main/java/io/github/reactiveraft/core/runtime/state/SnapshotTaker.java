@@ -33,7 +33,6 @@ public final class SnapshotTaker {
     private final Replica<?, ?> replica;
     private final LongFunction<Membership> memberships;
     private final LongSupplier lowestOffer;
-    private final HistoryStart history;
     private final Sinks.Many<Capture> captures = Sinks.many().unicast().onBackpressureBuffer();
     private long entryCount;
     private long byteCount;
@@ -44,12 +43,7 @@ public final class SnapshotTaker {
 
     /** @param lowestOffer the last index of the oldest snapshot that is offered to a peer, or a very high one */
     public SnapshotTaker(
-            NodeParts parts,
-            Replica<?, ?> replica,
-            LongFunction<Membership> memberships,
-            LongSupplier lowestOffer,
-            HistoryStart history) {
-        this.history = history;
+            NodeParts parts, Replica<?, ?> replica, LongFunction<Membership> memberships, LongSupplier lowestOffer) {
         this.parts = parts;
         this.replica = replica;
         this.memberships = memberships;
@@ -92,7 +86,7 @@ public final class SnapshotTaker {
         resetCounts();
         SnapshotMeta meta = new SnapshotMeta(
                 slice.last(), slice.timestamp(), memberships.apply(slice.last().index()));
-        captures.emitNext(new Capture(meta, history.marked(Flux.from(replica.snapshot()))), FAIL_FAST);
+        captures.emitNext(new Capture(meta, Flux.from(replica.snapshot())), FAIL_FAST);
     }
 
     private void resetCounts() {

@@ -39,11 +39,7 @@ class TakerFixture {
         }
         bench.policy = policy;
         taker = new SnapshotTaker(
-                bench.parts(),
-                new Replica<>(new Captured()),
-                index -> Words.members(N1, N2, N3),
-                () -> lowestOffer,
-                new HistoryStart());
+                bench.parts(), new Replica<>(new Captured()), index -> Words.members(N1, N2, N3), () -> lowestOffer);
         taker.taken().subscribe(taken::add, failures::add);
         return taker;
     }
