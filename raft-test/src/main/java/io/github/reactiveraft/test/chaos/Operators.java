@@ -191,7 +191,8 @@ final class Operators {
     private Members any(Members now) {
         Members any = any(IntStream.range(0, cluster.size()).boxed().toList());
         long version = random.nextBoolean() ? now.version() : 0;
-        return new Members(any.voters(), any.learners(), any.addresses(), version);
+        Members wanted = new Members(any.voters(), any.learners(), any.addresses(), version);
+        return random.nextInt(3) == 0 ? wanted.ledBy(any.voters().last().value()) : wanted;
     }
 
     /** Any of these nodes, whoever the members are. */

@@ -136,6 +136,19 @@ class ChangeUnderWayTest {
                 .hasMessageContaining("have been changed since they were read");
     }
 
+    /** The leader hands over after five seconds, and has not missed n2 by then. */
+    @Test
+    void leaderGoesOnIfThePreferredOneDiesBeforeItHasTheWholeLog() {
+        result(node(0).members(members().ledBy("n2")).then());
+        cluster.advance(Duration.ofMillis(4_700));
+        cluster.kill(1);
+        result(node(0).submit(2L));
+
+        cluster.advance(Duration.ofSeconds(2));
+
+        assertThat(result(node(0).submit(4L))).isEqualTo(7);
+    }
+
     /** Whoever is told that it is done may stop the former voters. */
     @Test
     void changeIsDoneOnlyWhenItsLastStepIsCommitted() {

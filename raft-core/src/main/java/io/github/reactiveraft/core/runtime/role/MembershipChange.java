@@ -52,9 +52,18 @@ final class MembershipChange {
 
     private @Nullable Event next(RaftView view) {
         if (!view.membership().hasVoter(view.self())) {
-            return view.commitIndex() >= view.memberships().index() ? new HandoverAsked() : null;
+            return view.commitIndex() >= view.memberships().index() ? handover(view) : null;
         }
         Membership next = MembershipSteps.next(view.membership(), isReady);
         return next == null ? null : new MembershipProposed(view.epoch(), next);
+    }
+
+    /** Null while no voter is ready: the leader serves on meanwhile. */
+    private @Nullable Event handover(RaftView view) {
+        return view.membership().voters().stream()
+                .filter(isReady)
+                .findFirst()
+                .map(HandoverAsked::new)
+                .orElse(null);
     }
 }

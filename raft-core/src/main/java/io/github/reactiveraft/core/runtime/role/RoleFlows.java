@@ -175,6 +175,14 @@ public final class RoleFlows {
                 .map(refused -> new HandoverLapsed(epoch));
     }
 
+    /** Ends each handover after an election timeout: a successor that never gets the whole log is never asked. */
+    private Flux<Event> lapses(Flux<Event> events, long epoch) {
+        return events.ofType(Event.HandoverAsked.class)
+                .onBackpressureDrop()
+                .concatMap(asked -> Mono.delay(parts.timing().electionTimeoutMax(), parts.loop()), 0)
+                .map(waited -> new HandoverLapsed(epoch));
+    }
+
     private Flux<Event> leader(RaftView view) {
         QuorumCheck quorumCheck = new QuorumCheck(parts, views);
         LeaderContext leadership = new LeaderContext(
@@ -182,8 +190,9 @@ public final class RoleFlows {
         MembershipChange change = new MembershipChange(parts, leadership, this::isReady);
         return peers.arrivals(changes)
                 .flatMap(peer -> replicate(peer, leadership), Membership.MAX_MEMBERS)
-                .mergeWith(change.steps())
-                .mergeWith(new PreferredLeaders(parts, leadership, this::isReady).handovers())
+                .mergeWith(change.steps()
+                        .mergeWith(new PreferredLeaders(parts, leadership, this::isReady).handovers())
+                        .publish(events -> events.mergeWith(lapses(events, view.epoch()))))
                 .mergeWith(handovers.asFlux().flatMap(handover -> askToStand(handover, view.epoch())))
                 .mergeWith(quorumCheck.watch(view))
                 .mergeWith(disk.watch(view));
