@@ -157,6 +157,11 @@ final class LeaderTracker implements CallRoute {
     private Flux<LeaderReport> followWitness() {
         return repeated(() -> {
             Endpoint member = nextSeed(witnessIndex, primary);
+            if (member.equals(usableLeader())) {
+                // No other one is left, or free.
+                witness = null;
+                return pause(RETRY_PAUSE);
+            }
             witness = member;
             return listenUntil(
                     reportsOf(member)

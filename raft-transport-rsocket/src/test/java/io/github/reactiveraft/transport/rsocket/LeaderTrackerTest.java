@@ -3,6 +3,7 @@ package io.github.reactiveraft.transport.rsocket;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.LeaderChange;
+import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.Era;
 import io.github.reactiveraft.transport.rsocket.CallRoute.Target;
@@ -93,6 +94,32 @@ class LeaderTrackerTest {
         assertThat(asked()).isEqualTo(THREE);
         assertThat(heardFrom).containsExactlyInAnyOrder("two", "three");
         assertThat(changes).containsExactly(new LeaderChange(1, Optional.of(NodeId.of("three"))));
+    }
+
+    @Test
+    void leaderThatIsLeftAloneIsNotAskedAgainAndAgain() {
+        listening.dispose();
+        AtomicInteger requestCount = new AtomicInteger();
+        listening = new LeaderTracker(
+                        List.of(ONE),
+                        member -> {
+                            // Ends what would never end.
+                            assertThat(requestCount.incrementAndGet()).isLessThan(100);
+                            return listenTo(member);
+                        },
+                        timers)
+                .listen()
+                .subscribe();
+        LeaderChange change = new LeaderChange(1, Optional.of(NodeId.of("one")));
+        Members alone = Members.of("one").at("one", "one:1");
+        report(ONE, new LeaderReport(change, ONE, alone.with("two").at("two", "two:2")));
+        report(ONE, new LeaderReport(change, ONE, alone));
+
+        member(TWO).tryEmitComplete().orThrow();
+        advanceMillis(1_000);
+
+        assertThat(requestCount).hasValue(2);
+        assertThat(heardFrom).containsExactly("one");
     }
 
     /** The connection to the leader stays open, but nothing is received. */
