@@ -62,6 +62,8 @@ spec:
         - name: counter
           image: counter:0.1.0
           env:
+            # Set it to "true" once the cluster runs, so that pods with empty disks never found another one.
+            - {name: FOUNDED, value: "false"}
             - name: POD
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
@@ -75,6 +77,7 @@ spec:
               peers=$peers,counter-1=counter-1.counter-members:7001
               peers=$peers,counter-2=counter-2.counter-members:7001
               [ "${POD##*-}" -lt 3 ] || { join=--join; peers=$peers,$POD=$POD.counter-members:7001; }
+              [ "$FOUNDED" != true ] || join=--join
               exec java -Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1 -jar /opt/counter/counter.jar node \
                 --id "$POD" --listen 0.0.0.0:7001 --http 0.0.0.0:8080 --peers "$peers" $join --refill-empty-disks \
                 --data /var/lib/counter/data --tls "/etc/counter/$POD" --admin admin

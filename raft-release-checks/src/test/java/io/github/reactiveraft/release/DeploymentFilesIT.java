@@ -87,6 +87,7 @@ class DeploymentFilesIT {
         assertThat(options("POD=counter-2; " + script))
                 .contains("--refill-empty-disks", "--tls")
                 .doesNotContain("--join");
+        assertThat(options("POD=counter-0 FOUNDED=true; " + script)).contains("--join");
         assertThat(options("POD=counter-3; " + script)).contains("--join");
         assertThatThrownBy(() -> validated(manifests.replace("failureThreshold", "failures")))
                 .hasMessageContaining("`failures`");

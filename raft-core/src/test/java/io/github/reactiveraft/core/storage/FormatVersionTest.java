@@ -102,9 +102,9 @@ class FormatVersionTest {
         assertThatThrownBy(() -> RaftStorage.in(joined).log().open(founder))
                 .hasMessageStartingWith(joined + " belongs to a node that joined its cluster, but was opened with the"
                         + " founding members [n1, n2, n3].");
-        assertThatThrownBy(() -> RaftStorage.in(directory).log().open(joining))
-                .hasMessageStartingWith(
-                        directory + " was founded with the members [n1, n2, n3], but was opened to join a cluster.");
+        LogStorage founded = RaftStorage.in(directory).log();
+        assertThat(founded.open(joining).membership()).as("a founder stays one").isEqualTo(founder.founders());
+        founded.close();
     }
 
     @Test

@@ -88,13 +88,10 @@ public record IdentityFile(int version, OwnerStamp owner, Membership founders) {
                             + " founding members " + asked.founders().voters()
                             + ". Start the node as one that joins again, or start a new cluster in new directories");
         }
-        if (!founders.equals(asked.founders())) {
-            boolean isToJoin = asked.founders().equals(Membership.NONE);
+        // A founder may be set to join, so that it founds nothing anew if it loses this directory.
+        if (!founders.equals(asked.founders()) && !asked.founders().equals(Membership.NONE)) {
             throw StorageErrors.identity(directory + " was founded with the members " + founders.voters()
-                    + ", but was opened "
-                    + (isToJoin
-                            ? "to join a cluster"
-                            : "with " + asked.founders().voters())
+                    + ", but was opened with " + asked.founders().voters()
                     + ". Founding members are fixed at the first start: set " + founders.voters()
                     + " again, or start a new cluster in new directories");
         }
