@@ -33,7 +33,8 @@ final class MembersCommand extends ClusterCommand {
             names = "--set",
             split = ",",
             paramLabel = "NODE[=HOST:PORT]",
-            description = "Begin with these voters, not with the present members. Cancels a change that is under way.")
+            description =
+                    "Begin with these voters alone: other members go, learners too, and nobody is preferred. Cancels a change that is under way.")
     private List<String> voters = new ArrayList<>();
 
     @Option(
@@ -63,7 +64,8 @@ final class MembersCommand extends ClusterCommand {
         Members wanted = wanted(now);
         if (isPlan) {
             client.plan(wanted).toIterable().forEach(step -> print(step, step.toString()));
-        } else if (wanted.equals(now)) {
+        } else if (preferred == null
+                && Stream.of(voters, added, learners, removed).allMatch(List::isEmpty)) {
             show(now);
         } else {
             client.members(wanted)
@@ -85,7 +87,7 @@ final class MembersCommand extends ClusterCommand {
         }
         for (String member : removed) {
             if (wanted.without(member).equals(wanted)) {
-                throw new IllegalArgumentException(member + " cannot be removed: the members are " + wanted);
+                tell(member + " is no member, so there is nothing to remove");
             }
             wanted = wanted.without(member);
         }

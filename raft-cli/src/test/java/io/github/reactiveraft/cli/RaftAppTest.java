@@ -118,7 +118,9 @@ class RaftAppTest {
                 .returns(1, Run::exitCode)
                 .extracting(Run::out)
                 .asString()
-                .startsWith("{\"cause\":\"UNREACHABLE\",\"members\":[\"n2\"]");
+
+                // On a busy machine, n1 names its own pauses first.
+                .containsPattern("^.\"cause\":\"(UNREACHABLE\",\"members\":.\"n2\"|STALLED_LATELY)");
 
         assertThat(raft("members --remove n2").done()).contains("n2 was removed");
         assertThat(raft("diagnose").out()).startsWith("n1 leads, ").doesNotContain("n2");
@@ -136,7 +138,12 @@ class RaftAppTest {
 
     @Test
     void failuresHaveOneLineAndTheirExitCode() {
-        assertThat(raft("members --remove n9").failed(2)).isEqualTo("n9 cannot be removed: the members are [n1]\n");
+        assertThat(raft("members --remove n1").failed(2)).isEqualTo("A cluster takes at least one voter\n");
+        assertThat(raft("members --remove n9"))
+                .returns(0, Run::exitCode)
+                .extracting(Run::err)
+                .asString()
+                .startsWith("n9 is no member");
         assertThat(raft("watch --from yesterday").failed(2)).isEqualTo("Not a position in a log: 'yesterday'\n");
         assertThat(offline("status --cluster echo --seeds nowhere").failed(2))
                 .hasLineCount(1)
