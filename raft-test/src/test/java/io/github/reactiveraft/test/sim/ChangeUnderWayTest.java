@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.reactiveraft.api.MemberStep;
 import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.core.storage.StorageSettings;
 import io.github.reactiveraft.test.Sum;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -147,6 +150,26 @@ class ChangeUnderWayTest {
         cluster.advance(Duration.ofSeconds(2));
 
         assertThat(result(node(0).submit(4L))).isEqualTo(7);
+    }
+
+    @Test
+    void removedMemberIsForgottenWithWhatItSaid() {
+        wipe(1);
+        cluster.kill(4);
+        result(node(0).members(Members.of("n1", "n2", "n3", "n4")).then());
+        cluster.advance(Duration.ofSeconds(3));
+        List<NodeId> asked = new ArrayList<>();
+        cluster.network().observe(new NetworkObserver() {
+            @Override
+            public void onRequest(NodeId from, NodeId to, RaftRequest request) {
+                asked.add(to);
+            }
+        });
+
+        cluster.advance(Duration.ofSeconds(5));
+
+        assertThat(node(1).status().problem()).isEmpty();
+        assertThat(asked).isNotEmpty().doesNotContain(cluster.id(4));
     }
 
     /** Whoever is told that it is done may stop the former voters. */

@@ -4,6 +4,7 @@ import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.spi.PeerReply;
@@ -65,8 +66,25 @@ public final class IdentityChecks {
         return Flux.merge(
                 founding.resignations(),
                 removal.reports().then(Mono.empty()),
-                new PeerHandshake(parts, reachable, this::introduce, loop::view).met(),
+                new PeerHandshake(parts, reachable, this::introduce, loop::view).met(this::gone),
                 refusing.asFlux().onBackpressureDrop().concatMap(this::introduceAgain, 1));
+    }
+
+    /** Signals when a member is removed, or named with other data: then it arrives again. Never for other nodes. */
+    private Mono<?> gone(NodeId peer) {
+        Membership then = loop.view().membership();
+        if (!then.hasMember(peer)) {
+            return Mono.never();
+        }
+        return loop.views()
+                .map(RaftView::membership)
+                .filter(now -> !now.hasMember(peer) || now.dataOf(peer) != then.dataOf(peer))
+                .next()
+                .doOnNext(now -> {
+                    if (!now.hasMember(peer)) {
+                        lostData.forget(peer);
+                    }
+                });
     }
 
     private Flux<Event> introduce(PeerClient peer) {

@@ -38,7 +38,14 @@ public final class LostDataCheck {
                 LOG.error("node={} {}", self, describe());
                 show(new RaftException.Unavailable(describe()));
             }
-        } else if (reply.response() instanceof Status && peers.remove(peer)) {
+        } else if (reply.response() instanceof Status) {
+            forget(peer);
+        }
+    }
+
+    /** A member counts this node now, or was removed. */
+    void forget(NodeId peer) {
+        if (peers.remove(peer)) {
             show(peers.isEmpty() ? null : new RaftException.Unavailable(describe()));
         }
     }

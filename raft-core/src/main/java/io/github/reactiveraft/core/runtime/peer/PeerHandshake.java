@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.peer;
 
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftRequest.GetStatus;
 import io.github.reactiveraft.api.model.RaftResponse.Status;
@@ -40,9 +41,15 @@ public final class PeerHandshake {
         this.views = views;
     }
 
-    /** Asks every peer until it has answered once, and introduces this node to it. */
-    public Flux<Event> met() {
-        return peers.flatMap(peer -> meet(peer).mergeWith(introductions(peer)), Membership.MAX_MEMBERS);
+    /**
+     * Asks every peer until it has answered once, and introduces this node to it.
+     *
+     * @param gone signals when a peer is of no interest any more
+     */
+    public Flux<Event> met(Function<NodeId, Mono<?>> gone) {
+        return peers.flatMap(
+                peer -> meet(peer).mergeWith(introductions(peer)).takeUntilOther(gone.apply(peer.id())),
+                Membership.MAX_MEMBERS);
     }
 
     /** Without a leader, also later: the peer may have started anew, or know more by now. */
