@@ -91,7 +91,9 @@
         <!-- The number of JVMs that run a module's tests. -->
         <test.forks>1</test.forks>
         <!-- BlockHound changes loaded JDK classes. A leaked Netty buffer is reported with its last uses. -->
-        <test.jvm.arguments>-XX:+AllowRedefinitionToAddDeleteMethods -Dio.netty.leakDetection.level=paranoid -XX:TieredStopAtLevel=${test.jit.level} ${test.jvm.denied} ${test.jvm.options}</test.jvm.arguments>
+        <test.jvm.arguments>-XX:+AllowRedefinitionToAddDeleteMethods -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=${test.leak.uses} -XX:TieredStopAtLevel=${test.jit.level} ${test.jvm.denied} ${test.jvm.options}</test.jvm.arguments>
+        <!-- How many of those uses. Noting them is slow, so only the transport does. -->
+        <test.leak.uses>0</test.leak.uses>
         <!-- Most tests are over before the optimizing compiler, level 4, would pay. -->
         <test.jit.level>1</test.jit.level>
         <!-- Options that only newer JVMs know; set by profiles. -->
@@ -462,7 +464,7 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <version>3.6.1</version>
                 <configuration>
-                    <argLine>-Xmx768m -XX:+UseSerialGC ${test.jvm.arguments}</argLine>
+                    <argLine>-Xms768m -Xmx768m -XX:+UseSerialGC ${test.jvm.arguments}</argLine>
                     <forkCount>${test.forks}</forkCount>
                     <groups>${test.groups}</groups>
                     <excludedGroups>${test.excluded.groups}</excludedGroups>

@@ -14,6 +14,7 @@
 
     <properties>
         <module.name>io.github.reactiveraft.transport.rsocket</module.name>
+        <test.leak.uses>4</test.leak.uses>
     </properties>
 
     <dependencies>

@@ -33,6 +33,7 @@ class ClusterIT {
                 "--warmup=1",
                 "--repeat=1",
                 "--heap=128m",
+                "--java-option=-XX:TieredStopAtLevel=1",
                 "--directory=" + data,
                 "--json");
 

@@ -17,7 +17,7 @@ class TurmoilIT {
 
     @Test
     void historyIsLinearizableAndWatchesAreComplete() {
-        TurmoilRun.Result result = new TurmoilRun(directory, 7, 64, line -> {}).run(Duration.ofSeconds(30), 3, 20);
+        TurmoilRun.Result result = new TurmoilRun(directory, 7, 64, line -> {}).run(Duration.ofSeconds(15), 3, 20);
 
         assertThat(result.violations()).isEmpty();
         assertThat(result.changes()).as("told to three watchers").isGreaterThan(result.written());

@@ -43,7 +43,9 @@ class CounterProcessIT {
         }
     }
 
+    /** Every build has PowerCutIT, which kills all at once, too. */
     @Test
+    @Tag("sweep")
     void nothingAcknowledgedIsLostWhenAllAreKilledAtOnce() throws Exception {
         KillRun.Outcome outcome = new KillRun(directory, line -> {}).killAll(2);
 
