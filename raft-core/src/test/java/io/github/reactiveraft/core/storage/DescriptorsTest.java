@@ -25,6 +25,8 @@ class DescriptorsTest {
                         "ulimit -n 128 && exec \"$0\" \"$@\"",
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:-MaxFDLimit",
+                        // Else the compiler opens files now and then, to see how much memory is left.
+                        "-XX:-UseDynamicNumberOfCompilerThreads",
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
                         classPath,

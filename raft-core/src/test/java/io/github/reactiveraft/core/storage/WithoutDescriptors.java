@@ -80,6 +80,8 @@ final class WithoutDescriptors {
         adopt(first);
         SnapshotMeta second = stage(50);
 
+        // Work in the background may hold a descriptor, and give it back too late.
+        storage.settled();
         useUp();
         adopt(second);
         storage.settled();
