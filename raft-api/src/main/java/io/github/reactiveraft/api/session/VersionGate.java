@@ -15,6 +15,9 @@ import reactor.core.publisher.Mono;
  */
 public final class VersionGate<C> {
 
+    /** Commands that wait here are not counted against other limits yet. */
+    private static final int MAX_WAITING = 10_000;
+
     private final Codecs<C, ?, ?> codecs;
     private final Mono<CommandVersions> question;
     private final AtomicInteger inForce = new AtomicInteger(1);
@@ -23,8 +26,16 @@ public final class VersionGate<C> {
     public VersionGate(Codecs<C, ?, ?> codecs, Mono<CommandVersions> question) {
         this.codecs = codecs;
         // Commands that wait at the same time share one question.
-        this.question = question.doOnNext(told -> inForce.accumulateAndGet(told.inForce(), Math::max))
+        Mono<CommandVersions> shared = question.doOnNext(told -> inForce.accumulateAndGet(told.inForce(), Math::max))
                 .cacheInvalidateIf(told -> true);
+        AtomicInteger waiting = new AtomicInteger();
+        this.question = Mono.using(
+                waiting::incrementAndGet,
+                count -> count <= MAX_WAITING
+                        ? shared
+                        : Mono.error(new RaftException.Overloaded(
+                                MAX_WAITING + " commands wait for their version: send less at a time")),
+                count -> waiting.decrementAndGet());
     }
 
     /** Subscribes to the submission of a command if its version is in force. */

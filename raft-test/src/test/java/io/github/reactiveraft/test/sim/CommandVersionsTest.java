@@ -141,6 +141,57 @@ class CommandVersionsTest {
     }
 
     @Test
+    void memberThatIsAloneSwitchesByItself() {
+        SimCluster<String, String, String> alone = SimCluster.of(() -> new Release(2), spec -> spec.nodes(1));
+        alone.startAll();
+        alone.advance(LIMIT);
+
+        CompletableFuture<String> result =
+                alone.node(0).orElseThrow().submit("old").toFuture();
+        alone.advance(LIMIT);
+
+        assertThat(result).isCompletedWithValue("old in 2");
+    }
+
+    @Test
+    void commandThatWaitsForItsVersionEndsWithItsNode() {
+        cluster.start(0);
+        cluster.advance(LIMIT);
+        CompletableFuture<String> result =
+                cluster.node(0).orElseThrow().submit("new").toFuture();
+
+        result(cluster.node(0).orElseThrow().close());
+
+        assertThatThrownBy(() -> result.getNow("")).hasCauseInstanceOf(RaftException.Closed.class);
+    }
+
+    @Test
+    void silentMemberHoldsNoCommandUpAfterTheSwitch() {
+        start(2, 2, 2);
+        cluster.advance(LIMIT);
+        cluster.network().model(NetworkModel.reliable().withSilence(NetworkModel.Silence.FOREVER));
+        cluster.disconnect(2);
+        Duration before = cluster.simulation().elapsed();
+
+        submit(1, "new");
+
+        assertThat(cluster.simulation().elapsed().minus(before)).isLessThan(Duration.ofMillis(500));
+    }
+
+    /** The switch is due, but not in the log yet. */
+    @Test
+    void olderNodeIsNotAddedWhileTheVersionIsSwitched() {
+        start(2, 2, 2, 1);
+        cluster.node(0).orElseThrow().submit("new").subscribe();
+
+        assertThatThrownBy(() -> result(cluster.node(0)
+                        .orElseThrow()
+                        .members(Members.of("n1", "n2", "n3", "n4"))
+                        .then()))
+                .hasMessageContaining("n4 cannot be added");
+    }
+
+    @Test
     void learnerHoldsTheSwitchUpToo() {
         start(2, 2, 1, 1);
         result(cluster.node(0)

@@ -60,7 +60,8 @@ public final class Administration {
     }
 
     public Mono<NodeId> transfer(@Nullable NodeId voter, Caller caller) {
-        return untilEnded(caughtUp(caller).thenMany(Mono.defer(() -> handovers.transfer(voter))))
+        return publisher
+                .untilEnded(caughtUp(caller).thenMany(Mono.defer(() -> handovers.transfer(voter))))
                 .single();
     }
 
@@ -73,14 +74,17 @@ public final class Administration {
     }
 
     public Mono<Long> snapshot(@Nullable NodeId member, Caller caller) {
-        return untilEnded(freshSnapshot(member, caller).flux()).single().map(SnapshotMeta::index);
+        return publisher
+                .untilEnded(freshSnapshot(member, caller).flux())
+                .single()
+                .map(SnapshotMeta::index);
     }
 
     public Flux<Bytes> backup(@Nullable NodeId member, Caller caller) {
         Flux<Bytes> pieces = freshSnapshot(member, caller)
                 .flatMapMany(snapshot -> BackupStream.of(parts, snapshot))
                 .publishOn(parts.loop(), 1);
-        return untilEnded(Flux.using(
+        return publisher.untilEnded(Flux.using(
                 backupCount::incrementAndGet,
                 count -> count <= MAX_BACKUPS
                         ? pieces
@@ -105,14 +109,5 @@ public final class Administration {
                 Mono.error(() -> new RaftException.Unavailable(
                         parts.self() + " reaches no leader, or is far behind it: ask another member, or again later")),
                 parts.loop());
-    }
-
-    /** The node's lanes end with it, and with them everything that waits there. */
-    private <T> Flux<T> untilEnded(Flux<T> work) {
-        Mono<T> ended = Mono.error(
-                () -> StatusPublisher.ended(publisher.status().problem().orElseThrow()));
-        return Flux.defer(() -> publisher.status().hasEnded()
-                ? ended
-                : work.takeUntilOther(publisher.leaders().onErrorComplete().then(ended)));
     }
 }

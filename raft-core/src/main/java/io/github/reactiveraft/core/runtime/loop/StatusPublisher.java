@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 /**
@@ -183,5 +184,13 @@ public final class StatusPublisher {
                 Stream.of(removal, objection, wrongMembers)
                         .filter(Objects::nonNull)
                         .findFirst());
+    }
+
+    /** Fails work when the node ends: its lanes end with it, and with them everything that waits there. */
+    public <T> Flux<T> untilEnded(Flux<T> work) {
+        Mono<T> ended = Mono.error(() -> ended(status().problem().orElseThrow()));
+        return Flux.defer(() -> status().hasEnded()
+                ? ended
+                : work.takeUntilOther(leaders().onErrorComplete().then(ended)));
     }
 }

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.member;
 
+import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.NodeParts;
@@ -41,6 +42,11 @@ public final class MemberParts {
 
     public MembershipRequests requests() {
         return requests;
+    }
+
+    /** The versions for a command that waits for its own. */
+    public Mono<CommandVersions> versionInForce() {
+        return versions.reached().switchIfEmpty(requests.commandVersions());
     }
 
     /** What a leader does unasked; runs as long as the node. */

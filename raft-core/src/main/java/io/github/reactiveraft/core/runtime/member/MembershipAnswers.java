@@ -19,6 +19,7 @@ import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.peer.MissedAdmissions;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -101,11 +102,17 @@ public final class MembershipAnswers {
                 .flatMapMany(view -> Flux.fromIterable(wanted.members().entrySet())
                         .filter(member -> !view.membership().hasMember(member.getKey())))
                 .flatMap(this::dataOf, Membership.MAX_MEMBERS)
-                .delayUntil(newcomer -> versions.requireUnderstoodBy(newcomer.node()))
-                .collectMap(Newcomer::node, Newcomer::data, TreeMap::new)
-                .flatMap(data -> awaitMajority(wanted, data.keySet())
-                        .then(proposer.onLoop(() ->
-                                proposer.begin(expected, MembershipProposer.withData(wanted, data), data.keySet()))));
+                .collectList()
+                .flatMap(newcomers -> begin(expected, wanted, newcomers));
+    }
+
+    private Mono<MembershipReport> begin(long expected, Membership wanted, List<Newcomer> newcomers) {
+        Map<NodeId, Long> data = new TreeMap<>();
+        newcomers.forEach(newcomer -> data.put(newcomer.node(), newcomer.data()));
+        return awaitMajority(wanted, data.keySet()).then(proposer.onLoop(() -> {
+            newcomers.forEach(newcomer -> versions.requireUnderstood(newcomer.node(), newcomer.commandVersion()));
+            return proposer.begin(expected, MembershipProposer.withData(wanted, data), data.keySet());
+        }));
     }
 
     /** Members that have just started anew, perhaps elsewhere, get some time to answer. */
@@ -117,7 +124,7 @@ public final class MembershipAnswers {
                         empties.take(START_RETRIES).delayElements(parts.timing().electionTimeoutMax(), parts.loop()));
     }
 
-    private record Newcomer(NodeId node, long data) {}
+    private record Newcomer(NodeId node, long data, int commandVersion) {}
 
     /** A node that is no member yet refuses to answer, but says who it is. */
     private Mono<Newcomer> dataOf(Map.Entry<NodeId, Member> member) {
@@ -131,7 +138,7 @@ public final class MembershipAnswers {
                 .retryWhen(Retry.fixedDelay(START_RETRIES, parts.timing().electionTimeoutMax())
                         .scheduler(parts.loop())
                         .onRetryExhaustedThrow((spec, last) -> last.failure()))
-                .map(reply -> newcomer(node, reply))
+                .map(reply -> usableData(node, reply))
                 .onErrorMap(failure -> failure instanceof RaftException.Rejected
                         ? failure
                         : new RaftException.Rejected(
@@ -140,11 +147,12 @@ public final class MembershipAnswers {
                                                 ? "no answer in time"
                                                 : failure.getMessage())
                                         + "): start it, with the setting to join",
-                                failure));
+                                failure))
+                .flatMap(data -> versions.ofNewcomer(node).map(version -> new Newcomer(node, data, version)));
     }
 
     /** Entries of another era would stay below a snapshot, and refuse those of this cluster. */
-    private Newcomer newcomer(NodeId node, PeerReply reply) {
+    private long usableData(NodeId node, PeerReply reply) {
         if (reply.response() instanceof Status status
                 && status.lastIndex() > 0
                 && !Era.of(status.term()).equals(Era.of(loop.view().term()))) {
@@ -153,6 +161,6 @@ public final class MembershipAnswers {
                             + " majority: start it in an empty directory, with the setting to join",
                     null);
         }
-        return new Newcomer(node, reply.from().incarnation().drawn());
+        return reply.from().incarnation().drawn();
     }
 }

@@ -7,7 +7,6 @@ import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.PlannedStep;
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Member;
 import io.github.reactiveraft.api.model.Membership;
@@ -111,7 +110,7 @@ public final class MembershipRequests {
 
     private Flux<MembershipReport> later() {
         Duration interval = parts.timing().heartbeat().multipliedBy(REPORT_INTERVAL);
-        return Mono.delay(interval, parts.loop()).then(report()).repeat();
+        return Mono.delay(interval, parts.loop()).then(report()).repeat().as(publisher::untilEnded);
     }
 
     private static Iterable<MemberStep> steps(MembershipReport before, MembershipReport now, Members wanted) {
@@ -159,11 +158,9 @@ public final class MembershipRequests {
         long attempts = patience.isZero() ? 0 : Math.max(1, patience.dividedBy(pause));
         int timeouts = request.kind() == Forward.Kind.MEMBERS ? REPORT_TIMEOUTS : MembershipAnswers.BEGIN_TIMEOUTS;
         return Mono.defer(() -> {
-                    RaftStatus status = publisher.status();
-                    if (status.hasEnded()) {
-                        throw StatusPublisher.ended(status.problem().orElseThrow());
-                    }
-                    NodeId leader = status.leader()
+                    NodeId leader = publisher
+                            .status()
+                            .leader()
                             .orElseThrow(() -> new RaftException.Unavailable(
                                     parts.self() + " knows no leader, who alone changes the members"));
                     return leader.equals(parts.self())
@@ -183,6 +180,9 @@ public final class MembershipRequests {
                         .scheduler(parts.loop())
                         .filter(failure -> failure instanceof RaftException.Unavailable
                                 || failure instanceof RaftException.NotLeader)
-                        .onRetryExhaustedThrow((spec, last) -> last.failure()));
+                        .onRetryExhaustedThrow((spec, last) -> last.failure()))
+                .flux()
+                .as(publisher::untilEnded)
+                .single();
     }
 }

@@ -43,6 +43,8 @@ final class VersionSwitch {
     private final MembershipProposer proposer;
     private final Replica<?, ?> replica;
     private final ClientFrontend<?, ?, ?> frontend;
+    /** The newest version that this node has proposed, which may be in force before it is applied here. */
+    private int proposed = 1;
 
     VersionSwitch(
             NodeParts parts,
@@ -89,7 +91,10 @@ final class VersionSwitch {
                 .flatMapIterable(view -> everybody(view.membership()))
                 .flatMap(node -> understoodBy(node).map(version -> Map.entry(node, version)), Membership.MAX_MEMBERS)
                 .collect(() -> new TreeMap<NodeId, Integer>(), (all, one) -> all.put(one.getKey(), one.getValue()))
-                .delayUntil(this::switchTo)
+
+                // In a task of its own: without peers, all of this happens within a step of the core.
+                .delayUntil(understood ->
+                        proposer.onLoop(() -> switchTo(understood)).flatMap(applied -> applied))
                 .map(understood -> new CommandVersions(replica.commandVersion(), understood));
     }
 
@@ -110,6 +115,7 @@ final class VersionSwitch {
             return Mono.empty();
         }
         proposer.shutOutFirstRelease();
+        proposed = Math.max(proposed, common);
         return frontend.proposals()
                 .append(VersionEntry.of(common), () -> {})
                 .doOnNext(index ->
@@ -138,20 +144,29 @@ final class VersionSwitch {
                 .defaultIfEmpty(0);
     }
 
-    /** Fails if a node that is to be added would stop at the version in force. */
-    Mono<Void> requireUnderstoodBy(NodeId node) {
-        int inForce = replica.commandVersion();
-        return inForce == 1
-                ? Mono.empty()
-                : understoodBy(node)
-                        .filter(version -> version < inForce)
-                        .flatMap(version -> Mono.error(
-                                version == 0
-                                        ? new RaftException.Unavailable(node + " does not tell its command version")
-                                        : new RaftException.Rejected(
-                                                node + " cannot be added, because it understands command version "
-                                                        + version + ", and " + inForce
-                                                        + " is in force: upgrade it first",
-                                                null)));
+    /** The version of a node that is to be added, once this one knows which is in force. */
+    Mono<Integer> ofNewcomer(NodeId node) {
+        return replica.understoodVersion() == 1
+                ? Mono.just(1)
+                : frontend.reads().caughtUpOnce().then(understoodBy(node));
+    }
+
+    /** Throws if a node that is about to be added would stop at the switch. */
+    void requireUnderstood(NodeId node, int version) {
+        int inForce = Math.max(proposed, replica.commandVersion());
+        if (version == 0) {
+            throw new RaftException.Unavailable(node + " does not tell its command version");
+        }
+        if (version < inForce) {
+            throw new RaftException.Rejected(
+                    node + " cannot be added, because it understands command version " + version + ", and " + inForce
+                            + " is in force: upgrade it first",
+                    null);
+        }
+    }
+
+    /** Empty unless the newest version of this node is in force: then nobody needs to be asked. From any thread. */
+    Mono<CommandVersions> reached() {
+        return isAhead() ? Mono.empty() : Mono.just(new CommandVersions(replica.commandVersion(), new TreeMap<>()));
     }
 }

@@ -181,7 +181,7 @@ public final class NodeRuntime<C, Q, R> {
     }
 
     private Mono<CommandVersions> versions() {
-        return members.requests().commandVersions();
+        return members.versionInForce();
     }
 
     private RaftView view() {

@@ -179,7 +179,10 @@ public final class RoleFlows {
     private Flux<Event> lapses(Flux<Event> events, long epoch) {
         return events.ofType(Event.HandoverAsked.class)
                 .onBackpressureDrop()
-                .concatMap(asked -> Mono.delay(parts.timing().electionTimeoutMax(), parts.loop()), 0)
+                .concatMap(
+                        asked -> Mono.delay(parts.timing().electionTimeoutMax(), parts.loop())
+                                .takeUntilOther(events.ofType(HandoverLapsed.class)),
+                        0)
                 .map(waited -> new HandoverLapsed(epoch));
     }
 
@@ -192,8 +195,8 @@ public final class RoleFlows {
                 .flatMap(peer -> replicate(peer, leadership), Membership.MAX_MEMBERS)
                 .mergeWith(change.steps()
                         .mergeWith(new PreferredLeaders(parts, leadership, this::isReady).handovers())
+                        .mergeWith(handovers.asFlux().flatMap(handover -> askToStand(handover, view.epoch())))
                         .publish(events -> events.mergeWith(lapses(events, view.epoch()))))
-                .mergeWith(handovers.asFlux().flatMap(handover -> askToStand(handover, view.epoch())))
                 .mergeWith(quorumCheck.watch(view))
                 .mergeWith(disk.watch(view));
     }
