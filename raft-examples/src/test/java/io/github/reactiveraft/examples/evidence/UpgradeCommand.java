@@ -57,7 +57,7 @@ final class UpgradeCommand extends EvidenceCommand {
 
     private void upgrade(EvidenceCluster cluster, RemoteLoad load) {
         for (String jar : List.of(CounterJar.PATH, firstJar, CounterJar.PATH)) {
-            // The member that stays behind is another one in the end, so that both releases lead.
+            // The member that stays behind is another one in the end.
             int first = run.stepCount() < 4 ? 0 : 1;
             for (int node = first; node < first + 2; node++) {
                 restart(node, jar, cluster, load);
@@ -85,7 +85,11 @@ final class UpgradeCommand extends EvidenceCommand {
     private static String refusal(RemoteLoad load) {
         try {
             load.client().submit(NEW_COMMAND).block(MaintenanceRun.LIMIT);
-        } catch (RaftException.NewerVersion refused) {
+        } catch (RaftException.Rejected refused) {
+            // Not in the catch clause: nodes of the first release load this class, too.
+            if (!(refused instanceof RaftException.NewerVersion)) {
+                throw refused;
+            }
             return String.valueOf(refused.getMessage());
         }
         throw new IllegalStateException("The new command was accepted beside a member of the first release");
