@@ -17,7 +17,6 @@
         <!-- A simulated cluster keeps one core busy, and the smallest build machine has two. BlockHound is not used: it would also
                      be loaded into Maven's own JVM, and could find nothing where everything runs on one thread. -->
         <test.forks>2</test.forks>
-        <test.jit.level>4</test.jit.level>
     </properties>
 
     <dependencies>
