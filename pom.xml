@@ -178,6 +178,16 @@
             </dependency>
             <dependency>
                 <groupId>io.github.reactiveraft</groupId>
+                <artifactId>raft-recipes</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.github.reactiveraft</groupId>
+                <artifactId>raft-spring-boot-starter</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.github.reactiveraft</groupId>
                 <artifactId>raft-test</artifactId>
                 <version>${project.version}</version>
             </dependency>
@@ -604,6 +614,10 @@
             </activation>
             <modules>
                 <module>raft-test</module>
+                <module>raft-recipes</module>
+                <module>raft-server</module>
+                <module>raft-spring-boot-starter</module>
+                <module>raft-spring-boot-example</module>
                 <module>raft-benchmarks/probe</module>
                 <module>raft-benchmarks</module>
                 <module>raft-release-checks</module>

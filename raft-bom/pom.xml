@@ -38,6 +38,16 @@
             </dependency>
             <dependency>
                 <groupId>io.github.reactiveraft</groupId>
+                <artifactId>raft-recipes</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.github.reactiveraft</groupId>
+                <artifactId>raft-spring-boot-starter</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.github.reactiveraft</groupId>
                 <artifactId>raft-test</artifactId>
                 <version>${project.version}</version>
             </dependency>

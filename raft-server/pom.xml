@@ -1,0 +1,35 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+    <parent>
+        <groupId>io.github.reactiveraft</groupId>
+        <artifactId>raft-parent</artifactId>
+        <version>0.1.0-SNAPSHOT</version>
+    </parent>
+
+    <artifactId>raft-server</artifactId>
+
+    <name>Reactive Raft: Server</name>
+    <description>A member that serves the recipes.</description>
+
+    <properties>
+        <module.name>io.github.reactiveraft.server</module.name>
+    </properties>
+
+    <dependencies>
+        <dependency>
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-api</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-test</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>ch.qos.logback</groupId>
+            <artifactId>logback-classic</artifactId>
+            <scope>test</scope>
+        </dependency>
+    </dependencies>
+</project>
