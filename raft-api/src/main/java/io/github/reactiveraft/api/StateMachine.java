@@ -1,6 +1,7 @@
 package io.github.reactiveraft.api;
 
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -81,5 +82,19 @@ public interface StateMachine<C, Q, R> extends Codecs<C, Q, R> {
      */
     default int commandVersion() {
         return 1;
+    }
+
+    /**
+     * The next moment at which something in the state is due, such as the end of a lease. The leader submits the
+     * command then, so that the log's time moves though no client writes. A new leader also submits it once right away.
+     * So the command may come early, late or twice: it must compare with {@link ApplyContext#timestamp}.
+     *
+     * <p>The leader asks after it has applied commands. The method must be fast, depend only on the state, and change
+     * nothing. An exception stops the node.
+     *
+     * @return empty, the default, if nothing waits; an idle cluster then writes nothing
+     */
+    default Optional<Wakeup<C>> nextWakeup() {
+        return Optional.empty();
     }
 }

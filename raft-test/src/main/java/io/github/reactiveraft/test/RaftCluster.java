@@ -49,8 +49,6 @@ import reactor.core.scheduler.Scheduler;
  */
 public final class RaftCluster<C, Q, R> {
 
-    private static final Duration CLIENT_PATIENCE = Duration.ofSeconds(10);
-
     private final SimCluster<C, Q, R> cluster;
     private final NodeProcesses processes;
     private final ClusterRun run;
@@ -121,7 +119,12 @@ public final class RaftCluster<C, Q, R> {
      * @param name tells clients apart; another name gives other random choices
      */
     public RaftClient<C, Q, R> client(String name) {
-        return new DrivenClient<>(cluster.client(name, CLIENT_PATIENCE), driver, run.clients());
+        return new DrivenClient<>(backgroundClient(name), driver, run.clients());
+    }
+
+    /** A {@link #client} that moves no time, for code with endless subscriptions. Wrap calls in {@link #drive}. */
+    public RaftClient<C, Q, R> backgroundClient(String name) {
+        return cluster.client(name, Duration.ofSeconds(10));
     }
 
     /** Moves time for a Mono that is composed of this cluster's publishers or uses its {@link #scheduler()}. */

@@ -3,11 +3,13 @@ package io.github.reactiveraft.test.replicas;
 import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.Wakeup;
 import io.github.reactiveraft.test.replicas.ComparisonPoint.Source;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -164,6 +166,11 @@ public final class ComparedMachine<C, Q, R> implements StateMachine<C, Q, R> {
     @Override
     public int commandVersion() {
         return machine.commandVersion();
+    }
+
+    @Override
+    public Optional<Wakeup<C>> nextWakeup() {
+        return machine.nextWakeup();
     }
 
     @Override

@@ -3,9 +3,11 @@ package io.github.reactiveraft.test.sim;
 import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.Wakeup;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.test.sim.check.Fingerprint;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -44,6 +46,11 @@ final class CheckedMachine<C, Q, R> implements StateMachine<C, Q, R> {
     @Override
     public int commandVersion() {
         return machine.commandVersion();
+    }
+
+    @Override
+    public Optional<Wakeup<C>> nextWakeup() {
+        return machine.nextWakeup();
     }
 
     @Override

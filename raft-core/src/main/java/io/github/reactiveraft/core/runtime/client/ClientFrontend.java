@@ -57,6 +57,7 @@ public final class ClientFrontend<C, Q, R> {
     private final Retries retries;
     private final VersionGate<C> versions;
     private final ClientReads<Q, R> reads;
+    private final WakeupTimer<C> wakeups;
     private volatile RequestObserver observer = new RequestObserver() {};
 
     /** @param logTime supplies the log's time, if this node leads */
@@ -86,6 +87,7 @@ public final class ClientFrontend<C, Q, R> {
         this.session = new CommandSession(Mono.defer(this::openOwnSession), pauses, patience, parts.loop());
         this.retries = new Retries(pauses, patience, parts.time()::nanos, this::isLeaderAwaited);
         this.reads = new ClientReads<>(loop, machine, parts, this::leaderToAsk, forwarding, retries, this::refusal);
+        this.wakeups = new WakeupTimer<>(parts, loop::view, machine, logTime, this::proposeWakeup);
     }
 
     /** Whether a leader will come. Without forwarding, the caller is told at once which leader to ask. */
@@ -110,6 +112,16 @@ public final class ClientFrontend<C, Q, R> {
 
     public ClientReads<Q, R> reads() {
         return reads;
+    }
+
+    public WakeupTimer<C> wakeups() {
+        return wakeups;
+    }
+
+    /** Needs no session, as it may run twice, and no admission, as it must not wait for clients. */
+    private Mono<Long> proposeWakeup(C command) {
+        Bytes payload = payloads.encode(commandCodec, command);
+        return versions.before(requireDecodable(payload), proposals.append(Proposal.command(payload), NO_RELEASE));
     }
 
     /**

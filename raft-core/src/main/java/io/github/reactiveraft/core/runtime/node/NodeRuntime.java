@@ -235,6 +235,7 @@ public final class NodeRuntime<C, Q, R> {
         if (snapshot != null) {
             frontend.reads().waiters().adopted(snapshot);
         }
+        loop.follow(frontend.wakeups().run(), never -> {});
         loop.follow(applier.applied(), this::applied);
         loop.follow(taker.taken(), loop::emit);
         loop.follow(snapshots.verifier().sound(), sound -> {});
@@ -282,6 +283,7 @@ public final class NodeRuntime<C, Q, R> {
             watches.jump(applier.lastApplied());
         }
         taker.applied(slice);
+        frontend.wakeups().applied(slice.last().term());
         frontend.reads().waiters().applied(applier.lastApplied());
         health.applied(applier.lastApplied(), loop.view());
         publisher.applied(applier.lastApplied());
