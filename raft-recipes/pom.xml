@@ -21,6 +21,19 @@
             <groupId>io.github.reactiveraft</groupId>
             <artifactId>raft-api</artifactId>
         </dependency>
+        <!-- So that this one dependency is enough to run a member or a remote client. The code needs only raft-api. -->
+        <dependency>
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-core</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-transport-rsocket</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.slf4j</groupId>
+            <artifactId>slf4j-api</artifactId>
+        </dependency>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
             <artifactId>raft-test</artifactId>
@@ -32,4 +45,24 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
+
+    <build>
+        <plugins>
+            <plugin>
+                <groupId>de.thetaphi</groupId>
+                <artifactId>forbiddenapis</artifactId>
+                <executions>
+                    <execution>
+                        <id>main</id>
+                        <configuration>
+                            <excludes>
+                                <!-- It chooses the default timers. -->
+                                <exclude>io/github/reactiveraft/recipes/Recipes.class</exclude>
+                            </excludes>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
+    </build>
 </project>

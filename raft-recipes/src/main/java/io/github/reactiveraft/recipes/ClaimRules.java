@@ -1,0 +1,173 @@
+package io.github.reactiveraft.recipes;
+
+import io.github.reactiveraft.recipes.Messages.Command;
+import io.github.reactiveraft.recipes.Messages.Event;
+import io.github.reactiveraft.recipes.Messages.Numeric;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Claims in the replicated state. A claim is a session's request for a resource, such as a lock or an item of a queue.
+ * It waits in line, is granted once, and ends by a release or with its session.
+ */
+final class ClaimRules {
+
+    private ClaimRules() {}
+
+    /** What can be claimed: a record that is listed in {@link Schema}. */
+    interface Resource {
+        /** Claims with the same name wait in one line. */
+        String name();
+
+        /** Throws {@link Store#refusal} if the claim could never be granted. */
+        default void check(Store store, Claim claim) {}
+
+        /**
+         * Takes the resource if it can.
+         *
+         * @param isFirst whether nobody has waited longer
+         * @return the fencing token; 0 if the claim has to wait
+         */
+        long take(Store store, Claim claim, boolean isFirst);
+
+        void giveBack(Store store, Claim claim);
+
+        default int byteCount() {
+            return 2 * name().length();
+        }
+    }
+
+    /**
+     * @param id chosen by the client, and never used again in this session
+     * @param arrival the index of the command that made it
+     * @param token 0 while it waits
+     */
+    record Claim(long session, long id, Resource resource, long arrival, long token) implements Row {
+        @Override
+        public Key key() {
+            return Key.of(session, id);
+        }
+
+        @Override
+        public int valueBytes() {
+            return resource.byteCount();
+        }
+
+        Claim granted(long newToken) {
+            return new Claim(session, id, resource, arrival, newToken);
+        }
+
+        Waiter waiter() {
+            return new Waiter(resource.name(), arrival, session, id);
+        }
+    }
+
+    record Waiter(String name, long arrival, long session, long claim) implements Row {
+        @Override
+        public Key key() {
+            return new Key(name, "", arrival, 0);
+        }
+    }
+
+    record Granted(long session, long claim, long token) implements Event {
+        @Override
+        public String topic() {
+            return topicOf(session);
+        }
+
+        static String topicOf(long session) {
+            return "session/" + session;
+        }
+    }
+
+    /** Answers with the token, with 0 if the claim is not granted now, or with {@link #NO_SESSION}. */
+    record Acquire(SessionRules.Id session, long id, Resource resource, boolean waits) implements Command<Numeric> {
+        static final Numeric NO_SESSION = new Numeric(-1);
+
+        Acquire {
+            Limits.check("The number of a claim", id, 1, Long.MAX_VALUE);
+        }
+
+        @Override
+        public Numeric apply(Store store) {
+            if (session.in(store).isEmpty()) {
+                return NO_SESSION;
+            }
+            Optional<Claim> repeated = find(store, session, id);
+            if (repeated.isPresent()) {
+                return new Numeric(repeated.get().token());
+            }
+            Claim claim = new Claim(session.index(), id, resource, store.index(), 0);
+            store.requireRoom(Limits.STATE_BYTES);
+            resource.check(store, claim);
+            long token = resource.take(
+                    store, claim, firstInLine(store, resource.name()).isEmpty());
+            if (token > 0) {
+                store.put(claim.granted(token));
+            } else if (waits) {
+                store.put(claim);
+                store.put(claim.waiter());
+            }
+            return new Numeric(token);
+        }
+    }
+
+    record Release(SessionRules.Id session, long id) implements Command<Numeric> {
+        @Override
+        public Numeric apply(Store store) {
+            find(store, session, id).ifPresent(claim -> release(store, claim));
+            return Numeric.NONE;
+        }
+    }
+
+    static Optional<Claim> find(Store store, SessionRules.Id session, long id) {
+        return session.in(store).flatMap(live -> store.table(Claim.class).get(Key.of(live.id(), id)));
+    }
+
+    static List<Granted> heldBy(Store store, long session) {
+        return claimsOf(store, session).stream()
+                .filter(claim -> claim.token() > 0)
+                .map(claim -> new Granted(session, claim.id(), claim.token()))
+                .toList();
+    }
+
+    static void releaseAll(Store store, long session) {
+        List.copyOf(claimsOf(store, session)).forEach(claim -> release(store, claim));
+    }
+
+    private static Collection<Claim> claimsOf(Store store, long session) {
+        return store.table(Claim.class).between(Key.of(session, 0), Key.of(session + 1, 0));
+    }
+
+    private static void release(Store store, Claim claim) {
+        store.remove(claim);
+        if (claim.token() > 0) {
+            claim.resource().giveBack(store, claim);
+        } else {
+            store.remove(claim.waiter());
+        }
+        handOver(store, claim.resource().name());
+    }
+
+    /** Grants waiting claims in their order. It stops at one whose session is ending: the release of that goes on. */
+    static void handOver(Store store, String name) {
+        for (Optional<Claim> next = firstInLine(store, name); next.isPresent(); next = firstInLine(store, name)) {
+            Claim claim = next.get();
+            long token = SessionRules.find(store, claim.session()).isEmpty()
+                    ? 0
+                    : claim.resource().take(store, claim, true);
+            if (token == 0) {
+                return;
+            }
+            store.remove(claim.waiter());
+            store.put(claim.granted(token));
+            store.emit(new Granted(claim.session(), claim.id(), token));
+        }
+    }
+
+    private static Optional<Claim> firstInLine(Store store, String name) {
+        return store.table(Waiter.class).first(Key.of(name)).flatMap(waiter -> store.table(Claim.class)
+                .get(Key.of(waiter.session(), waiter.claim())));
+    }
+}

@@ -1,0 +1,54 @@
+package io.github.reactiveraft.recipes;
+
+import io.github.reactiveraft.recipes.Messages.Command;
+import io.github.reactiveraft.recipes.Messages.Numeric;
+import io.github.reactiveraft.recipes.Messages.Query;
+
+/** Counters in the replicated state; id ranges are counters too. A counter at 0 takes no room. */
+final class CounterRules {
+
+    private CounterRules() {}
+
+    record Count(String name, long value) implements Row {
+        @Override
+        public Key key() {
+            return Key.of(name);
+        }
+    }
+
+    /** Answers with the new value. */
+    record Add(String name, long delta) implements Command<Numeric> {
+        Add {
+            Limits.checkName(name);
+        }
+
+        @Override
+        public Numeric apply(Store store) {
+            long old = valueOf(store, name);
+            if (delta > 0 ? old > Long.MAX_VALUE - delta : old < Long.MIN_VALUE - delta) {
+                throw Store.refusal(name + " is " + old + ": adding " + delta + " would overflow");
+            }
+            if (old == 0) {
+                store.requireRoom(Limits.DATA_BYTES);
+            }
+            Count count = new Count(name, old + delta);
+            if (count.value() == 0) {
+                store.remove(count);
+            } else {
+                store.put(count);
+            }
+            return new Numeric(count.value());
+        }
+    }
+
+    record Get(String name) implements Query<Numeric> {
+        @Override
+        public Numeric answer(Store store) {
+            return new Numeric(valueOf(store, name));
+        }
+    }
+
+    private static long valueOf(Store store, String name) {
+        return store.table(Count.class).get(Key.of(name)).map(Count::value).orElse(0L);
+    }
+}

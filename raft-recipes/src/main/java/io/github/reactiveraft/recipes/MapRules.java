@@ -1,0 +1,148 @@
+package io.github.reactiveraft.recipes;
+
+import io.github.reactiveraft.recipes.Messages.Command;
+import io.github.reactiveraft.recipes.Messages.Event;
+import io.github.reactiveraft.recipes.Messages.Numeric;
+import io.github.reactiveraft.recipes.Messages.Query;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+
+/** Maps in the replicated state. An atomic value is a map with one key. */
+final class MapRules {
+
+    /** As the expected version: the key has no value. */
+    static final long ABSENT = 0;
+
+    /** As the expected version: no condition. */
+    static final long ANY = -1;
+
+    private static final int PAGE_BYTES = 256 << 10;
+
+    private MapRules() {}
+
+    /** @param version the index of the command that wrote it */
+    record Stored(String map, String text, Blob value, long version, long expiresAt) implements Row, Event {
+        @Override
+        public Key key() {
+            return Key.of(map, text);
+        }
+
+        @Override
+        public int valueBytes() {
+            return value.length();
+        }
+
+        @Override
+        public void expired(Store store) {
+            store.emit(new Removed(map, text, true));
+        }
+
+        @Override
+        public String topic() {
+            return map;
+        }
+    }
+
+    record Removed(String topic, String key, boolean isExpired) implements Event {}
+
+    /**
+     * Answers with the new version, or with 0 if the key has not the expected one.
+     *
+     * @param timeToLive in milliseconds; 0 for ever
+     */
+    record Put(String map, String key, long expected, Blob value, long timeToLive) implements Command<Numeric> {
+        Put {
+            Limits.checkName(map);
+            Limits.checkText(key);
+            Limits.checkMillis(timeToLive);
+        }
+
+        @Override
+        public Numeric apply(Store store) {
+            Optional<Stored> old = find(store, map, key);
+            if (expected != ANY && expected != old.map(Stored::version).orElse(ABSENT)) {
+                return Numeric.NONE;
+            }
+            if (old.isEmpty() || old.get().valueBytes() < value.length()) {
+                store.requireRoom(Limits.DATA_BYTES);
+            }
+            Stored stored =
+                    new Stored(map, key, value, store.index(), timeToLive == 0 ? Row.NEVER : store.now() + timeToLive);
+            store.put(stored);
+            store.emit(stored);
+            return new Numeric(stored.version());
+        }
+    }
+
+    /** Puts only if the key has a value with these bytes. */
+    record PutIfEqual(Blob expected, Put put) implements Command<Numeric> {
+        @Override
+        public Numeric apply(Store store) {
+            return find(store, put.map(), put.key())
+                            .filter(old -> old.value().equals(expected))
+                            .isPresent()
+                    ? put.apply(store)
+                    : Numeric.NONE;
+        }
+    }
+
+    /** Answers with the version that it has removed, or with 0. */
+    record Remove(String map, String key, long expected) implements Command<Numeric> {
+        Remove {
+            Limits.checkText(key);
+        }
+
+        @Override
+        public Numeric apply(Store store) {
+            Optional<Stored> old =
+                    find(store, map, key).filter(stored -> expected == ANY || expected == stored.version());
+            if (old.isEmpty()) {
+                return Numeric.NONE;
+            }
+            store.remove(old.get());
+            store.emit(new Removed(map, key, false));
+            return new Numeric(old.get().version());
+        }
+    }
+
+    record Get(String map, String key) implements Query<Page> {
+        Get {
+            Limits.checkText(key);
+        }
+
+        @Override
+        public Page answer(Store store) {
+            return new Page(store.index(), key, find(store, map, key).stream().toList(), false);
+        }
+    }
+
+    record Scan(String map, String from) implements Query<Page> {
+        @Override
+        public Page answer(Store store) {
+            Iterator<Stored> rest =
+                    store.table(Stored.class).named(Key.of(map, from)).iterator();
+            List<Stored> entries = new ArrayList<>();
+            long byteCount = 0;
+            while (rest.hasNext() && byteCount < PAGE_BYTES) {
+                Stored next = rest.next();
+                entries.add(next);
+                byteCount += Table.bytes(next.key(), next);
+            }
+            return new Page(store.index(), from, List.copyOf(entries), rest.hasNext());
+        }
+    }
+
+    /** Entries from a key on, as they were at an index. */
+    record Page(long index, String from, List<Stored> entries, boolean hasMore) implements RecipeMessage {
+        /** The least key after this page. */
+        String next() {
+            return entries.get(entries.size() - 1).text() + '\0';
+        }
+    }
+
+    private static Optional<Stored> find(Store store, String map, String key) {
+        return store.table(Stored.class).get(Key.of(map, key));
+    }
+}

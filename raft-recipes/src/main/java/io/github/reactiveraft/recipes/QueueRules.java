@@ -1,0 +1,160 @@
+package io.github.reactiveraft.recipes;
+
+import io.github.reactiveraft.recipes.Messages.Command;
+import io.github.reactiveraft.recipes.Messages.Numeric;
+import io.github.reactiveraft.recipes.Messages.Query;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Queues in the replicated state. An item is delayed, then ready, then taken by a claim; only an acknowledgement
+ * removes it.
+ */
+final class QueueRules {
+
+    private QueueRules() {}
+
+    /**
+     * As a row, an item that is ready.
+     *
+     * @param id the index of the command that offered it
+     * @param attempts how often it was taken
+     */
+    record Item(String queue, long due, long id, long attempts, Blob value) implements Row {
+        @Override
+        public Key key() {
+            return new Key(queue, "", due, id);
+        }
+
+        @Override
+        public int valueBytes() {
+            return value.length();
+        }
+    }
+
+    record Delayed(Item item) implements Row {
+        @Override
+        public Key key() {
+            return item.key();
+        }
+
+        @Override
+        public int valueBytes() {
+            return item.valueBytes();
+        }
+
+        @Override
+        public long expiresAt() {
+            return item.due();
+        }
+
+        @Override
+        public void expired(Store store) {
+            enqueue(store, item);
+        }
+    }
+
+    record Taken(long session, long claim, Item item) implements Row {
+        @Override
+        public Key key() {
+            return Key.of(session, claim);
+        }
+
+        @Override
+        public int valueBytes() {
+            return item.valueBytes();
+        }
+    }
+
+    record NextItem(String name) implements ClaimRules.Resource {
+        NextItem {
+            Limits.checkName(name);
+        }
+
+        @Override
+        public long take(Store store, ClaimRules.Claim claim, boolean isFirst) {
+            Optional<Item> next = store.table(Item.class).first(Key.of(name));
+            if (next.isEmpty() || !isFirst) {
+                return 0;
+            }
+            Item item = next.get();
+            store.remove(item);
+            store.put(new Taken(
+                    claim.session(),
+                    claim.id(),
+                    new Item(name, item.due(), item.id(), item.attempts() + 1, item.value())));
+            return store.index();
+        }
+
+        /** The item gets its old place. */
+        @Override
+        public void giveBack(Store store, ClaimRules.Claim claim) {
+            store.table(Taken.class).remove(claim.key()).ifPresent(taken -> store.put(taken.item()));
+        }
+    }
+
+    /** Answers with the item's id. */
+    record Offer(String queue, Blob value, long delay) implements Command<Numeric> {
+        Offer {
+            Limits.checkName(queue);
+            Limits.checkMillis(delay);
+        }
+
+        @Override
+        public Numeric apply(Store store) {
+            store.requireRoom(Limits.DATA_BYTES);
+            enqueue(store, new Item(queue, store.now() + delay, store.index(), 0, value));
+            return new Numeric(store.index());
+        }
+    }
+
+    /**
+     * Ends a claim. Its item is done, or comes again after the delay. Answers with the item's id; with 0 if it is too
+     * late.
+     */
+    record Settle(SessionRules.Id session, long claim, boolean isDone, long delay) implements Command<Numeric> {
+        Settle {
+            Limits.checkMillis(delay);
+        }
+
+        @Override
+        public Numeric apply(Store store) {
+            Optional<Taken> taken = find(store, session, claim);
+            if (taken.isEmpty()) {
+                return Numeric.NONE;
+            }
+            Item item = taken.get().item();
+            store.remove(taken.get());
+            new ClaimRules.Release(session, claim).apply(store);
+            if (!isDone) {
+                enqueue(store, new Item(item.queue(), store.now() + delay, item.id(), item.attempts(), item.value()));
+            }
+            return new Numeric(item.id());
+        }
+    }
+
+    record Fetch(SessionRules.Id session, long claim) implements Query<Fetched> {
+        @Override
+        public Fetched answer(Store store) {
+            return new Fetched(
+                    find(store, session, claim).map(Taken::item).stream().toList());
+        }
+    }
+
+    /** @param items the claim's item, or none if the claim has ended */
+    record Fetched(List<Item> items) implements RecipeMessage {}
+
+    private static Optional<Taken> find(Store store, SessionRules.Id session, long claim) {
+        return ClaimRules.find(store, session, claim)
+                .flatMap(found -> store.table(Taken.class).get(found.key()));
+    }
+
+    private static void enqueue(Store store, Item item) {
+        if (item.due() > store.now()) {
+            store.put(new Delayed(item));
+        } else {
+            store.put(item);
+            ClaimRules.handOver(store, item.queue());
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.github.reactiveraft.recipes;
+
+import io.github.reactiveraft.recipes.Messages.Command;
+import io.github.reactiveraft.recipes.Messages.Numeric;
+import java.util.Optional;
+
+/**
+ * Rate limits in the replicated state, by the generic cell rate algorithm: permits cost time, and the log's time pays
+ * the debt off. A limiter without debt takes no room.
+ */
+final class RateRules {
+
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    private RateRules() {}
+
+    /** @param at the log's time at which the debt was so many nanoseconds */
+    record Debt(String name, long at, long nanos) implements Row {
+        @Override
+        public Key key() {
+            return Key.of(name);
+        }
+
+        @Override
+        public long expiresAt() {
+            return at + toMillis(nanos);
+        }
+
+        long nanosAt(long time) {
+            return time >= expiresAt() ? 0 : nanos - (time - at) * NANOS_PER_MILLI;
+        }
+    }
+
+    /**
+     * Answers with the milliseconds until the permits may be used; or with -1, and takes nothing, if that is too long.
+     *
+     * @param cost of the permits, in nanoseconds
+     * @param burst the debt that needs no waiting, in nanoseconds
+     * @param longestWait in milliseconds
+     */
+    record Reserve(String name, long cost, long burst, long longestWait) implements Command<Numeric> {
+        Reserve {
+            Limits.checkName(name);
+            Limits.check("A burst in nanoseconds", burst, 1, 2 * Limits.LONGEST_TIME.toNanos());
+            Limits.check("A cost in nanoseconds", cost, 1, burst);
+            Limits.checkMillis(longestWait);
+        }
+
+        @Override
+        public Numeric apply(Store store) {
+            Optional<Debt> old = store.table(Debt.class).get(Key.of(name));
+            long debt = cost + old.map(row -> row.nanosAt(store.now())).orElse(0L);
+            long wait = toMillis(Math.max(0, debt - burst));
+            if (wait > longestWait) {
+                return new Numeric(-1);
+            }
+            if (old.isEmpty()) {
+                store.requireRoom(Limits.DATA_BYTES);
+            }
+            store.put(new Debt(name, store.now(), debt));
+            return new Numeric(wait);
+        }
+    }
+
+    /** Rounds up. */
+    private static long toMillis(long nanos) {
+        return (nanos + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI;
+    }
+}

@@ -1,0 +1,113 @@
+package io.github.reactiveraft.recipes;
+
+import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.ReadToken;
+import io.github.reactiveraft.recipes.Messages.Command;
+import io.github.reactiveraft.recipes.Messages.Event;
+import io.github.reactiveraft.recipes.Messages.Query;
+import io.github.reactiveraft.recipes.Messages.Refused;
+import java.time.Duration;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+import reactor.util.retry.Retry;
+
+/** Sends the recipes' commands and queries, and gives their results the right type. For any thread. */
+final class RecipeClient {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RecipeClient.class);
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
+
+    private final RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client;
+    private final Scheduler timers;
+
+    RecipeClient(RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client, Scheduler timers) {
+        this.client = client;
+        this.timers = timers;
+    }
+
+    Scheduler timers() {
+        return timers;
+    }
+
+    /** Each subscription is a new command. */
+    <R extends RecipeMessage> Mono<R> submit(Supplier<? extends Command<R>> command) {
+        return Mono.defer(() -> client.submit(command.get())).map(RecipeClient::typed);
+    }
+
+    <R extends RecipeMessage> Mono<R> read(Supplier<? extends Query<R>> query) {
+        return Mono.defer(() -> client.read(query.get())).map(RecipeClient::typed);
+    }
+
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"
+    }) // The state machine returns what apply() or answer() did.
+    private static <R extends RecipeMessage> R typed(RecipeMessage result) {
+        if (result instanceof Refused refused) {
+            throw Store.refusal(refused.reason());
+        }
+        return (R) result;
+    }
+
+    /**
+     * An index that includes all that was acknowledged before. That of the last command is not enough for a watch: a
+     * member may have started from a later snapshot.
+     */
+    Mono<Long> currentIndex() {
+        return read(Messages.LastIndex::new)
+                .map(last -> ReadToken.at(last.value()))
+                .delayUntil(token -> client.read(new Messages.LastIndex(), ReadMode.local(token)))
+                .map(ReadToken::index);
+    }
+
+    Flux<Change<RecipeMessage>> watchAfter(String topic, long index) {
+        return client.watch(index + 1)
+                .filter(change -> ((Event) change.value()).topic().equals(topic));
+    }
+
+    /**
+     * The answer to a query, now and after the events of a topic. A slow subscriber skips answers.
+     *
+     * @param recheck how often to read without an event, because the watched member may be cut off
+     */
+    <R extends RecipeMessage> Flux<R> follow(String topic, Query<R> query, Duration recheck) {
+        return currentIndex()
+                .flatMapMany(
+                        index -> Flux.merge(Flux.interval(Duration.ZERO, recheck, timers), watchAfter(topic, index)))
+                .onBackpressureLatest()
+                .concatMap(cause -> read(() -> query))
+                .retryWhen(throughOutages())
+                .distinctUntilChanged()
+                .onBackpressureLatest();
+    }
+
+    /** Tries again, with pauses, for as long as the cluster may come back. Only for what may be done twice. */
+    Retry throughOutages() {
+        return Retry.backoff(Long.MAX_VALUE, FIRST_PAUSE)
+                .maxBackoff(LONGEST_PAUSE)
+                .jitter(0)
+                .scheduler(timers)
+                .transientErrors(true)
+                .filter(RecipeClient::mayPass)
+                .doBeforeRetry(
+                        signal -> LOG.debug("Trying again: {}", signal.failure().getMessage()));
+    }
+
+    static boolean mayPass(Throwable failure) {
+        return failure instanceof RaftException.ForeignPosition
+                || (failure instanceof RaftException
+                        && !(failure instanceof RaftException.Rejected)
+                        && !hasEnded(failure));
+    }
+
+    /** Whether the node or client under the recipes is gone. */
+    static boolean hasEnded(Throwable failure) {
+        return failure instanceof RaftException.Closed || failure instanceof RaftException.Fatal;
+    }
+}

@@ -1,0 +1,134 @@
+package io.github.reactiveraft.recipes;
+
+import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
+import java.time.Duration;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
+
+/**
+ * Locks, leaders, maps, queues and more, on a cluster that runs {@link RecipeMachine}. One instance is enough for a
+ * process. It has one session, which it opens with the first {@link Lease}, renews, and replaces after a loss.
+ *
+ * <p>A recipe is only a handle for a name of up to 1,024 characters: it is cheap and needs no closing. Each kind has
+ * its own names, but locks and read-write locks share theirs. All types are for any thread.
+ *
+ * <p>Each subscription to a call is a new operation, which is linearizable and runs once. Signals come on the threads
+ * of the client or the timers: call {@code publishOn} before you block. Errors are {@link RaftException}s,
+ * {@link LeaseLostException}, and {@link IllegalArgumentException} for what is beyond a limit.
+ */
+public final class Recipes {
+
+    private final RecipeClient client;
+    private final Leases leases;
+
+    private Recipes(RecipeClient client, Duration sessionTimeout) {
+        this.client = client;
+        this.leases = new Leases(client, sessionTimeout);
+    }
+
+    /** Over a node or a remote client, with a session timeout of 10 seconds. */
+    public static Recipes over(RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client) {
+        return over(client, Duration.ofSeconds(10));
+    }
+
+    /**
+     * With another session timeout.
+     *
+     * @param sessionTimeout how long the leases of a dead process last, 500 ms to 1 day. A live process keeps its
+     *     leases through an outage or a pause of up to half of it
+     */
+    public static Recipes over(
+            RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client, Duration sessionTimeout) {
+        return over(client, sessionTimeout, Schedulers.parallel());
+    }
+
+    /**
+     * With a clock and timers of your own, such as those of a simulated cluster.
+     *
+     * @param timers renews the session, and cancels guarded work when it is lost; nothing must block it
+     */
+    public static Recipes over(
+            RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client, Duration sessionTimeout, Scheduler timers) {
+        long millis =
+                Limits.millis("The session timeout", sessionTimeout, Limits.SHORTEST_SESSION, Limits.LONGEST_SESSION);
+        return new Recipes(new RecipeClient(client, timers), Duration.ofMillis(millis));
+    }
+
+    /** A lock with one holder at a time. It is the write lock of this name. */
+    public FencedLock lock(String name) {
+        return readWriteLock(name).writeLock();
+    }
+
+    /** A lock for many readers or one writer. */
+    public FencedReadWriteLock readWriteLock(String name) {
+        String lock = named("lock/", name);
+        return new FencedReadWriteLock(
+                FencedLock.reentrant(leases, lock, 1), FencedLock.reentrant(leases, lock, Integer.MAX_VALUE));
+    }
+
+    /** A semaphore. While it is in use, all clients must name the same number of permits. */
+    public FencedSemaphore semaphore(String name, int permits) {
+        return new FencedSemaphore(leases, named("semaphore/", name), permits);
+    }
+
+    /** An election among processes of the application. */
+    public LeaderLatch leaderLatch(String name) {
+        return new LeaderLatch(leases, named("latch/", name));
+    }
+
+    /** The live instances of a service. */
+    public <T> ServiceInstances<T> service(String name, Codec<T> codec) {
+        return new ServiceInstances<>(leases, named("service/", name), codec);
+    }
+
+    /** One value, absent at first. */
+    public <T> AtomicValue<T> atomicValue(String name, Codec<T> codec) {
+        return new AtomicValue<>(new ReplicatedMap<>(client, named("value/", name), codec));
+    }
+
+    /** A counter, 0 at first. */
+    public AtomicCounter counter(String name) {
+        return new AtomicCounter(client, named("counter/", name));
+    }
+
+    /** Unique numbers, from 1. */
+    public IdRanges ids(String name) {
+        return new IdRanges(new AtomicCounter(client, named("ids/", name)));
+    }
+
+    /** A sorted map with versions, expiry and watches. */
+    public <V> ReplicatedMap<V> map(String name, Codec<V> codec) {
+        return new ReplicatedMap<>(client, named("map/", name), codec);
+    }
+
+    /** A queue that delivers each item at least once, and not before its time. */
+    public <T> DelayedQueue<T> queue(String name, Codec<T> codec) {
+        return new DelayedQueue<>(client, leases, named("queue/", name), codec);
+    }
+
+    /**
+     * A token bucket that holds so many permits, and is filled evenly with as many in each period.
+     *
+     * @param permits from 1, and at most one for each nanosecond
+     * @param period 1 ms to 3,650 days
+     */
+    public RateLimiter rateLimiter(String name, long permits, Duration period) {
+        return new RateLimiter(client, named("rate/", name), permits, period);
+    }
+
+    /**
+     * Cancels guarded work, and then gives all leases back. Who waits for a lease, now or later, gets
+     * {@link RaftException.Closed}. The node or client stays open: close it afterwards.
+     */
+    public Mono<Void> close() {
+        return leases.close();
+    }
+
+    private static String named(String kind, String name) {
+        Limits.checkText(name);
+        return kind + name;
+    }
+}

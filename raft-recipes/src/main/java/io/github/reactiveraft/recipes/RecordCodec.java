@@ -1,0 +1,170 @@
+package io.github.reactiveraft.recipes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.github.reactiveraft.api.Codec;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Encodes a record as one byte for its type, then its components in order, big-endian. A component is a {@code long},
+ * an {@code int}, a {@code boolean} or another record; or a string in UTF-8, a {@link Blob} or a list, each after an
+ * {@code int} with its length. No record may contain its own type, so nesting is bounded. For any thread.
+ */
+final class RecordCodec {
+
+    private static final int FIRST_BYTES = 96;
+    private static final int CHUNK_BYTES = 64 << 10;
+
+    private final Map<Integer, Layout> byNumber = new HashMap<>();
+    private final Map<Class<?>, Layout> byType = new HashMap<>();
+
+    private record Layout(int number, Constructor<?> constructor, List<RecordComponent> components) {}
+
+    RecordCodec(List<Map.Entry<Integer, Class<? extends Record>>> numbered) {
+        for (Map.Entry<Integer, Class<? extends Record>> entry : numbered) {
+            Class<?> type = entry.getValue();
+            Constructor<?>[] constructors = type.getDeclaredConstructors();
+            Layout layout = new Layout(entry.getKey(), constructors[0], List.of(type.getRecordComponents()));
+            if (constructors.length > 1 || byNumber.put(entry.getKey(), layout) != null) {
+                throw new IllegalArgumentException(type + " needs a number of its own, and only one constructor");
+            }
+            byType.put(type, layout);
+        }
+    }
+
+    /** A codec that decodes only messages of this kind. */
+    Codec<RecipeMessage> of(Class<? extends RecipeMessage> kind) {
+        return Codec.of(this::encode, bytes -> {
+            ByteBuffer in = bytes.slice();
+            RecipeMessage message = read(in, kind);
+            if (in.hasRemaining()) {
+                throw new IllegalArgumentException(in.remaining() + " bytes follow the end of the message");
+            }
+            return message;
+        });
+    }
+
+    private Layout layoutOf(Class<?> type) {
+        Layout layout = byType.get(type);
+        if (layout == null) {
+            throw new IllegalArgumentException(type.getName() + " is not part of the recipes' schema");
+        }
+        return layout;
+    }
+
+    byte[] encode(Object record) {
+        ByteBuffer out = write(ByteBuffer.allocate(FIRST_BYTES), record);
+        return Arrays.copyOf(out.array(), out.position());
+    }
+
+    /** Encodes the next records, one after the other, into a chunk of about 64 KiB. */
+    ByteBuffer encodeSome(Iterator<?> records) {
+        ByteBuffer out = ByteBuffer.allocate(FIRST_BYTES);
+        while (records.hasNext() && out.position() < CHUNK_BYTES) {
+            out = write(out, records.next());
+        }
+        return out.flip();
+    }
+
+    /** Returns the buffer to go on with, which is another one if it had to grow. */
+    private ByteBuffer write(ByteBuffer buffer, Object value) {
+        ByteBuffer out = withRoom(buffer, Long.BYTES);
+        if (value instanceof Long number) {
+            return out.putLong(number);
+        } else if (value instanceof Integer number) {
+            return out.putInt(number);
+        } else if (value instanceof Boolean flag) {
+            return out.put((byte) (flag ? 1 : 0));
+        } else if (value instanceof String text) {
+            byte[] bytes = text.getBytes(UTF_8);
+            return withRoom(out.putInt(bytes.length), bytes.length).put(bytes);
+        } else if (value instanceof Blob blob) {
+            return withRoom(out.putInt(blob.length()), blob.length()).put(blob.buffer());
+        } else if (value instanceof List<?> list) {
+            out.putInt(list.size());
+            for (Object element : list) {
+                out = write(out, element);
+            }
+            return out;
+        }
+        Layout layout = layoutOf(value.getClass());
+        out.put((byte) layout.number());
+        for (RecordComponent component : layout.components()) {
+            try {
+                out = write(out, component.getAccessor().invoke(value));
+            } catch (ReflectiveOperationException bug) {
+                throw new IllegalStateException("Cannot read " + component, bug);
+            }
+        }
+        return out;
+    }
+
+    private static ByteBuffer withRoom(ByteBuffer out, int needed) {
+        return out.remaining() >= needed
+                ? out
+                : ByteBuffer.allocate(2 * out.capacity() + needed).put(out.flip());
+    }
+
+    /** Reads the next record; throws {@link IllegalArgumentException} if it is malformed or of another kind. */
+    <T> T read(ByteBuffer in, Class<T> kind) {
+        try {
+            int number = Byte.toUnsignedInt(in.get());
+            Layout layout = byNumber.get(number);
+            if (layout == null || !kind.isAssignableFrom(layout.constructor().getDeclaringClass())) {
+                throw new IllegalArgumentException("Type " + number + " is no " + kind.getSimpleName()
+                        + " of these recipes: it comes from another state machine or a newer release");
+            }
+            Object[] values = new Object[layout.components().size()];
+            Arrays.setAll(values, i -> readValue(in, layout.components().get(i).getGenericType()));
+            return kind.cast(layout.constructor().newInstance(values));
+        } catch (BufferUnderflowException cut) {
+            throw new IllegalArgumentException("The message ends too early", cut);
+        } catch (InvocationTargetException invalid) {
+            throw new IllegalArgumentException(invalid.getTargetException().getMessage(), invalid);
+        } catch (ReflectiveOperationException bug) {
+            throw new IllegalStateException("Cannot create a " + kind.getSimpleName(), bug);
+        }
+    }
+
+    private Object readValue(ByteBuffer in, Type type) {
+        if (type.equals(long.class)) {
+            return in.getLong();
+        } else if (type.equals(int.class)) {
+            return in.getInt();
+        } else if (type.equals(boolean.class)) {
+            return in.get() != 0;
+        } else if (type.equals(String.class)) {
+            return Codec.utf8().decode(ByteBuffer.wrap(readBytes(in)));
+        } else if (type.equals(Blob.class)) {
+            return new Blob(readBytes(in));
+        } else if (type instanceof ParameterizedType list) {
+            Object[] elements = new Object[readLength(in)];
+            Arrays.setAll(elements, i -> readValue(in, list.getActualTypeArguments()[0]));
+            return List.of(elements);
+        }
+        return read(in, (Class<?>) type);
+    }
+
+    private static byte[] readBytes(ByteBuffer in) {
+        byte[] bytes = new byte[readLength(in)];
+        in.get(bytes);
+        return bytes;
+    }
+
+    private static int readLength(ByteBuffer in) {
+        int length = in.getInt();
+        Limits.check("A length in the message", length, 0, in.remaining());
+        return length;
+    }
+}

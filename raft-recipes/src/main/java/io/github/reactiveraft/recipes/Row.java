@@ -1,0 +1,22 @@
+package io.github.reactiveraft.recipes;
+
+/** A piece of the replicated state: an immutable record that is listed in {@link Schema}. Each type has a table. */
+interface Row {
+
+    long NEVER = Long.MAX_VALUE;
+
+    Key key();
+
+    /** The size of what it holds beside its key, if that varies. */
+    default int valueBytes() {
+        return 0;
+    }
+
+    /** The log's time, in milliseconds, at which the store removes this row. */
+    default long expiresAt() {
+        return NEVER;
+    }
+
+    /** Called after the store has removed this row because of its time. */
+    default void expired(Store store) {}
+}

@@ -1,0 +1,60 @@
+package io.github.reactiveraft.recipes;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The numbers of all records, in the log, in snapshots and on the wire. A released record keeps its number and its
+ * components for ever. A new command needs a new command version in {@link RecipeMachine}.
+ */
+final class Schema {
+
+    static final List<Map.Entry<Integer, Class<? extends Record>>> TYPES = List.of(
+            Map.entry(1, Store.Position.class),
+            Map.entry(2, Messages.Numeric.class),
+            Map.entry(3, Messages.Refused.class),
+            Map.entry(4, Messages.Tick.class),
+            Map.entry(5, Messages.LastIndex.class),
+            Map.entry(10, SessionRules.Live.class),
+            Map.entry(11, SessionRules.Id.class),
+            Map.entry(12, SessionRules.Open.class),
+            Map.entry(13, SessionRules.Renew.class),
+            Map.entry(14, SessionRules.Renewed.class),
+            Map.entry(15, SessionRules.Close.class),
+            Map.entry(20, ClaimRules.Claim.class),
+            Map.entry(21, ClaimRules.Waiter.class),
+            Map.entry(22, ClaimRules.Granted.class),
+            Map.entry(23, ClaimRules.Acquire.class),
+            Map.entry(24, ClaimRules.Release.class),
+            Map.entry(30, PermitRules.Permits.class),
+            Map.entry(31, PermitRules.Usage.class),
+            Map.entry(32, PermitRules.Holder.class),
+            Map.entry(33, PermitRules.HoldersChanged.class),
+            Map.entry(34, PermitRules.ListHolders.class),
+            Map.entry(35, PermitRules.Notes.class),
+            Map.entry(40, MapRules.Stored.class),
+            Map.entry(41, MapRules.Removed.class),
+            Map.entry(42, MapRules.Put.class),
+            Map.entry(43, MapRules.PutIfEqual.class),
+            Map.entry(44, MapRules.Remove.class),
+            Map.entry(45, MapRules.Get.class),
+            Map.entry(46, MapRules.Scan.class),
+            Map.entry(47, MapRules.Page.class),
+            Map.entry(50, CounterRules.Count.class),
+            Map.entry(51, CounterRules.Add.class),
+            Map.entry(52, CounterRules.Get.class),
+            Map.entry(60, RateRules.Debt.class),
+            Map.entry(61, RateRules.Reserve.class),
+            Map.entry(70, QueueRules.Item.class),
+            Map.entry(71, QueueRules.Delayed.class),
+            Map.entry(72, QueueRules.Taken.class),
+            Map.entry(73, QueueRules.NextItem.class),
+            Map.entry(74, QueueRules.Offer.class),
+            Map.entry(75, QueueRules.Settle.class),
+            Map.entry(76, QueueRules.Fetch.class),
+            Map.entry(77, QueueRules.Fetched.class));
+
+    static final RecordCodec CODEC = new RecordCodec(TYPES);
+
+    private Schema() {}
+}

@@ -1,0 +1,49 @@
+package io.github.reactiveraft.recipes;
+
+import io.github.reactiveraft.api.Codec;
+import java.util.List;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * The live instances of a service. One whose process dies is gone after its session timeout.
+ *
+ * @param <T> what an instance says about itself, such as its address; up to 4 KiB
+ */
+public final class ServiceInstances<T> {
+
+    /** So that their list fits into one answer. */
+    private static final int MOST_INSTANCES = 2_048;
+
+    private final Leases leases;
+    private final String name;
+    private final Codec<T> codec;
+
+    ServiceInstances(Leases leases, String name, Codec<T> codec) {
+        this.leases = leases;
+        this.name = name;
+        this.codec = codec;
+    }
+
+    /**
+     * Lists the instance until the subscriber cancels, and again after a lost session. If 2,048 are listed, it waits
+     * until one leaves.
+     *
+     * @return a lease for each time that it was listed; never completes
+     */
+    public Flux<Lease> register(T instance) {
+        return Flux.defer(() -> leases.keep(
+                PermitRules.Permits.listed(name, MOST_INSTANCES, Blob.of(codec, instance)),
+                lease -> Flux.<Lease>never().startWith(lease)));
+    }
+
+    /** The instances at present, the oldest first. */
+    public Mono<List<T>> list() {
+        return leases.holders(name).map(notes -> notes.decode(codec));
+    }
+
+    /** The instances now and after changes, also through outages. Changes in quick succession may come as one. */
+    public Flux<List<T>> watch() {
+        return leases.followHolders(name).map(notes -> notes.decode(codec));
+    }
+}

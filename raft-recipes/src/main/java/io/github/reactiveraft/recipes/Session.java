@@ -1,0 +1,203 @@
+package io.github.reactiveraft.recipes;
+
+import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.RaftException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * One session as its client sees it: renews it, learns of its grants, and ends its leases when it cannot be trusted any
+ * more. For any thread; it signals to nobody while it holds its lock.
+ */
+final class Session {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Session.class);
+    private static final int RENEWALS_PER_TIMEOUT = 6;
+
+    private final RecipeClient client;
+    private final SessionRules.Id id;
+    private final Duration timeout;
+    private final SessionDeadline deadline;
+    private final Disposable.Composite upkeep = Disposables.composite();
+
+    /** Those that wait or hold, oldest first. Any other claim of this session is left over, and is released. */
+    private final Map<Long, Lease> leases = new LinkedHashMap<>();
+
+    private long lastClaim;
+
+    private Session(RecipeClient client, SessionRules.Id id, Duration timeout, SessionDeadline deadline) {
+        this.client = client;
+        this.id = id;
+        this.timeout = timeout;
+        this.deadline = deadline;
+    }
+
+    /** The caller must {@link #start} the result. */
+    static Mono<Session> open(RecipeClient client, Duration timeout) {
+        return Mono.fromSupplier(() -> SessionDeadline.Moment.now(client.timers()))
+                .flatMap(sent -> client.submit(() -> new SessionRules.Open(timeout.toMillis()))
+                        .map(id ->
+                                new Session(client, id, timeout, new SessionDeadline(client.timers(), timeout, sent))));
+    }
+
+    void start() {
+        upkeep.add(
+                Flux.merge(lapse(), renewals(), grants()).subscribe(never -> {}, failure -> lose(failure.toString())));
+    }
+
+    SessionRules.Id id() {
+        return id;
+    }
+
+    boolean isLive() {
+        return !deadline.remaining().isZero();
+    }
+
+    private Mono<Void> lapse() {
+        return Mono.defer(() -> Mono.delay(deadline.remaining(), client.timers()))
+                .repeat(this::isLive)
+                .then(Mono.fromRunnable(() -> lose(
+                        "no renewal was answered in time; the cluster is out of reach, or this process stood still")));
+    }
+
+    /** They overlap, so that one that hangs does not hold up the next. */
+    private Mono<Void> renewals() {
+        return Flux.interval(timeout.dividedBy(RENEWALS_PER_TIMEOUT), client.timers())
+                .onBackpressureDrop()
+                .flatMap(tick -> renew().take(timeout, client.timers())
+                        .doOnError(
+                                failure -> LOG.debug("session={} is not renewed: {}", id.index(), failure.getMessage()))
+                        .onErrorComplete(RecipeClient::mayPass))
+                .then();
+    }
+
+    /** The fast way to learn of a grant. After a gap, a renewal tells what was missed. */
+    private Mono<Void> grants() {
+        Function<Long, Flux<Change<RecipeMessage>>> watch =
+                index -> client.watchAfter(ClaimRules.Granted.topicOf(id.index()), index);
+        return watch.apply(id.index())
+                .onErrorResume(
+                        RecipeClient::mayPass, gap -> renew().flatMapMany(watch).retryWhen(client.throughOutages()))
+                .doOnNext(change -> granted((ClaimRules.Granted) change.value()))
+                .then();
+    }
+
+    /** Returns the index up to which all grants are known. */
+    private Mono<Long> renew() {
+        return Mono.defer(() -> {
+            if (!isLive()) {
+                lose("this process stood still, or its wall clock was set forward");
+                return Mono.empty();
+            }
+            SessionDeadline.Moment sent = SessionDeadline.Moment.now(client.timers());
+            List<Lease> held = leases().stream().filter(Lease::isHeld).toList();
+            return client.submit(() -> new SessionRules.Renew(id))
+                    .doOnNext(answer -> renewed(sent, held, answer))
+                    .map(SessionRules.Renewed::index);
+        });
+    }
+
+    private void renewed(SessionDeadline.Moment sent, List<Lease> heldBefore, SessionRules.Renewed answer) {
+        Set<Long> confirmed =
+                answer.held().stream().map(ClaimRules.Granted::claim).collect(Collectors.toSet());
+        if (!answer.isLive()) {
+            lose("the cluster has ended it");
+        } else if (heldBefore.stream().anyMatch(lease -> !confirmed.contains(lease.claim()) && lease.isHeld())) {
+            lose("the cluster was restored to an older state");
+        } else {
+            deadline.renewed(sent);
+            answer.held().forEach(this::granted);
+        }
+    }
+
+    private void granted(ClaimRules.Granted grant) {
+        Lease lease;
+        synchronized (this) {
+            lease = leases.get(grant.claim());
+        }
+        if (lease == null) {
+            release(grant.claim()).subscribe();
+        } else {
+            lease.grant(grant.token());
+        }
+    }
+
+    /** A lease that is not asked for yet. It must be released in any case. */
+    synchronized Lease newLease(ClaimRules.Resource resource) {
+        if (leases.size() >= Limits.CLAIMS_PER_SESSION) {
+            throw new RaftException.Overloaded(
+                    leases.size() + " leases are held or awaited by these recipes: release some first");
+        }
+        Lease lease = new Lease(this, ++lastClaim, resource);
+        leases.put(lastClaim, lease);
+        return lease;
+    }
+
+    /** Asks the cluster, and completes when it has answered. May be done twice. */
+    Mono<Void> request(Lease lease, boolean waits) {
+        return client.submit(() -> new ClaimRules.Acquire(id, lease.claim(), lease.resource(), waits))
+                .doOnNext(answer -> {
+                    if (answer.equals(ClaimRules.Acquire.NO_SESSION)) {
+                        lose("the cluster has ended it");
+                    } else if (answer.value() > 0) {
+                        lease.grant(answer.value());
+                    }
+                })
+                .then();
+    }
+
+    synchronized void forget(long claim) {
+        leases.remove(claim);
+    }
+
+    /** Tries for as long as the session lasts, and never fails. */
+    Mono<Void> release(long claim) {
+        forget(claim);
+        return orByExpiry(
+                Mono.defer(() -> isLive() ? client.submit(() -> new ClaimRules.Release(id, claim)) : Mono.empty())
+                        .retryWhen(client.throughOutages()));
+    }
+
+    /** Ends the leases here first, then in the cluster. */
+    Mono<Void> close() {
+        end();
+        return orByExpiry(client.submit(() -> new SessionRules.Close(id)));
+    }
+
+    private Mono<Void> orByExpiry(Mono<?> release) {
+        return release.doOnError(failure ->
+                        LOG.debug("session={} leaves a release to its expiry: {}", id.index(), failure.getMessage()))
+                .onErrorComplete(RaftException.class)
+                .then();
+    }
+
+    /** The cluster is not told. It waits out the timeout, which gives cancelled work time to stop. */
+    private void lose(String cause) {
+        if (!upkeep.isDisposed()) {
+            int count = leases().size();
+            end();
+            LOG.warn("session={} leases={} is lost: {}", id.index(), count, cause);
+        }
+    }
+
+    private void end() {
+        deadline.end();
+        upkeep.dispose();
+        leases().forEach(Lease::end);
+    }
+
+    private synchronized List<Lease> leases() {
+        return List.copyOf(leases.values());
+    }
+}

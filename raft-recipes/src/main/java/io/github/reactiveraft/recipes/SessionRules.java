@@ -1,0 +1,112 @@
+package io.github.reactiveraft.recipes;
+
+import io.github.reactiveraft.recipes.Messages.Command;
+import io.github.reactiveraft.recipes.Messages.Numeric;
+import java.util.List;
+import java.util.Optional;
+
+/** Sessions in the replicated state. One that is not renewed in time ends for good, and all its claims with it. */
+final class SessionRules {
+
+    private SessionRules() {}
+
+    /** How long a client trusts its session after it has sent a renewal. */
+    static long trusted(long timeout) {
+        return timeout * 2 / 3;
+    }
+
+    /** What a new leader leaves each session at least. More than a client trusts, because clocks differ in speed. */
+    private static long grace(long timeout) {
+        return timeout * 3 / 4;
+    }
+
+    /**
+     * @param id the index of the command that opened it
+     * @param term of that command; after a forced recovery, an index alone may come again
+     */
+    record Live(long id, long term, long timeout, long expiresAt) implements Row {
+        @Override
+        public Key key() {
+            return Key.of(id, 0);
+        }
+
+        @Override
+        public void expired(Store store) {
+            ClaimRules.releaseAll(store, id);
+        }
+
+        Live until(long time) {
+            return new Live(id, term, timeout, Math.max(expiresAt, time));
+        }
+    }
+
+    /**
+     * Ends all sessions whose time has come. The log's time may jump ahead with a new leader, for example one that was
+     * started with a wrong clock. So a session ends only by time that a single leader has measured.
+     */
+    static void expire(Store store, boolean isNewLeader) {
+        Table<Live> sessions = store.table(Live.class);
+        if (isNewLeader) {
+            List.copyOf(sessions.all())
+                    .forEach(session -> sessions.put(session.until(store.now() + grace(session.timeout()))));
+        }
+        sessions.expire(store, Integer.MAX_VALUE);
+    }
+
+    /** Empty also for a session that the present command is about to end. */
+    static Optional<Live> find(Store store, long id) {
+        return store.table(Live.class).get(Key.of(id, 0)).filter(session -> session.expiresAt() > store.now());
+    }
+
+    /** How a client names its session. */
+    record Id(long index, long term) implements RecipeMessage {
+        Optional<Live> in(Store store) {
+            return find(store, index).filter(session -> session.term() == term);
+        }
+    }
+
+    record Open(long timeout) implements Command<Id> {
+        Open {
+            Limits.check(
+                    "A session's timeout",
+                    timeout,
+                    Limits.SHORTEST_SESSION.toMillis(),
+                    Limits.LONGEST_SESSION.toMillis());
+        }
+
+        @Override
+        public Id apply(Store store) {
+            store.requireRoom(Limits.STATE_BYTES);
+            store.put(new Live(store.index(), store.position().term(), timeout, store.now() + timeout));
+            return new Id(store.index(), store.position().term());
+        }
+    }
+
+    record Renew(Id session) implements Command<Renewed> {
+        @Override
+        public Renewed apply(Store store) {
+            Optional<Live> live = session.in(store);
+            if (live.isEmpty()) {
+                return new Renewed(false, store.index(), List.of());
+            }
+            store.put(live.get().until(store.now() + live.get().timeout()));
+            return new Renewed(true, store.index(), ClaimRules.heldBy(store, session.index()));
+        }
+    }
+
+    /**
+     * @param held all that the session holds, so that its client finds grants it has missed and releases that got lost
+     */
+    record Renewed(boolean isLive, long index, List<ClaimRules.Granted> held) implements RecipeMessage {}
+
+    record Close(Id session) implements Command<Numeric> {
+        @Override
+        public Numeric apply(Store store) {
+            session.in(store).ifPresent(live -> {
+                store.remove(live);
+                live.expired(store);
+            });
+            return Numeric.NONE;
+        }
+    }
+}

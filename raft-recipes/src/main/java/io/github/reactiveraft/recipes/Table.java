@@ -1,0 +1,95 @@
+package io.github.reactiveraft.recipes;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The rows of one type, by key and by expiry. Each change takes logarithmic time. */
+final class Table<R extends Row> {
+
+    /** About what a row takes on the heap, without its texts and values. */
+    private static final int ROW_BYTES = 256;
+
+    private static final Comparator<Row> BY_EXPIRY =
+            Comparator.comparingLong(Row::expiresAt).thenComparing(Row::key);
+
+    private final NavigableMap<Key, R> rows = new TreeMap<>();
+    private final NavigableSet<R> expiring = new TreeSet<>(BY_EXPIRY);
+    private long byteCount;
+
+    Optional<R> get(Key key) {
+        return Optional.ofNullable(rows.get(key));
+    }
+
+    /** The first row from this key on that has the same name and text. */
+    Optional<R> first(Key from) {
+        return Optional.ofNullable(rows.ceilingEntry(from))
+                .filter(entry -> entry.getKey().name().equals(from.name())
+                        && entry.getKey().text().equals(from.text()))
+                .map(Map.Entry::getValue);
+    }
+
+    /** A view of the rows from this key on that have the same name. */
+    Collection<R> named(Key from) {
+        return between(from, Key.of(from.name() + '\0'));
+    }
+
+    /** A view of the rows from one key up to, but without, another. */
+    Collection<R> between(Key from, Key to) {
+        return rows.subMap(from, to).values();
+    }
+
+    /** A view of all rows. */
+    Collection<R> all() {
+        return rows.values();
+    }
+
+    void put(R row) {
+        Key key = row.key();
+        forget(key, rows.put(key, row));
+        byteCount += bytes(key, row);
+        if (row.expiresAt() != Row.NEVER) {
+            expiring.add(row);
+        }
+    }
+
+    Optional<R> remove(Key key) {
+        R row = rows.remove(key);
+        forget(key, row);
+        return Optional.ofNullable(row);
+    }
+
+    private void forget(Key key, @Nullable R row) {
+        if (row != null) {
+            byteCount -= bytes(key, row);
+            expiring.remove(row);
+        }
+    }
+
+    static long bytes(Key key, Row row) {
+        return ROW_BYTES + 2L * (key.name().length() + key.text().length()) + row.valueBytes();
+    }
+
+    long byteCount() {
+        return byteCount;
+    }
+
+    long nextExpiry() {
+        return expiring.isEmpty() ? Row.NEVER : expiring.first().expiresAt();
+    }
+
+    /** Removes up to so many rows whose time has come, the oldest first. */
+    void expire(Store store, int most) {
+        for (int count = 0; count < most && nextExpiry() <= store.now(); count++) {
+            R row = expiring.first();
+            remove(row.key());
+            row.expired(store);
+        }
+    }
+}

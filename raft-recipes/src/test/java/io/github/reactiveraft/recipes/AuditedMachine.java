@@ -1,0 +1,73 @@
+package io.github.reactiveraft.recipes;
+
+import io.github.reactiveraft.api.ApplyContext;
+import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.Wakeup;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.reactivestreams.Publisher;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Runs the recipes, and reports what each command did. */
+final class AuditedMachine implements StateMachine<RecipeMessage, RecipeMessage, RecipeMessage> {
+
+    private final RecipeMachine machine = new RecipeMachine();
+    private final Consumer<LogAudit.Entry> log;
+
+    AuditedMachine(Consumer<LogAudit.Entry> log) {
+        this.log = log;
+    }
+
+    @Override
+    public RecipeMessage apply(RecipeMessage command, ApplyContext<RecipeMessage> context) {
+        LogEntryContext seen =
+                new LogEntryContext(context.index(), context.term(), context.timestamp(), new ArrayList<>());
+        RecipeMessage result = machine.apply(command, seen);
+        seen.changes().forEach(context::emit);
+        log.accept(new LogAudit.Entry(command, result, seen));
+        return result;
+    }
+
+    @Override
+    public RecipeMessage query(RecipeMessage query) {
+        return machine.query(query);
+    }
+
+    @Override
+    public Optional<Wakeup<RecipeMessage>> nextWakeup() {
+        return machine.nextWakeup();
+    }
+
+    public String topicOf(RecipeMessage change) {
+        return machine.topicOf(change);
+    }
+
+    @Override
+    public Publisher<ByteBuffer> snapshot() {
+        return machine.snapshot();
+    }
+
+    @Override
+    public Mono<Void> restore(Flux<ByteBuffer> chunks) {
+        return machine.restore(chunks);
+    }
+
+    @Override
+    public Codec<RecipeMessage> commandCodec() {
+        return machine.commandCodec();
+    }
+
+    @Override
+    public Codec<RecipeMessage> queryCodec() {
+        return machine.queryCodec();
+    }
+
+    @Override
+    public Codec<RecipeMessage> resultCodec() {
+        return machine.resultCodec();
+    }
+}

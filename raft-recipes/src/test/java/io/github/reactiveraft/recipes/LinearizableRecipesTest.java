@@ -1,0 +1,254 @@
+package io.github.reactiveraft.recipes;
+
+import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.SnapshotPolicy;
+import io.github.reactiveraft.test.RaftCluster;
+import io.github.reactiveraft.test.RaftClusters;
+import io.github.reactiveraft.test.Seeds;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.test.StepVerifier;
+
+/**
+ * Each recipe beside a sequential model of it, over crashes, partitions and pauses. {@link ExclusionTest} covers
+ * expiry.
+ */
+class LinearizableRecipesTest {
+
+    private static final String NOTHING = RecipeHistory.NOTHING;
+
+    private final List<RecipeHistory<?>> histories = new ArrayList<>();
+    private RaftCluster<RecipeMessage, RecipeMessage, RecipeMessage> cluster;
+    private RandomGenerator random;
+    private long lastNumber;
+
+    /** A few calls; the number is unique. */
+    private interface Round extends BiFunction<Recipes, Long, Mono<?>> {}
+
+    @BeforeEach
+    void start(RaftClusters clusters) {
+        cluster = clusters.simulated(
+                RecipeMachine::new, spec -> spec.snapshots(new SnapshotPolicy(200, Long.MAX_VALUE, 10)));
+        random = new SplittableRandom(cluster.seed());
+    }
+
+    @Seeds(2)
+    void everyRecipeIsLinearizable() {
+        List<Round> rounds = List.of(
+                permits("lock", 1, List.of(1), (recipes, count) -> recipes.lock("a")),
+                permits(
+                        "read-write lock",
+                        9,
+                        List.of(1, 1, 9),
+                        (recipes, count) ->
+                                count == 1 ? recipes.readWriteLock("b").readLock() : recipes.lock("b")),
+                permits("semaphore", 3, List.of(1, 2), (recipes, count) -> recipes.semaphore("c", 3)
+                        .permits(count)),
+                latch(),
+                service(),
+                value(),
+                map(),
+                counter(),
+                ids(),
+                queue(),
+                rateLimiter());
+        Mono<Long> calm = Mono.delay(Duration.ofSeconds(4), cluster.scheduler());
+        Flux<Void> all = Flux.just("a", "b", "c")
+                .map(name -> new Application(cluster, name, Duration.ofMinutes(2)))
+                .flatMap(application -> Mono.when(
+                        calm.then(application.faults(random, Duration.ofSeconds(2), cluster.scheduler())),
+                        Flux.fromIterable(rounds).flatMap(round -> aWhile().flatMap(
+                                        waited -> round.apply(application.recipes, ++lastNumber))
+                                .onErrorComplete(RecipeClient::mayPass)
+                                .repeat())));
+
+        StepVerifier.create(cluster.drive(all.takeUntilOther(calm.then(cluster.chaos(Duration.ofSeconds(20))))))
+                .verifyComplete();
+
+        histories.forEach(RecipeHistory::check);
+    }
+
+    @Tag("sweep")
+    @Seeds(300)
+    void withManySeeds() {
+        everyRecipeIsLinearizable();
+    }
+
+    private Round permits(
+            String recipe, int capacity, List<Integer> counts, BiFunction<Recipes, Integer, FencedLock> lock) {
+        RecipeHistory<List<Long>> history = history(recipe, List.of());
+        return (recipes, id) -> {
+            int count = counts.get(random.nextInt(counts.size()));
+            Predicate<List<Long>> fits = taken -> taken.size() + count <= capacity;
+            List<Lease> got = new ArrayList<>();
+            return history.write(
+                            "acquire " + id,
+                            lock.apply(recipes, count)
+                                    .tryAcquire()
+                                    .doOnNext(got::add)
+                                    .hasElement(),
+                            fits::test,
+                            taken -> fits.test(taken) ? plus(taken, id, count) : taken)
+                    .doOnError(failure -> history.begin("withdraw " + id, taken -> NOTHING, taken -> minus(taken, id)))
+                    .filter(isGranted -> isGranted)
+                    .delayUntil(granted -> aWhile())
+                    .flatMap(granted -> history.write(
+                            "release " + id, got.get(0).release(), taken -> NOTHING, taken -> minus(taken, id)));
+        };
+    }
+
+    private Round latch() {
+        RecipeHistory<String> history = history("leader latch", NOTHING);
+        return (recipes, id) -> {
+            LeaderLatch latch = recipes.leaderLatch("d");
+            Consumer<Object> elected =
+                    history.begin("lead " + id, NOTHING::equals, leader -> leader.equals(NOTHING) ? "c" + id : leader);
+            return latch.lead("c" + id, lease -> {
+                        elected.accept(true);
+                        return aWhile().map(
+                                        led -> history.begin("resign " + id, ("c" + id)::equals, leader -> NOTHING));
+                    })
+                    .single()
+                    .doOnNext(resigned -> resigned.accept(true))
+                    .then(history.read(latch.leader(), leader -> leader));
+        };
+    }
+
+    private Round service() {
+        RecipeHistory<List<Long>> history = history("service", List.of());
+        return (recipes, id) -> {
+            ServiceInstances<Long> service = recipes.service("e", Codec.int64());
+            Consumer<Object> listed = history.begin("register " + id, all -> true, all -> plus(all, id, 1));
+            return service.register(id)
+                    .doOnNext(lease -> listed.accept(true))
+                    .concatMap(lease -> history.read(service.list(), all -> all)
+                            .onErrorComplete(RecipeClient::mayPass)
+                            .then(aWhile()))
+                    .map(waited -> history.begin("leave " + id, all -> true, all -> minus(all, id)))
+                    .next()
+                    .delayUntil(left -> service.watch().takeUntil(all -> !all.contains(id)))
+                    .doOnNext(left -> left.accept(true));
+        };
+    }
+
+    private Round value() {
+        RecipeHistory<Object> history = history("atomic value", NOTHING);
+        return (recipes, id) -> {
+            AtomicValue<Long> value = recipes.atomicValue("f", Codec.int64());
+            return random.nextInt(3) == 0
+                    ? history.write("set " + id, value.set(id), now -> NOTHING, now -> id)
+                    : history.read(value.get(), now -> now)
+                            .delayUntil(old -> aWhile())
+                            .flatMap(old -> history.write(
+                                    old + " to " + id,
+                                    value.compareAndSet(old, id),
+                                    old::equals,
+                                    now -> old.equals(now) ? id : now));
+        };
+    }
+
+    private Round map() {
+        RecipeHistory<Object> history = history("map", NOTHING);
+        return (recipes, id) -> {
+            ReplicatedMap<Long> map = recipes.map("g", Codec.int64());
+            Mono<Versioned<Long>> read = map.get("k").cache();
+            return switch (random.nextInt(3)) {
+                case 0 ->
+                    history.write(
+                            "add " + id,
+                            map.putIfAbsent("k", id).hasElement(),
+                            NOTHING::equals,
+                            now -> now.equals(NOTHING) ? id : now);
+                case 1 -> history.write("remove", map.remove("k"), now -> !now.equals(NOTHING), now -> NOTHING);
+                default ->
+                    history.read(read.map(Versioned::value), now -> now)
+                            .then(aWhile())
+                            .then(read)
+                            .flatMap(old -> history.write(
+                                    old + " to " + id,
+                                    map.replace("k", old.version(), id).hasElement(),
+                                    old.value()::equals,
+                                    now -> old.value().equals(now) ? id : now));
+            };
+        };
+    }
+
+    private Round counter() {
+        RecipeHistory<Long> history = history("counter", 0L);
+        return (recipes, id) -> history.write(
+                        "add " + id, recipes.counter("h").add(id), sum -> sum + id, sum -> sum + id)
+                .then(history.read(recipes.counter("h").get(), sum -> sum));
+    }
+
+    private Round ids() {
+        RecipeHistory<Long> history = history("id ranges", 0L);
+        return (recipes, count) -> history.write(
+                "reserve " + count,
+                recipes.ids("i").reserve(count),
+                last -> new IdRanges.Range(last + 1, last + count),
+                last -> last + count);
+    }
+
+    /** The handler never ends, so no item comes back, and each must be the oldest that was left. */
+    private Round queue() {
+        RecipeHistory<List<Long>> history = history("queue", List.of());
+        return (recipes, id) -> {
+            DelayedQueue<Long> queue = recipes.queue("j", Codec.int64());
+            Mono<Long> take = Mono.create(sink -> queue.consume(Duration.ZERO, item -> {
+                        sink.success(item.value());
+                        return Mono.never();
+                    })
+                    .subscribe());
+            return history.write("offer " + id, queue.offer(id).then(), items -> NOTHING, items -> plus(items, id, 1))
+                    .then(aWhile())
+                    .then(history.write(
+                            "take", take, items -> items.isEmpty() ? NOTHING : items.get(0), items -> items.stream()
+                                    .skip(1)
+                                    .toList()));
+        };
+    }
+
+    /** Too slow to gain a permit during the test. */
+    private Round rateLimiter() {
+        RecipeHistory<Long> history = history("rate limiter", 80L);
+        return (recipes, id) -> {
+            long count = 1 + id % 3;
+            return history.write(
+                    "take " + count,
+                    recipes.rateLimiter("k", 80, Limits.LONGEST_TIME).tryAcquire(count),
+                    left -> left >= count,
+                    left -> left >= count ? left - count : left);
+        };
+    }
+
+    private <S> RecipeHistory<S> history(String recipe, S initial) {
+        RecipeHistory<S> history = new RecipeHistory<>(recipe, initial, cluster.scheduler());
+        histories.add(history);
+        return history;
+    }
+
+    private Mono<Long> aWhile() {
+        return Mono.defer(() -> Mono.delay(Duration.ofMillis(random.nextInt(700)), cluster.scheduler()));
+    }
+
+    private static List<Long> plus(List<Long> list, long id, int times) {
+        return Stream.concat(list.stream(), Collections.nCopies(times, id).stream())
+                .toList();
+    }
+
+    private static List<Long> minus(List<Long> list, long id) {
+        return list.stream().filter(other -> other != id).toList();
+    }
+}

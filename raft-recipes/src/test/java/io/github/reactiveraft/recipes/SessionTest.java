@@ -1,0 +1,164 @@
+package io.github.reactiveraft.recipes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
+
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.test.Seeds;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Signal;
+import reactor.core.publisher.Sinks;
+
+class SessionTest extends RecipesFixture {
+
+    private static final Duration PROMISED = TIMEOUT.plusMillis(200);
+
+    @Seeds(3)
+    void aKilledHoldersLockPassesOnWithinItsTimeout() {
+        run(second.recipes.lock("other").acquire().then(after(Duration.ofMillis(300 * cluster.seed()))));
+        await(first.recipes.lock("x").acquire());
+
+        first.threads.pause();
+
+        assertThat(timeOf(second.recipes.lock("x").acquire())).isBetween(TIMEOUT.minusMillis(200), PROMISED);
+    }
+
+    @Seeds(3)
+    void alsoIfTheHolderRanInTheLeadersProcess() {
+        Recipes embedded = Recipes.over(cluster.leader().raft().orElseThrow(), TIMEOUT, first.threads);
+        await(embedded.lock("x").acquire());
+
+        first.threads.pause();
+        cluster.crash(cluster.leader());
+
+        assertThat(timeOf(second.recipes.lock("x").acquire())).isBetween(TIMEOUT.minusMillis(200), PROMISED);
+    }
+
+    /** Each start gives a node another wrong wall clock, so the log's time jumps. */
+    @Seeds(4)
+    void aLeaseOutlastsARestartOfAllMembers() {
+        Lease held = await(first.recipes.lock("x").acquire());
+        List<Lease> waiter = inBackground(second.recipes.lock("x").acquire());
+
+        cluster.nodes().forEach(cluster::restart);
+        cluster.advance(TIMEOUT.plus(SECOND));
+
+        assertThat(held.isHeld()).isTrue();
+        assertThat(waiter).isEmpty();
+    }
+
+    @Test
+    void workIsCancelledWellBeforeAnotherHolds() {
+        List<Duration> cancelled = new ArrayList<>();
+        List<Signal<Object>> outcome = inBackground(first.recipes
+                .lock("x")
+                .guard(Mono.never().doOnCancel(() -> cancelled.add(cluster.elapsed())))
+                .materialize());
+
+        first.requests.pause();
+        await(second.recipes.lock("x").acquire());
+
+        assertThat(cluster.elapsed().minus(cancelled.get(0))).isGreaterThan(TIMEOUT.dividedBy(4));
+        assertThat(outcome.get(0).getThrowable())
+                .isInstanceOf(LeaseLostException.class)
+                .hasMessageContaining("lock/x");
+    }
+
+    @Test
+    void aProcessThatStoodStillKnowsItBeforeAnyTimerFires() {
+        Sinks.Many<String> work = Sinks.many().unicast().onBackpressureBuffer();
+        Lease held = await(first.recipes.lock("x").acquire());
+        List<Signal<String>> outcome =
+                inBackground(first.recipes.lock("y").guard(work.asFlux()).materialize());
+
+        first.threads.pause();
+        cluster.advance(TIMEOUT);
+        work.emitNext("stale", FAIL_FAST);
+
+        assertThat(held.isHeld()).isFalse();
+        assertThat(outcome).singleElement().extracting(Signal::getThrowable).isInstanceOf(LeaseLostException.class);
+    }
+
+    @Test
+    void aLateAnswerCountsFromWhenItsRenewalWasSent() {
+        Lease held = await(first.recipes.lock("x").acquire());
+        first.answers.pause();
+        cluster.advance(Duration.ofMillis(1_200));
+        first.requests.pause();
+        cluster.advance(Duration.ofMillis(2_500));
+        inBackground(Mono.fromRunnable(first.answers::resume));
+        assertThat(held.isHeld()).isTrue();
+
+        await(second.recipes.lock("x").acquire());
+
+        assertThat(held.isHeld()).isFalse();
+    }
+
+    @Test
+    void aGrantThatTheWatchMissesComesWithARenewal() {
+        Lease held = await(first.recipes.lock("x").acquire());
+        List<Lease> waiter = inBackground(second.recipes.lock("x").acquire());
+
+        second.watches.pause();
+        inBackground(held.release());
+        assertThat(waiter).isEmpty();
+        cluster.advance(SECOND);
+
+        assertThat(waiter).hasSize(1);
+    }
+
+    @Test
+    void aClaimThatArrivesAfterItsReleaseIsReleasedAgain() {
+        Lease old = await(first.recipes.lock("x").acquire());
+        run(old.release());
+
+        run(cluster.submit(new ClaimRules.Acquire(old.session().id(), old.claim(), old.resource(), true)));
+
+        verify(second.recipes.lock("x").tryAcquire()).verifyComplete();
+        assertThat(timeOf(second.recipes.lock("x").acquire())).isLessThan(SECOND);
+    }
+
+    @Test
+    void aLeaseThatTheClusterHasForgottenIsLost() {
+        Lease held = await(first.recipes.lock("x").acquire());
+
+        run(cluster.submit(new ClaimRules.Release(held.session().id(), held.claim())));
+
+        assertThat(timeOf(held.lost())).isLessThan(SECOND.plusMillis(100));
+    }
+
+    @Test
+    void aWaiterOutlastsALongOutage() {
+        await(first.recipes.lock("x").acquire());
+        List<Lease> waiter = inBackground(second.recipes.lock("x").acquire());
+
+        cluster.nodes().forEach(cluster::crash);
+        verify(third.recipes.lock("x").tryAcquire()).verifyError(RaftException.Unavailable.class);
+        cluster.advance(Duration.ofSeconds(30));
+        cluster.nodes().forEach(cluster::restart);
+        cluster.advance(TIMEOUT.plusSeconds(3));
+
+        assertThat(waiter).singleElement().matches(Lease::isHeld);
+    }
+
+    @Test
+    void closingEndsAllLeasesAndThenNothingIsWritten() {
+        Lease held = await(first.recipes.lock("x").acquire());
+        List<Signal<Lease>> waiter =
+                inBackground(first.recipes.lock("x").acquire().materialize());
+        List<Lease> other = inBackground(second.recipes.lock("x").acquire());
+
+        inBackground(first.recipes.close());
+
+        assertThat(held.isHeld()).isFalse();
+        assertThat(waiter.get(0).getThrowable()).isInstanceOf(RaftException.Closed.class);
+        assertThat(other).hasSize(1);
+        RecipeMessage last = await(second.recipes.close().then(cluster.read(new Messages.LastIndex())));
+        cluster.advance(TIMEOUT.plus(SECOND));
+        verify(cluster.read(new Messages.LastIndex())).expectNext(last).verifyComplete();
+    }
+}
