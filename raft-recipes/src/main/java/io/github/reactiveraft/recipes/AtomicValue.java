@@ -64,10 +64,9 @@ public final class AtomicValue<T> {
         return map.remove(KEY);
     }
 
-    /**
-     * The value if there is one, then every change; empty when it is cleared. Ends as {@link ReplicatedMap#watch} does.
-     */
+    /** The value now, then after every change; empty while it is absent. Ends as {@link ReplicatedMap#watch} does. */
     public Flux<Optional<T>> watch() {
-        return map.watch().map(MapChange::value);
+        return map.watch(present -> present.defaultIfEmpty(new MapChange<>(KEY, Optional.empty(), 0, false)))
+                .map(MapChange::value);
     }
 }

@@ -6,6 +6,7 @@ import io.github.reactiveraft.recipes.Messages.Numeric;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Claims in the replicated state. A claim is a session's request for a resource, such as a lock or an item of a queue.
@@ -19,6 +20,11 @@ final class ClaimRules {
     interface Resource {
         /** Claims with the same name wait in one line. */
         String name();
+
+        /** Waiting claims of one owner are granted together, if the resource allows it. Empty for no owner. */
+        default String ownerOf(Claim claim) {
+            return "";
+        }
 
         /** Throws {@link Store#refusal} if the claim could never be granted. */
         default void check(Store store, Claim claim) {}
@@ -58,15 +64,17 @@ final class ClaimRules {
             return new Claim(session, id, resource, arrival, newToken);
         }
 
-        Waiter waiter() {
-            return new Waiter(resource.name(), arrival, session, id);
+        /** Its place in the line of all, and in that of its owner. */
+        Stream<Waiter> places() {
+            return Stream.of("", resource.ownerOf(this))
+                    .map(owner -> new Waiter(resource.name(), owner, arrival, session, id));
         }
     }
 
-    record Waiter(String name, long arrival, long session, long claim) implements Row {
+    record Waiter(String name, String owner, long arrival, long session, long claim) implements Row {
         @Override
         public Key key() {
-            return new Key(name, "", arrival, 0);
+            return new Key(name, owner, arrival, 0);
         }
     }
 
@@ -102,12 +110,12 @@ final class ClaimRules {
             store.requireRoom(Limits.STATE_BYTES);
             resource.check(store, claim);
             long token = resource.take(
-                    store, claim, firstInLine(store, resource.name()).isEmpty());
+                    store, claim, firstInLine(store, resource.name(), "").isEmpty());
             if (token > 0) {
                 store.put(claim.granted(token));
             } else if (waits) {
                 store.put(claim);
-                store.put(claim.waiter());
+                claim.places().forEach(store::put);
             }
             return new Numeric(token);
         }
@@ -145,29 +153,38 @@ final class ClaimRules {
         if (claim.token() > 0) {
             claim.resource().giveBack(store, claim);
         } else {
-            store.remove(claim.waiter());
+            claim.places().forEach(store::remove);
         }
         handOver(store, claim.resource().name());
     }
 
     /** Grants waiting claims in their order. It stops at one whose session is ending: the release of that goes on. */
     static void handOver(Store store, String name) {
-        for (Optional<Claim> next = firstInLine(store, name); next.isPresent(); next = firstInLine(store, name)) {
-            Claim claim = next.get();
-            long token = SessionRules.find(store, claim.session()).isEmpty()
-                    ? 0
-                    : claim.resource().take(store, claim, true);
+        handOver(store, name, "");
+    }
+
+    private static void handOver(Store store, String name, String owner) {
+        while (true) {
+            Optional<Claim> next = firstInLine(store, name, owner)
+                    .filter(claim -> SessionRules.find(store, claim.session()).isPresent());
+            long token = next.isEmpty() ? 0 : next.get().resource().take(store, next.get(), owner.isEmpty());
             if (token == 0) {
                 return;
             }
-            store.remove(claim.waiter());
+            Claim claim = next.get();
+            claim.places().forEach(store::remove);
             store.put(claim.granted(token));
             store.emit(new Granted(claim.session(), claim.id(), token));
+            String itsOwner = claim.resource().ownerOf(claim);
+            if (!itsOwner.equals(owner)) {
+                handOver(store, name, itsOwner);
+            }
         }
     }
 
-    private static Optional<Claim> firstInLine(Store store, String name) {
-        return store.table(Waiter.class).first(Key.of(name)).flatMap(waiter -> store.table(Claim.class)
+    /** @param owner empty for the line of all */
+    static Optional<Claim> firstInLine(Store store, String name, String owner) {
+        return store.table(Waiter.class).first(Key.of(name, owner)).flatMap(waiter -> store.table(Claim.class)
                 .get(Key.of(waiter.session(), waiter.claim())));
     }
 }

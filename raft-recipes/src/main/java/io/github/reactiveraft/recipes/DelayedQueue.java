@@ -52,13 +52,13 @@ public final class DelayedQueue<T> {
      * comes again after the delay. If the session is lost or the subscriber cancels, the handler is cancelled, and the
      * item gets its old place.
      *
-     * @return each item after it was handled and removed
+     * @return each item whose removal the cluster has confirmed
      */
     public Flux<Delivery<T>> consume(Duration retryDelay, Function<Delivery<T>, ? extends Publisher<?>> handler) {
         return Mono.fromSupplier(() -> Limits.millis("The delay", retryDelay))
                 .repeat()
-                .concatMap(
-                        delay -> leases.using(new QueueRules.NextItem(name), lease -> deliver(lease, delay, handler)));
+                .concatMap(delay -> leases.using(
+                        new QueueRules.NextItem(name), leases.forever(), lease -> deliver(lease, delay, handler)));
     }
 
     private Flux<Delivery<T>> deliver(
@@ -94,10 +94,9 @@ public final class DelayedQueue<T> {
      */
     private Mono<Boolean> settle(Lease lease, boolean isDone, long retryDelay) {
         lease.end();
-        return client.submit(() -> new QueueRules.Settle(lease.session().id(), lease.claim(), isDone, retryDelay))
+        return lease.session()
+                .insist(new QueueRules.Settle(lease.session().id(), lease.claim(), isDone, retryDelay))
                 .map(item -> item.value() > 0)
-                .doOnError(failure -> LOG.warn("{} may deliver an item again: {}", name, failure.getMessage()))
-                .onErrorReturn(RecipeClient::mayPass, false)
                 .doFinally(signal -> lease.session().forget(lease.claim()))
                 .cache();
     }

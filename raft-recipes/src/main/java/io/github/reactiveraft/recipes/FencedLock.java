@@ -2,6 +2,7 @@ package io.github.reactiveraft.recipes;
 
 import java.time.Duration;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -29,10 +30,6 @@ public final class FencedLock {
         this.isReentrant = isReentrant;
     }
 
-    static FencedLock reentrant(Leases leases, String name, int count) {
-        return new FencedLock(leases, PermitRules.Permits.of(name, Integer.MAX_VALUE, count, ""), true);
-    }
-
     /**
      * The same lock for a named owner, which holds until it has released all its leases. The name counts only within
      * one {@link Recipes}.
@@ -49,6 +46,10 @@ public final class FencedLock {
 
     /**
      * Waits for the lock as {@link #acquire} does, subscribes to the work, and releases when that ends or is cancelled.
+     *
+     * <p>Only the work is under the lock, not the operators after the guard: put {@code publishOn} inside. A
+     * cancellation releases at once, though a blocking call of the work may still run. If the work must end first, add
+     * {@code cache()} after the guard.
      *
      * @return the work's outcome, after the release; or {@link LeaseLostException} if the session is lost first. The
      *     work is then cancelled before anybody else can hold, unless this process stands still
@@ -69,33 +70,51 @@ public final class FencedLock {
 
     /** Like {@link #guard(Flux)}, for work that needs the {@link Lease#token}. */
     public <T> Flux<T> guardMany(Function<Lease, ? extends Publisher<T>> work) {
-        if (!isReentrant) {
-            return leases.guard(permits, work);
-        }
+        return guarded(leases::forever, work);
+    }
+
+    /**
+     * Like {@link #guard(Function)}, but waits as {@link #tryAcquire(Duration)} does. Empty if the work was not run.
+     */
+    public <T> Mono<T> tryGuard(Duration longestWait, Function<Lease, ? extends Mono<T>> work) {
+        return guarded(() -> leases.atMost(longestWait), work).singleOrEmpty();
+    }
+
+    private <T> Flux<T> guarded(Supplier<Leases.Waiting> waiting, Function<Lease, ? extends Publisher<T>> work) {
         return Flux.deferContextual(context -> {
             String known = ownerIn(context);
-            String owner = known.isEmpty() ? leases.newOwner() : known;
-            return leases.guard(withOwner(owner), work).contextWrite(inner -> inner.put(ownerKey(), owner));
+            String owner = known.isEmpty() && isReentrant ? leases.newOwner() : known;
+            return leases.using(withOwner(owner), waiting.get(), lease -> lease.guard(work))
+                    .contextWrite(inner -> inner.put(ownerKey(), owner));
         });
     }
 
     /**
      * Waits for the lock for as long as it takes, also through outages of the cluster. Cancelling gives up the place in
-     * line. The caller must release the lease, so do not let an operator such as {@code timeout} drop it: use
-     * {@link #tryAcquire(Duration)}.
+     * line.
+     *
+     * @return a lease that the caller must release. One that an operator drops, as {@code zip} and {@code timeout} may,
+     *     is held until the session ends; a guard has no such risk
      */
     public Mono<Lease> acquire() {
-        return Mono.deferContextual(context -> leases.acquire(withOwner(ownerIn(context))));
+        return acquired(leases::forever);
     }
 
-    /** Empty if others hold the lock or wait for it. After an error, it is not held. */
+    /**
+     * Like {@link #acquire}, but empty if others hold the lock or wait for it. An outage is an error, after which the
+     * lock is not held.
+     */
     public Mono<Lease> tryAcquire() {
         return tryAcquire(Duration.ZERO);
     }
 
-    /** Waits in line for at most this long, but in any case for the cluster's answer. Empty if it was not granted. */
+    /** Like {@link #tryAcquire()}, but waits in line for at most this long; in any case for the cluster's answer. */
     public Mono<Lease> tryAcquire(Duration longestWait) {
-        return Mono.deferContextual(context -> leases.tryAcquire(withOwner(ownerIn(context)), longestWait));
+        return acquired(() -> leases.atMost(longestWait));
+    }
+
+    private Mono<Lease> acquired(Supplier<Leases.Waiting> waiting) {
+        return Mono.deferContextual(context -> leases.acquire(withOwner(ownerIn(context)), waiting.get()));
     }
 
     private String ownerIn(ContextView context) {

@@ -20,7 +20,8 @@ public final class LeaderLatch {
 
     /**
      * Stands for election, and runs the work while this candidate leads. If the session is lost, the work is cancelled,
-     * and the candidate stands again. It steps down for good when the work ends or the subscriber cancels.
+     * and the candidate stands again. It steps down for good when the work ends, the lease is released or the
+     * subscriber cancels.
      *
      * @param candidate what {@link #leader} tells others, such as an address; up to 4 KiB
      * @param work called for each time that the candidate leads

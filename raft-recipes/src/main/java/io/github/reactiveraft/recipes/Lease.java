@@ -9,6 +9,7 @@ import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Scheduler;
 
 /**
  * The right to a lock, to permits, to the lead or to an item of a queue. It lasts until it is released or its session
@@ -19,20 +20,27 @@ public final class Lease {
     private final Session session;
     private final long claim;
     private final ClaimRules.Resource resource;
+    private final Scheduler signals;
+    private final Mono<Void> release;
     private final AtomicLong token = new AtomicLong();
     private final AtomicBoolean hasEnded = new AtomicBoolean();
     private final Sinks.Empty<Void> granted = Sinks.empty();
     private final Sinks.Empty<Void> ended = Sinks.empty();
 
-    Lease(Session session, long claim, ClaimRules.Resource resource) {
+    /** @param signals tells the application of a loss, so that a slow handler does not delay the end of other leases */
+    Lease(Session session, long claim, ClaimRules.Resource resource, Scheduler signals) {
         this.session = session;
         this.claim = claim;
         this.resource = resource;
+        this.signals = signals;
+        this.release =
+                Mono.defer(() -> end() ? session.release(claim) : Mono.empty()).cache();
     }
 
     /**
-     * The fencing token: the log index of the grant. A later holder has a greater one. Send it with each write, and let
-     * the storage refuse a token that is less than one it has seen: that also stops a write that is already on its way.
+     * The fencing token: the log index of the grant. Where one holds at a time, a later holder has a greater one. Send
+     * it with each write, and let the storage refuse a token that is less than one it has seen: that also stops a write
+     * that is already on its way. Readers, and the holders of a semaphore, hold together with different tokens.
      */
     public long token() {
         return token.get();
@@ -47,28 +55,34 @@ public final class Lease {
 
     /** Completes when it is not held any more: because its session is lost or closed, or by {@link #release}. */
     public Mono<Void> lost() {
-        return ended.asMono();
+        return ended().publishOn(signals);
     }
 
     /**
-     * Gives it back; a second time does nothing. Completes when the cluster has confirmed it, or the session is lost;
-     * never fails. A cancelled release goes on.
+     * Gives it back, once, however often this is called. Completes when the cluster has confirmed it, or an attempt
+     * ends after the session is lost; never fails. A cancelled release goes on.
      */
     public Mono<Void> release() {
-        return Mono.defer(() -> end() ? session.release(claim).cache() : Mono.empty());
+        return release;
     }
 
-    /** Runs the work while this is held. A loss cancels it, and none of its signals pass after one. */
+    /**
+     * Runs the work while this is held. A loss cancels it, and replaces its later signals by a
+     * {@link LeaseLostException}.
+     */
     <T> Flux<T> guard(Function<Lease, ? extends Publisher<T>> work) {
-        return Flux.defer(() -> work.apply(this))
-                .takeUntilOther(lost())
+        return Flux.<T>defer(() -> isHeld() ? work.apply(this) : Flux.empty())
+                .onErrorMap(failure -> !isHeld(), failure -> new LeaseLostException(this, failure))
+                .takeUntilOther(ended())
                 .doOnNext(value -> requireHeld())
-                .concatWith(Mono.fromRunnable(this::requireHeld));
+                .concatWith(Mono.defer(() -> isHeld()
+                        ? Mono.empty()
+                        : Mono.<T>fromRunnable(this::requireHeld).publishOn(signals)));
     }
 
     private void requireHeld() {
         if (!isHeld()) {
-            throw new LeaseLostException(this);
+            throw new LeaseLostException(this, null);
         }
     }
 
@@ -86,6 +100,10 @@ public final class Lease {
 
     Mono<Void> granted() {
         return granted.asMono();
+    }
+
+    Mono<Void> ended() {
+        return ended.asMono();
     }
 
     void grant(long newToken) {

@@ -21,6 +21,7 @@ final class Leases {
     private final RecipeClient client;
     private final Duration timeout;
     private final AtomicLong lastOwner = new AtomicLong();
+    private final Mono<Void> close = Mono.defer(this::closeSession).cache();
     private @Nullable Mono<Session> opening;
     private volatile @Nullable Session latest;
     private volatile boolean isClosed;
@@ -82,95 +83,86 @@ final class Leases {
         return "guard/" + lastOwner.incrementAndGet();
     }
 
-    /** Waits for as long as it takes, also through outages of the cluster. */
-    Mono<Lease> acquire(ClaimRules.Resource resource) {
-        return handedOut(session().retryWhen(client.throughOutages()), resource, this::await);
+    /** How a caller waits: for a session, and then for the grant. The lease has no token afterwards if it gave up. */
+    record Waiting(Mono<Session> session, Function<Lease, Mono<Void>> grant) {}
+
+    /** For as long as it takes, also through outages of the cluster. */
+    Waiting forever() {
+        return new Waiting(session().retryWhen(client.throughOutages()), lease -> lease.granted()
+                .or(lease.session()
+                        .request(lease, true)
+                        .retryWhen(client.throughOutages())
+                        .then(Mono.never())));
     }
 
-    /** Empty if it is not granted in time. The cluster's first answer is awaited in any case; an outage is an error. */
-    Mono<Lease> tryAcquire(ClaimRules.Resource resource, Duration longestWait) {
-        boolean waits = Limits.millis("The time to wait", longestWait) > 0;
+    /** From now on. The cluster's first answer is awaited in any case; an outage is an error. */
+    Waiting atMost(Duration longestWait) {
+        if (Limits.millis("The time to wait", longestWait) == 0) {
+            return new Waiting(session(), lease -> lease.session().request(lease, false));
+        }
         Scheduler timers = client.timers();
         long start = timers.now(TimeUnit.NANOSECONDS);
-        Mono<Long> over = Mono.fromSupplier(() -> longestWait.minusNanos(timers.now(TimeUnit.NANOSECONDS) - start))
-                .filter(left -> waits && !left.isNegative())
-                .flatMap(left -> Mono.delay(left, timers));
-        return handedOut(session(), resource, lease -> whileLive(
-                        lease,
-                        lease.session()
-                                .request(lease, waits)
-                                .then(lease.granted().or(over.then())))
-                .then(Mono.fromRunnable(() -> {
-                    if (!waits && lease.token() == 0) {
-                        // The cluster has kept nothing, so there is nothing to release.
-                        lease.end();
-                        lease.session().forget(lease.claim());
-                    }
-                })));
+        Mono<Void> over = Mono.fromSupplier(() -> longestWait.minusNanos(timers.now(TimeUnit.NANOSECONDS) - start))
+                .filter(left -> !left.isNegative())
+                .flatMap(left -> Mono.delay(left, timers))
+                .then();
+        return new Waiting(session(), lease -> lease.session()
+                .request(lease, true)
+                .then(lease.granted().or(over)));
     }
 
-    /** Releases the lease unless the subscriber gets it. */
-    private Mono<Lease> handedOut(
-            Mono<Session> sessions, ClaimRules.Resource resource, Function<Lease, Mono<Void>> asking) {
+    /** Empty if it is not granted. Releases the lease unless the subscriber gets it. */
+    Mono<Lease> acquire(ClaimRules.Resource resource, Waiting waiting) {
         return Mono.defer(() -> {
             AtomicBoolean isDecided = new AtomicBoolean();
-            Disposable.Swap abandoned = Disposables.swap();
-            return sessions.flatMap(session -> {
+            Disposable.Swap claim = Disposables.swap();
+            Runnable abandon = () -> {
+                if (isDecided.compareAndSet(false, true)) {
+                    claim.dispose();
+                }
+            };
+            return waiting.session()
+                    .flatMap(session -> {
                         Lease lease = session.newLease(resource);
-                        abandoned.update(() -> lease.release().subscribe());
-                        return asking.apply(lease)
-                                .then(Mono.defer(() -> lease.token() > 0
-                                        ? Mono.just(lease)
-                                        : lease.release().then(Mono.empty())));
+                        claim.update(() -> lease.release().subscribe());
+                        return await(lease, waiting);
                     })
                     .retryWhen(SessionLost.RETRY)
                     .filter(lease -> isDecided.compareAndSet(false, true))
-                    .doFinally(signal -> {
-                        if (isDecided.compareAndSet(false, true)) {
-                            abandoned.dispose();
-                        }
-                    });
+                    .doOnTerminate(abandon)
+                    // After a cancellation has reached the wait, which would take the release for a refusal.
+                    .doFinally(signal -> abandon.run());
         });
     }
 
-    /** Acquires, runs the work under {@link Lease#guard}, and releases however that ends. */
-    <T> Flux<T> guard(ClaimRules.Resource resource, Function<Lease, ? extends Publisher<T>> work) {
-        return using(resource, lease -> lease.guard(work));
-    }
-
-    /** Like {@link #guard}, but after a loss it gets in line again and starts the work anew. */
-    <T> Flux<T> keep(ClaimRules.Resource resource, Function<Lease, ? extends Publisher<T>> work) {
-        return using(resource, lease -> lease.guard(work)
-                .onErrorMap(
-                        failure -> failure instanceof LeaseLostException
-                                && !lease.session().isLive(),
-                        lost -> new SessionLost()));
-    }
-
-    /** Acquires and releases around work that minds a loss itself. */
-    <T> Flux<T> using(ClaimRules.Resource resource, Function<Lease, ? extends Publisher<T>> work) {
-        return session()
-                .retryWhen(client.throughOutages())
+    /** Acquires, runs the work if that succeeds, and releases however it ends. */
+    <T> Flux<T> using(ClaimRules.Resource resource, Waiting waiting, Function<Lease, ? extends Publisher<T>> work) {
+        return waiting.session()
                 .flatMapMany(session -> Flux.usingWhen(
                         Mono.fromSupplier(() -> session.newLease(resource)),
-                        lease -> await(lease).thenMany(Flux.defer(() -> work.apply(lease))),
-                        Lease::release))
+                        lease -> await(lease, waiting).flatMapMany(work),
+                        lease -> lease.token() > 0
+                                ? lease.release()
+                                : Mono.fromRunnable(() -> lease.release().subscribe())))
                 .retryWhen(SessionLost.RETRY);
     }
 
-    private Mono<Void> await(Lease lease) {
-        return whileLive(
-                lease,
-                lease.granted()
-                        .or(lease.session()
-                                .request(lease, true)
-                                .retryWhen(client.throughOutages())
-                                .then(Mono.never())));
+    /** Guards the work; after a loss it gets in line again and starts the work anew. A release ends it for good. */
+    <T> Flux<T> keep(ClaimRules.Resource resource, Function<Lease, ? extends Publisher<T>> work) {
+        return using(resource, forever(), lease -> lease.guard(work)
+                .onErrorResume(failure -> !lease.isHeld(), ended -> requireLive(lease)));
     }
 
-    private static Mono<Void> whileLive(Lease lease, Mono<Void> waiting) {
-        Mono<Void> check = Mono.defer(() -> lease.session().isLive() ? Mono.empty() : Mono.error(new SessionLost()));
-        return check.then(lease.lost().or(waiting)).then(check);
+    private static Mono<Lease> await(Lease lease, Waiting waiting) {
+        return requireLive(lease)
+                .then(lease.ended().or(waiting.grant().apply(lease)))
+                .then(requireLive(lease))
+                .thenReturn(lease)
+                .filter(asked -> asked.token() > 0);
+    }
+
+    private static <T> Mono<T> requireLive(Lease lease) {
+        return Mono.defer(() -> lease.session().isLive() ? Mono.empty() : Mono.error(new SessionLost()));
     }
 
     /** The notes of a name's holders. */
@@ -183,10 +175,12 @@ final class Leases {
     }
 
     Mono<Void> close() {
-        return Mono.defer(() -> {
-            isClosed = true;
-            Session session = latest;
-            return session == null || !session.isLive() ? Mono.empty() : session.close();
-        });
+        return close;
+    }
+
+    private Mono<Void> closeSession() {
+        isClosed = true;
+        Session session = latest;
+        return session == null || !session.isLive() ? Mono.empty() : session.close();
     }
 }

@@ -43,7 +43,12 @@ final class PermitRules {
                 throw Store.refusal(name + " is in use with " + inUse + " permits, not " + capacity
                         + ": give all clients the same number");
             }
-            if (ownHold(store, claim).filter(own -> own.count() < count).isPresent()) {
+            if (!owner.isEmpty()
+                    && ownHold(store, claim)
+                                    .map(Holder::count)
+                                    .or(() -> ownWish(store, claim))
+                                    .orElse(count)
+                            < count) {
                 throw Store.refusal(
                         "The owner reads under " + name + ", and would wait for itself: release the read lock first");
             }
@@ -96,12 +101,18 @@ final class PermitRules {
                     : store.table(Holder.class).first(Key.of(name, ownerOf(claim)));
         }
 
-        private Holder holder(ClaimRules.Claim claim, long token) {
-            return new Holder(name, ownerOf(claim), count, claim.id(), token, note);
+        private Optional<Integer> ownWish(Store store, ClaimRules.Claim claim) {
+            return ClaimRules.firstInLine(store, name, ownerOf(claim))
+                    .map(waiting -> ((Permits) waiting.resource()).count());
         }
 
-        private String ownerOf(ClaimRules.Claim claim) {
-            return claim.session() + "/" + owner;
+        private Holder holder(ClaimRules.Claim claim, long token) {
+            return new Holder(name, claim.session() + "/" + owner, count, claim.id(), token, note);
+        }
+
+        @Override
+        public String ownerOf(ClaimRules.Claim claim) {
+            return owner.isEmpty() ? "" : claim.session() + "/" + owner;
         }
     }
 

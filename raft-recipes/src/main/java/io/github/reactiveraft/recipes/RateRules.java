@@ -12,6 +12,9 @@ final class RateRules {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
+    /** Paid debts are removed together, because each expiry may cost an entry of the log. */
+    private static final long CLEANUP_MILLIS = 10_000;
+
     private RateRules() {}
 
     /** @param at the log's time at which the debt was so many nanoseconds */
@@ -23,11 +26,11 @@ final class RateRules {
 
         @Override
         public long expiresAt() {
-            return at + toMillis(nanos);
+            return ((at + toMillis(nanos)) / CLEANUP_MILLIS + 1) * CLEANUP_MILLIS;
         }
 
         long nanosAt(long time) {
-            return time >= expiresAt() ? 0 : nanos - (time - at) * NANOS_PER_MILLI;
+            return time - at >= toMillis(nanos) ? 0 : nanos - (time - at) * NANOS_PER_MILLI;
         }
     }
 

@@ -17,6 +17,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.util.retry.Retry;
+import reactor.util.retry.RetryBackoffSpec;
 
 /** Sends the recipes' commands and queries, and gives their results the right type. For any thread. */
 final class RecipeClient {
@@ -25,16 +26,28 @@ final class RecipeClient {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
+    /** Lets a burst of events share one read. */
+    private static final Duration READ_PAUSE = Duration.ofMillis(100);
+
     private final RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client;
     private final Scheduler timers;
+    private final Scheduler sessionTimers;
 
-    RecipeClient(RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client, Scheduler timers) {
+    RecipeClient(
+            RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client, Scheduler timers, Scheduler sessionTimers) {
         this.client = client;
         this.timers = timers;
+        this.sessionTimers = sessionTimers;
     }
 
+    /** For waits after which the application's code runs. */
     Scheduler timers() {
         return timers;
+    }
+
+    /** For renewals and the end of sessions, which the application's code must not hold up. */
+    Scheduler sessionTimers() {
+        return sessionTimers;
     }
 
     /** Each subscription is a new command. */
@@ -81,14 +94,15 @@ final class RecipeClient {
                 .flatMapMany(
                         index -> Flux.merge(Flux.interval(Duration.ZERO, recheck, timers), watchAfter(topic, index)))
                 .onBackpressureLatest()
-                .concatMap(cause -> read(() -> query))
+                .concatMap(cause -> read(() -> query)
+                        .concatWith(Mono.delay(READ_PAUSE, timers).then(Mono.empty())))
                 .retryWhen(throughOutages())
                 .distinctUntilChanged()
                 .onBackpressureLatest();
     }
 
     /** Tries again, with pauses, for as long as the cluster may come back. Only for what may be done twice. */
-    Retry throughOutages() {
+    RetryBackoffSpec throughOutages() {
         return Retry.backoff(Long.MAX_VALUE, FIRST_PAUSE)
                 .maxBackoff(LONGEST_PAUSE)
                 .jitter(0)

@@ -28,6 +28,9 @@ public final class RecipeMachine implements StateMachine<RecipeMessage, RecipeMe
     private static final Codec<RecipeMessage> QUERIES = Schema.CODEC.of(Query.class);
     private static final Codec<RecipeMessage> RESULTS = Schema.CODEC.of(RecipeMessage.class);
 
+    /** What is due within so many milliseconds shares one entry of the log. */
+    private static final long TICK_MILLIS = 10;
+
     private Store store = new Store(new Store.Position(0, 0, 0));
 
     /** An empty state. */
@@ -56,10 +59,11 @@ public final class RecipeMachine implements StateMachine<RecipeMessage, RecipeMe
 
     @Override
     public Optional<Wakeup<RecipeMessage>> nextWakeup() {
-        long due = Math.max(store.nextExpiry(), store.now() + 1);
+        long due = Math.max(store.nextExpiry(), store.now());
         return due == Row.NEVER
                 ? Optional.empty()
-                : Optional.of(new Wakeup<>(Instant.ofEpochMilli(due), new Messages.Tick()));
+                : Optional.of(
+                        new Wakeup<>(Instant.ofEpochMilli((due / TICK_MILLIS + 1) * TICK_MILLIS), new Messages.Tick()));
     }
 
     public String topicOf(RecipeMessage change) {

@@ -21,12 +21,17 @@ import reactor.core.scheduler.Schedulers;
  */
 public final class Recipes {
 
+    /** One daemon thread for the process, started with the first session. */
+    private static final Scheduler SESSION_TIMERS = Schedulers.newSingle("raft-recipes", true);
+
     private final RecipeClient client;
     private final Leases leases;
 
     private Recipes(RecipeClient client, Duration sessionTimeout) {
+        long millis =
+                Limits.millis("The session timeout", sessionTimeout, Limits.SHORTEST_SESSION, Limits.LONGEST_SESSION);
         this.client = client;
-        this.leases = new Leases(client, sessionTimeout);
+        this.leases = new Leases(client, Duration.ofMillis(millis));
     }
 
     /** Over a node or a remote client, with a session timeout of 10 seconds. */
@@ -37,12 +42,13 @@ public final class Recipes {
     /**
      * With another session timeout.
      *
-     * @param sessionTimeout how long the leases of a dead process last, 500 ms to 1 day. A live process keeps its
-     *     leases through an outage or a pause of up to half of it
+     * @param sessionTimeout how long the leases of a dead process last, 500 ms to 1 day; a new leader of the cluster
+     *     waits at least three quarters of it again. A live process keeps its leases through an outage or a pause of
+     *     less than half of it
      */
     public static Recipes over(
             RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client, Duration sessionTimeout) {
-        return over(client, sessionTimeout, Schedulers.parallel());
+        return new Recipes(new RecipeClient(client, Schedulers.parallel(), SESSION_TIMERS), sessionTimeout);
     }
 
     /**
@@ -52,9 +58,7 @@ public final class Recipes {
      */
     public static Recipes over(
             RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client, Duration sessionTimeout, Scheduler timers) {
-        long millis =
-                Limits.millis("The session timeout", sessionTimeout, Limits.SHORTEST_SESSION, Limits.LONGEST_SESSION);
-        return new Recipes(new RecipeClient(client, timers), Duration.ofMillis(millis));
+        return new Recipes(new RecipeClient(client, timers, timers), sessionTimeout);
     }
 
     /** A lock with one holder at a time. It is the write lock of this name. */
@@ -64,9 +68,7 @@ public final class Recipes {
 
     /** A lock for many readers or one writer. */
     public FencedReadWriteLock readWriteLock(String name) {
-        String lock = named("lock/", name);
-        return new FencedReadWriteLock(
-                FencedLock.reentrant(leases, lock, 1), FencedLock.reentrant(leases, lock, Integer.MAX_VALUE));
+        return new FencedReadWriteLock(leases, named("lock/", name));
     }
 
     /** A semaphore. While it is in use, all clients must name the same number of permits. */

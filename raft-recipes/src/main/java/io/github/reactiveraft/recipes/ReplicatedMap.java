@@ -10,6 +10,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -98,6 +99,15 @@ public final class ReplicatedMap<V> {
      *     after a long outage. Then drop the copy, and subscribe again
      */
     public Flux<MapChange<V>> watch() {
+        return watch(present -> present);
+    }
+
+    /**
+     * Like {@link #watch()}, for a subscriber that has to know where the present entries end.
+     *
+     * @param present transforms them; {@code doOnComplete}, for example, tells when a copy is ready
+     */
+    public Flux<MapChange<V>> watch(UnaryOperator<Flux<MapChange<V>>> present) {
         return client.currentIndex().flatMapMany(start -> {
             NavigableMap<String, Long> readAt = new TreeMap<>();
             Flux<MapChange<V>> later = client.watchAfter(name, start)
@@ -107,6 +117,7 @@ public final class ReplicatedMap<V> {
             return pages().doOnNext(page -> readAt.put(page.from(), page.index()))
                     .concatMapIterable(MapRules.Page::entries, 1)
                     .map(stored -> change(stored, stored.version()))
+                    .transform(present)
                     .concatWith(later);
         });
     }

@@ -29,7 +29,7 @@ public final class ServiceInstances<T> {
      * Lists the instance until the subscriber cancels, and again after a lost session. If 2,048 are listed, it waits
      * until one leaves.
      *
-     * @return a lease for each time that it was listed; never completes
+     * @return a lease for each time that it was listed; completes only if that is released
      */
     public Flux<Lease> register(T instance) {
         return Flux.defer(() -> leases.keep(

@@ -2,6 +2,8 @@ package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.recipes.Messages.Command;
+import io.github.reactiveraft.recipes.Messages.Numeric;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +17,7 @@ import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.util.retry.Retry;
 
 /**
  * One session as its client sees it: renews it, learns of its grants, and ends its leases when it cannot be trusted any
@@ -45,10 +48,10 @@ final class Session {
 
     /** The caller must {@link #start} the result. */
     static Mono<Session> open(RecipeClient client, Duration timeout) {
-        return Mono.fromSupplier(() -> SessionDeadline.Moment.now(client.timers()))
+        return Mono.fromSupplier(() -> SessionDeadline.Moment.now(client.sessionTimers()))
                 .flatMap(sent -> client.submit(() -> new SessionRules.Open(timeout.toMillis()))
-                        .map(id ->
-                                new Session(client, id, timeout, new SessionDeadline(client.timers(), timeout, sent))));
+                        .map(id -> new Session(
+                                client, id, timeout, new SessionDeadline(client.sessionTimers(), timeout, sent))));
     }
 
     void start() {
@@ -65,7 +68,7 @@ final class Session {
     }
 
     private Mono<Void> lapse() {
-        return Mono.defer(() -> Mono.delay(deadline.remaining(), client.timers()))
+        return Mono.defer(() -> Mono.delay(deadline.remaining(), client.sessionTimers()))
                 .repeat(this::isLive)
                 .then(Mono.fromRunnable(() -> lose(
                         "no renewal was answered in time; the cluster is out of reach, or this process stood still")));
@@ -73,12 +76,12 @@ final class Session {
 
     /** They overlap, so that one that hangs does not hold up the next. */
     private Mono<Void> renewals() {
-        return Flux.interval(timeout.dividedBy(RENEWALS_PER_TIMEOUT), client.timers())
+        Duration period = timeout.dividedBy(RENEWALS_PER_TIMEOUT);
+        Retry retry = client.throughOutages().scheduler(client.sessionTimers());
+        // The first comes sooner if the session was slow to open.
+        return Flux.interval(deadline.remaining().dividedBy(4), period, client.sessionTimers())
                 .onBackpressureDrop()
-                .flatMap(tick -> renew().take(timeout, client.timers())
-                        .doOnError(
-                                failure -> LOG.debug("session={} is not renewed: {}", id.index(), failure.getMessage()))
-                        .onErrorComplete(RecipeClient::mayPass))
+                .flatMap(tick -> renew().retryWhen(retry).take(timeout, client.sessionTimers()))
                 .then();
     }
 
@@ -100,7 +103,7 @@ final class Session {
                 lose("this process stood still, or its wall clock was set forward");
                 return Mono.empty();
             }
-            SessionDeadline.Moment sent = SessionDeadline.Moment.now(client.timers());
+            SessionDeadline.Moment sent = SessionDeadline.Moment.now(client.sessionTimers());
             List<Lease> held = leases().stream().filter(Lease::isHeld).toList();
             return client.submit(() -> new SessionRules.Renew(id))
                     .doOnNext(answer -> renewed(sent, held, answer))
@@ -139,7 +142,7 @@ final class Session {
             throw new RaftException.Overloaded(
                     leases.size() + " leases are held or awaited by these recipes: release some first");
         }
-        Lease lease = new Lease(this, ++lastClaim, resource);
+        Lease lease = new Lease(this, ++lastClaim, resource, client.timers());
         leases.put(lastClaim, lease);
         return lease;
     }
@@ -152,6 +155,10 @@ final class Session {
                         lose("the cluster has ended it");
                     } else if (answer.value() > 0) {
                         lease.grant(answer.value());
+                    } else if (!waits) {
+                        // The cluster has kept nothing, so there is nothing to release.
+                        forget(lease.claim());
+                        lease.end();
                     }
                 })
                 .then();
@@ -161,12 +168,16 @@ final class Session {
         leases.remove(claim);
     }
 
-    /** Tries for as long as the session lasts, and never fails. */
+    /** Never fails. */
     Mono<Void> release(long claim) {
         forget(claim);
-        return orByExpiry(
-                Mono.defer(() -> isLive() ? client.submit(() -> new ClaimRules.Release(id, claim)) : Mono.empty())
-                        .retryWhen(client.throughOutages()));
+        return orByExpiry(insist(new ClaimRules.Release(id, claim)));
+    }
+
+    /** Sends a command that may run twice until it is answered; empty if the session is lost first. */
+    Mono<Numeric> insist(Command<Numeric> command) {
+        return Mono.defer(() -> isLive() ? client.submit(() -> command) : Mono.empty())
+                .retryWhen(client.throughOutages());
     }
 
     /** Ends the leases here first, then in the cluster. */

@@ -3,6 +3,7 @@ package io.github.reactiveraft.recipes;
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.test.RaftCluster;
 import java.time.Duration;
@@ -20,6 +21,7 @@ final class Application implements RaftClient<RecipeMessage, RecipeMessage, Reci
     final PausableScheduler answers;
     final PausableScheduler watches;
     final Recipes recipes;
+    boolean isOverloaded;
 
     private final RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client;
 
@@ -56,7 +58,7 @@ final class Application implements RaftClient<RecipeMessage, RecipeMessage, Reci
 
     @Override
     public Mono<RecipeMessage> submit(RecipeMessage command) {
-        return call(client.submit(command));
+        return isOverloaded ? Mono.error(new RaftException.Overloaded("As planned")) : call(client.submit(command));
     }
 
     @Override

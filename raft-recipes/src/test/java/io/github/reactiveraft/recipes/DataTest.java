@@ -68,7 +68,7 @@ class DataTest extends RecipesFixture {
         run(Flux.range(0, 4).flatMap(n -> value.updateAndGet(10L, old -> old + 1)));
         inBackground(value.clear());
 
-        assertThat(seen).extracting(each -> each.orElse(0L)).containsExactly(11L, 12L, 13L, 14L, 0L);
+        assertThat(seen).extracting(each -> each.orElse(0L)).containsExactly(0L, 11L, 12L, 13L, 14L, 0L);
     }
 
     @Test

@@ -115,7 +115,7 @@ class RecipeMachineTest {
     void sessionsThatEndTogetherHandNothingToEachOtherAndLeaveNothing() {
         SessionRules.Id holder = open();
         SessionRules.Id dying = open();
-        time = time.plusMillis(1);
+        time = time.plusMillis(50);
         SessionRules.Id living = open();
         Stream.of(holder, dying, living)
                 .forEach(session ->

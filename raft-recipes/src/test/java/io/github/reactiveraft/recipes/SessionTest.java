@@ -3,12 +3,14 @@ package io.github.reactiveraft.recipes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
+import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.test.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Signal;
 import reactor.core.publisher.Sinks;
@@ -160,5 +162,43 @@ class SessionTest extends RecipesFixture {
         RecipeMessage last = await(second.recipes.close().then(cluster.read(new Messages.LastIndex())));
         cluster.advance(TIMEOUT.plus(SECOND));
         verify(cluster.read(new Messages.LastIndex())).expectNext(last).verifyComplete();
+    }
+
+    @Test
+    void aLeaderWhoseWorkFailsAfterAPauseStandsAgain() {
+        List<Lease> terms = inBackground(first.recipes.leaderLatch("x").lead("a", lease -> Flux.just(lease)
+                .concatWith(after(TIMEOUT).then(Mono.error(new IllegalStateException("fenced off"))))));
+
+        first.threads.pause();
+        cluster.advance(TIMEOUT.plus(SECOND));
+        inBackground(Mono.fromRunnable(first.threads::resume));
+
+        assertThat(terms).hasSize(2);
+    }
+
+    @Test
+    void aLeaseOutlastsRefusalsForAlmostHalfItsTimeout() {
+        Lease held = await(first.recipes.lock("x").acquire());
+        cluster.advance(Duration.ofMillis(900));
+
+        first.isOverloaded = true;
+        cluster.advance(Duration.ofMillis(2_500));
+        first.isOverloaded = false;
+        cluster.advance(TIMEOUT);
+
+        assertThat(held.isHeld()).isTrue();
+    }
+
+    @Test
+    void aRefusedAcknowledgementIsSentAgain() {
+        DelayedQueue<String> queue = first.recipes.queue("q", Codec.utf8());
+        run(queue.offer("job"));
+        List<Delivery<String>> done = inBackground(
+                queue.consume(SECOND, item -> Mono.fromRunnable(() -> first.isOverloaded = item.attempt() == 1)));
+
+        first.isOverloaded = false;
+        cluster.advance(TIMEOUT);
+
+        assertThat(done).extracting(Delivery::attempt).containsExactly(1L);
     }
 }

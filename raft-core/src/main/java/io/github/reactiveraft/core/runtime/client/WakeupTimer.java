@@ -40,6 +40,7 @@ public final class WakeupTimer<C> {
     /** The latest term in which this node needs no wakeup as a new leader any more. */
     private long settledTerm;
 
+    private boolean isProposing;
     private boolean hasWarned;
 
     private record Due(long term, Instant at) {
@@ -91,12 +92,22 @@ public final class WakeupTimer<C> {
         if (due.at().isAfter(now)) {
             return pause(due.at().isAfter(now.plus(LONGEST_WAIT)) ? LONGEST_WAIT : Duration.between(now, due.at()));
         }
+        // A command that is refused, or leaves the wakeup as it is, must not fill the log.
+        return submit(due.term()).then(pause(parts.timing().heartbeat()));
+    }
+
+    /** One at a time, though the next moment changes meanwhile. */
+    private Mono<?> submit(long term) {
+        if (isProposing) {
+            return Mono.empty();
+        }
+        isProposing = true;
         return Mono.defer(() -> propose.apply(next.orElseThrow().command()))
-                .doOnNext(applied -> settledTerm = due.term())
+                .doOnNext(applied -> settledTerm = term)
                 .doOnError(this::report)
                 .onErrorComplete(RaftException.class)
-                // A command that is refused, or leaves the wakeup as it is, must not fill the log.
-                .then(pause(parts.timing().heartbeat()));
+                .doOnTerminate(() -> isProposing = false)
+                .cache();
     }
 
     private Mono<Void> pause(Duration duration) {

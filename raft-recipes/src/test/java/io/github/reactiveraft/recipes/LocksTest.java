@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-class LockTest extends RecipesFixture {
+class LocksTest extends RecipesFixture {
 
     @Test
     void waitersGetItInTheirOrderWithGrowingTokens() {
@@ -87,6 +87,11 @@ class LockTest extends RecipesFixture {
         Lease held = await(first.recipes.lock("x").acquire());
 
         assertThat(timeOf(second.recipes.lock("x").tryAcquire(SECOND))).isBetween(SECOND, SECOND.plusMillis(100));
+        verify(second.recipes.lock("x").tryGuard(SECOND, lease -> Mono.just("ran")))
+                .verifyComplete();
+        verify(second.recipes.lock("y").tryGuard(Duration.ZERO, lease -> Mono.just("ran")))
+                .expectNext("ran")
+                .verifyComplete();
         verify(second.recipes.lock("x").acquire().takeUntilOther(after(SECOND))).verifyComplete();
         settle();
 
@@ -167,5 +172,33 @@ class LockTest extends RecipesFixture {
         settle();
 
         assertThat(seen).hasToString("[[], [a], [a, b], [a], [], [a]]");
+    }
+
+    @Test
+    void anOwnersWaitingClaimsAreGrantedTogether() {
+        Lease held = await(third.recipes.lock("x").acquire());
+        FencedLock owned = first.recipes.lock("x").ownedBy("job");
+        inBackground(owned.acquire());
+        inBackground(second.recipes.lock("x").acquire());
+        List<Lease> again = inBackground(owned.acquire());
+
+        inBackground(held.release());
+
+        assertThat(again).hasSize(1);
+    }
+
+    @Test
+    void anOwnerThatWaitsToReadMayNotWrite() {
+        await(third.recipes.lock("x").acquire());
+        inBackground(first.recipes.readWriteLock("x").readLock().ownedBy("job").acquire());
+
+        verify(first.recipes.lock("x").ownedBy("job").tryAcquire(SECOND)).verifyError(RaftException.Rejected.class);
+    }
+
+    @Test
+    void aLeaderStepsDownByReleasingItsLease() {
+        LeaderLatch latch = first.recipes.leaderLatch("x");
+
+        verify(latch.lead("a", Lease::release).then(latch.leader())).verifyComplete();
     }
 }
