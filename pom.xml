@@ -703,6 +703,7 @@
                 </property>
             </activation>
             <properties>
+                <skipITs>true</skipITs>
                 <sources.phase>verify</sources.phase>
             </properties>
         </profile>
@@ -711,6 +712,7 @@
             <id>release</id>
             <properties>
                 <skipTests>true</skipTests>
+                <skipITs>true</skipITs>
                 <sources.phase>${release.phase}</sources.phase>
             </properties>
             <build>
