@@ -14,6 +14,7 @@
 
     <properties>
         <module.name>io.github.reactiveraft.core</module.name>
+        <test.forks>2</test.forks>
     </properties>
 
     <dependencies>

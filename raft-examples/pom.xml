@@ -14,6 +14,7 @@
 
     <properties>
         <module.name>io.github.reactiveraft.examples</module.name>
+        <test.forks>2</test.forks>
         <release.phase>none</release.phase>
     </properties>
 

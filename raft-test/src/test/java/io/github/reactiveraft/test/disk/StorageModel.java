@@ -53,9 +53,18 @@ record StorageModel(HardState hardState, EntryBatch log) {
     /** The same, but for the number of the start, which no other one has. */
     static void requireSameLog(Recovered found, Recovered before) {
         assertThat(found)
-                .usingRecursiveComparison()
-                .ignoringFields("incarnation")
-                .isEqualTo(before);
+                .isEqualTo(new Recovered(
+                        found.incarnation(),
+                        before.hardState(),
+                        before.snapshot(),
+                        before.base(),
+                        before.termRuns(),
+                        before.lastIndex(),
+                        before.lastTimestamp(),
+                        before.membership(),
+                        before.lastKnown(),
+                        before.stranded(),
+                        before.memberships()));
     }
 
     /** What is kept after all of these writes. */

@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds free ports of the loopback interface. All are below those that operating systems give to clients; otherwise a
@@ -18,14 +19,17 @@ public final class FreePorts {
     /** The distance between two ports, because some systems use the next ones, too. */
     private static final int STEP = 10;
 
-    /** Each process starts its search at another port, so that concurrent runs find different ones. */
-    private static final int PROCESS_STEP = 7 * STEP;
+    /** Each process searches in a block of its own, so that concurrent runs find different ports. */
+    private static final int BLOCK = 100 * STEP;
+
+    /** Listens on the block's first port until the process ends, which keeps others out. */
+    private static @Nullable ServerSocket claim;
 
     private FreePorts() {}
 
     /** Finds this many free ports; repeated calls in one process return the same ones while they are free. */
     public static List<Integer> find(int count) {
-        int start = (int) (ProcessHandle.current().pid() * PROCESS_STEP % (LAST - FIRST));
+        int start = ownBlock() - FIRST;
         List<Integer> free = IntStream.iterate(0, distance -> distance < LAST - FIRST, distance -> distance + STEP)
                 .map(distance -> FIRST + (start + distance) % (LAST - FIRST))
                 .filter(FreePorts::isFree)
@@ -36,6 +40,20 @@ public final class FreePorts {
             throw new IllegalStateException("There are no " + count + " free ports from " + FIRST + " to " + LAST);
         }
         return free;
+    }
+
+    private static synchronized int ownBlock() {
+        for (int port = FIRST; claim == null; port += BLOCK) {
+            try {
+                claim = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
+            } catch (IOException taken) {
+                if (port + BLOCK >= LAST) {
+                    throw new IllegalStateException(
+                            "Other processes use all ports from " + FIRST + " to " + LAST, taken);
+                }
+            }
+        }
+        return claim.getLocalPort();
     }
 
     private static boolean isFree(int port) {

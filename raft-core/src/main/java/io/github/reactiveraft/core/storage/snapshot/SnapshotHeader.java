@@ -25,6 +25,9 @@ public record SnapshotHeader(String cluster, String group, SnapshotMeta meta) {
 
     public static final int MAX_BYTES = 256 * 1024;
 
+    /** More than all fields but the members take. */
+    private static final int FIELDS_BYTES = 4096;
+
     private static final long MAGIC = 0x3150_4E53_4641_5246L;
     private static final int PLAIN = 1;
     private static final int FULL = 2;
@@ -67,13 +70,15 @@ public record SnapshotHeader(String cluster, String group, SnapshotMeta meta) {
     }
 
     public ByteBuffer encode() {
-        ByteBuffer buffer = ChecksummedBlock.start(MAX_BYTES - ChecksummedBlock.OVERHEAD);
+        Membership members = meta.membership();
+        ByteBuffer encoded = MembershipCodec.encode(members).buffer();
+        ByteBuffer buffer = ChecksummedBlock.start(
+                Math.min(MAX_BYTES - ChecksummedBlock.OVERHEAD, FIELDS_BYTES + encoded.remaining()));
         buffer.putLong(meta.lastIncluded().term()).putLong(meta.index()).putLong(meta.timestamp());
         ChecksummedBlock.putText(buffer, cluster);
         ChecksummedBlock.putText(buffer, group);
-        Membership members = meta.membership();
         if (!members.isPlain()) {
-            buffer.put(MembershipCodec.encode(members).buffer());
+            buffer.put(encoded);
             return ChecksummedBlock.finish(buffer, MAGIC, FULL);
         }
         buffer.putShort((short) members.voters().size());
