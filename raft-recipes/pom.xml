@@ -14,6 +14,10 @@
 
     <properties>
         <module.name>io.github.reactiveraft.recipes</module.name>
+        <bucket4j.version>8.19.0</bucket4j.version>
+        <shedlock.version>7.10.1</shedlock.version>
+        <shedlock-contract.version>6.6.1</shedlock-contract.version>
+        <spring-integration.version>7.0.8</spring-integration.version>
     </properties>
 
     <dependencies>
@@ -44,6 +48,45 @@
             <artifactId>logback-classic</artifactId>
             <scope>test</scope>
         </dependency>
+
+        <!-- For the adapters, and their contracts. -->
+        <dependency>
+            <groupId>org.springframework.integration</groupId>
+            <artifactId>spring-integration-core</artifactId>
+            <version>${spring-integration.version}</version>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>net.javacrumbs.shedlock</groupId>
+            <artifactId>shedlock-core</artifactId>
+            <version>${shedlock.version}</version>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>com.bucket4j</groupId>
+            <artifactId>bucket4j_jdk17-core</artifactId>
+            <version>${bucket4j.version}</version>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>net.javacrumbs.shedlock</groupId>
+            <artifactId>shedlock-test-support</artifactId>
+            <version>${shedlock-contract.version}</version>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>net.javacrumbs.shedlock</groupId>
+                    <artifactId>shedlock-core</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>com.bucket4j</groupId>
+            <artifactId>bucket4j_jdk17-core</artifactId>
+            <version>${bucket4j.version}</version>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>
@@ -58,6 +101,9 @@
                             <excludes>
                                 <!-- It chooses the default timers. -->
                                 <exclude>io/github/reactiveraft/recipes/Recipes.class</exclude>
+                                <!-- They time calls of libraries that run in real time. -->
+                                <exclude>io/github/reactiveraft/recipes/bucket4j/RaftProxyManager.class</exclude>
+                                <exclude>io/github/reactiveraft/recipes/shedlock/RaftLockProvider.class</exclude>
                             </excludes>
                         </configuration>
                     </execution>

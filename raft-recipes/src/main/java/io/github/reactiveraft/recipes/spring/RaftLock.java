@@ -1,0 +1,204 @@
+package io.github.reactiveraft.recipes.spring;
+
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.recipes.FencedLock;
+import io.github.reactiveraft.recipes.Lease;
+import io.github.reactiveraft.recipes.internal.Blocking;
+import java.time.Duration;
+import java.util.ConcurrentModificationException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.CannotAcquireLockException;
+import reactor.core.Disposable;
+import reactor.core.publisher.Mono;
+
+/**
+ * A fair lock across processes, reentrant by thread. Its calls block, and throw {@link IllegalStateException} on an
+ * event loop. If the cluster fails an attempt, that throws {@link CannotAcquireLockException}, and the lock is not
+ * held.
+ *
+ * <p>The lock is lost with its session. The holder is not interrupted, but each of its calls to lock or unlock throws
+ * {@link ConcurrentModificationException} until it has unlocked as often as it had locked.
+ */
+public final class RaftLock implements Lock {
+
+    /** The recipes count no longer time; a wait beyond it has no end. */
+    private static final Duration LONGEST_WAIT = Duration.ofDays(3_650);
+
+    private final RaftLockRegistry registry;
+    private final String name;
+    private final FencedLock lock;
+
+    /** With the thread, because one may still have to unlock a lost lock when the next holds it. */
+    record Holder(String name, Thread thread) {}
+
+    record Hold(Lease lease, long count) {}
+
+    RaftLock(RaftLockRegistry registry, String name, FencedLock lock) {
+        this.registry = registry;
+        this.name = name;
+        this.lock = lock;
+    }
+
+    /** Waits for as long as it takes, also through interrupts and outages of the cluster. */
+    @Override
+    public void lock() {
+        acquire(lock.acquire());
+    }
+
+    /** Waits also through outages of the cluster. An interrupt gives up the place in line. */
+    @Override
+    public void lockInterruptibly() throws InterruptedException {
+        acquireInterruptibly(lock.acquire());
+    }
+
+    /** Waits only for the cluster's answer. */
+    @Override
+    public boolean tryLock() {
+        return acquire(lock.tryAcquire());
+    }
+
+    /** Waits in line for at most this long, but in any case for the cluster's answer. */
+    @Override
+    public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
+        Duration wait = Duration.ofNanos(Math.max(0, unit.toNanos(time)));
+        return acquireInterruptibly(wait.compareTo(LONGEST_WAIT) > 0 ? lock.acquire() : lock.tryAcquire(wait));
+    }
+
+    /**
+     * Gives one hold back, also in an interrupted thread.
+     *
+     * @throws IllegalMonitorStateException if this thread has not locked it
+     * @throws ConcurrentModificationException if the lock was lost; the call counts all the same
+     */
+    @Override
+    public void unlock() {
+        Hold hold = ownHold();
+        boolean wasHeld = hold.lease().isHeld();
+        if (hold.count() > 1) {
+            registry.holds().put(holder(), new Hold(hold.lease(), hold.count() - 1));
+        } else {
+            registry.holds().remove(holder());
+            Blocking.await(hold.lease().release());
+        }
+        if (!wasHeld) {
+            throw lost(hold);
+        }
+    }
+
+    /**
+     * The {@linkplain Lease#token fencing token} of this thread's hold, even if that is lost.
+     *
+     * @throws IllegalMonitorStateException if this thread has not locked it
+     */
+    public long token() {
+        return ownHold().lease().token();
+    }
+
+    /** Whether this thread has locked it, and has not lost it. Asks nobody. */
+    public boolean isHeldByCurrentThread() {
+        Hold hold = registry.holds().get(holder());
+        return hold != null && hold.lease().isHeld();
+    }
+
+    /** Not supported. */
+    @Override
+    public Condition newCondition() {
+        throw new UnsupportedOperationException(
+                "A lock across processes has no conditions: watch a map or a queue instead");
+    }
+
+    private boolean acquire(Mono<Lease> attempt) {
+        return reenter() || enter(Blocking.await(withSpringErrors(attempt)));
+    }
+
+    private boolean acquireInterruptibly(Mono<Lease> attempt) throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        return reenter() || enter(awaitInterruptibly(withSpringErrors(attempt)));
+    }
+
+    static Optional<Lease> awaitInterruptibly(Mono<Lease> attempt) throws InterruptedException {
+        Blocking.requireAllowed();
+        CompletableFuture<Optional<Lease>> answer = new CompletableFuture<>();
+        // Unlike a subscriber, these operators also see a lease that crosses the cancellation.
+        Disposable waiting = attempt.doOnSuccess(lease -> answer.complete(Optional.ofNullable(lease)))
+                .onErrorComplete(answer::completeExceptionally)
+                .then()
+                .subscribe();
+        try {
+            return answer.get();
+        } catch (ExecutionException failed) {
+            throw Blocking.causeOf(failed);
+        } catch (InterruptedException interrupt) {
+            waiting.dispose();
+            var unused = answer.thenAccept(
+                    late -> late.ifPresent(lease -> lease.release().subscribe()));
+            throw interrupt;
+        }
+    }
+
+    private Mono<Lease> withSpringErrors(Mono<Lease> attempt) {
+        return attempt.onErrorMap(
+                RaftException.class,
+                failure ->
+                        new CannotAcquireLockException("Cannot lock '" + name + "'. " + failure.getMessage(), failure));
+    }
+
+    private boolean enter(Optional<Lease> answer) {
+        answer.ifPresent(lease -> registry.holds().put(holder(), new Hold(lease, 1)));
+        return answer.isPresent();
+    }
+
+    /** A new lease in place of a lost one would hide that others may have held in between. */
+    private boolean reenter() {
+        Hold hold = registry.holds().get(holder());
+        if (hold == null) {
+            return false;
+        }
+        if (!hold.lease().isHeld()) {
+            throw lost(hold);
+        }
+        registry.holds().put(holder(), new Hold(hold.lease(), hold.count() + 1));
+        return true;
+    }
+
+    private Hold ownHold() {
+        Hold hold = registry.holds().get(holder());
+        if (hold == null) {
+            throw new IllegalMonitorStateException(
+                    "This thread has not locked '" + name + "': use the thread that did");
+        }
+        return hold;
+    }
+
+    private Holder holder() {
+        return new Holder(name, Thread.currentThread());
+    }
+
+    private static ConcurrentModificationException lost(Hold hold) {
+        return new ConcurrentModificationException(
+                hold.lease() + " was lost with its session, and others may have held it since: check what it guards");
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof RaftLock that && registry.equals(that.registry) && name.equals(that.name);
+    }
+
+    @Override
+    public int hashCode() {
+        return name.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return "RaftLock[" + name + "]";
+    }
+}
