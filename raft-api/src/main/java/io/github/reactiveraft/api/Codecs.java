@@ -9,6 +9,9 @@ package io.github.reactiveraft.api;
  */
 public interface Codecs<C, Q, R> {
 
+    /** The most chars in a topic, see {@link #topicOf}. */
+    int MAX_TOPIC_LENGTH = 2_048;
+
     /** Encodes commands for the log and the network. */
     Codec<C> commandCodec();
 
@@ -28,5 +31,17 @@ public interface Codecs<C, Q, R> {
      */
     default int commandVersionOf(C command) {
         return 1;
+    }
+
+    /**
+     * The topic of a change, for {@link RaftClient#watch(String, long)}; empty if it has none. Nobody can watch one of
+     * more than {@link #MAX_TOPIC_LENGTH} chars. Called on any thread; depends on the change only, and must be the same
+     * on all members.
+     *
+     * <p>If this throws or returns null, the change could belong to any topic. So each watch of a topic that reaches it
+     * ends with {@link RaftException.Rejected}. The node and all other watches go on.
+     */
+    default String topicOf(R change) {
+        return "";
     }
 }

@@ -105,6 +105,29 @@ public interface RaftClient<C, Q, R> {
         return position.resume(index -> watch(index));
     }
 
+    /**
+     * The changes of one topic, see {@link Codecs#topicOf}; otherwise like {@link #watch(long)}. The member selects
+     * them, and changes of other topics do not make a watcher fall behind.
+     *
+     * @param topic 1 to {@link Codecs#MAX_TOPIC_LENGTH} chars, without unpaired surrogates
+     * @return as {@link #watch(long)}; also ends with {@link IllegalArgumentException} for any other topic, and with
+     *     {@link RaftException.Rejected} if {@code topicOf} fails or the member's release has no topics
+     */
+    default Flux<Change<R>> watch(String topic, long fromIndex) {
+        if (fromIndex < 1) {
+            return Flux.error(new IllegalArgumentException("A watch begins at index 1 or later, not at " + fromIndex));
+        }
+        return watch(topic, WatchPosition.before(fromIndex));
+    }
+
+    /**
+     * The changes of one topic after a change of any topic; see {@link #watch(String, long)} and
+     * {@link #watch(WatchPosition)}.
+     */
+    default Flux<Change<R>> watch(String topic, WatchPosition position) {
+        return Flux.error(new UnsupportedOperationException("This implementation cannot watch topics"));
+    }
+
     /** The leader, as far as it is known here, now and at every change; a slow subscriber gets only the latest. */
     Flux<LeaderChange> leaders();
 

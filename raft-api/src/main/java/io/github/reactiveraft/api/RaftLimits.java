@@ -19,8 +19,9 @@ package io.github.reactiveraft.api;
  * @param tailBytes how many bytes of the newest entries stay in memory for replication and apply, 64 KiB to 1 GiB,
  *     default 16 MiB
  * @param watchBytes how many bytes of the newest changes a node keeps for all its watchers together, 0 to 1 GiB,
- *     default 16 MiB. Each change counts as its encoding plus 64 bytes; those of the newest command are always kept. A
- *     watcher that falls further behind, or comes back later, has to read the state
+ *     default 16 MiB. Each change counts as its encoding plus 64 bytes, and a topic as its length plus 128; those of
+ *     the newest command are always kept. A watcher that falls further behind, or comes back later, has to read the
+ *     state
  */
 public record RaftLimits(
         int entryBytes,

@@ -32,6 +32,11 @@ public record WatchPosition(long index, int count, int total, long term, long ti
         }
     }
 
+    /** Before all changes of the command at an index, in no particular log. */
+    public static WatchPosition before(long index) {
+        return new WatchPosition(index, 0, 0, 0, 0);
+    }
+
     /** After all changes of the command at an index, in no particular log. */
     public static WatchPosition behind(long index) {
         return new WatchPosition(index, 1, 1, 0, 0);

@@ -106,6 +106,24 @@ public final class ClusterNode<C, Q, R> {
         return driver.flux(life().flatMapMany(life -> life.watch(position)).publishOn(run.clients(), 1));
     }
 
+    /**
+     * The changes of a topic from an index on, see {@link RaftNode#watch(String, long)}; otherwise like
+     * {@link #watch()}.
+     */
+    public Flux<Change<R>> watch(String topic, long fromIndex) {
+        return driver.flux(
+                life().flatMapMany(life -> life.watch(topic, fromIndex)).publishOn(run.clients(), 1));
+    }
+
+    /**
+     * The changes of a topic after a position, see {@link RaftNode#watch(String, WatchPosition)}; otherwise like
+     * {@link #watch()}.
+     */
+    public Flux<Change<R>> watch(String topic, WatchPosition position) {
+        return driver.flux(
+                life().flatMapMany(life -> life.watch(topic, position)).publishOn(run.clients(), 1));
+    }
+
     /** The node's own view of itself, which may be out of date. Empty while the node is down or starting. */
     public Optional<RaftStatus> status() {
         return cluster.status(index);

@@ -64,6 +64,11 @@ final class DrivenClient<C, Q, R> implements RaftClient<C, Q, R> {
     }
 
     @Override
+    public Flux<Change<R>> watch(String topic, WatchPosition position) {
+        return driven(client.watch(topic, position));
+    }
+
+    @Override
     public Flux<LeaderChange> leaders() {
         return driven(client.leaders());
     }

@@ -43,6 +43,14 @@ record NodeLife<C, Q, R>(RaftNode<C, Q, R> node, Sinks.Empty<Void> crash) {
         return untilCrashed(node.watch(position));
     }
 
+    Flux<Change<R>> watch(String topic, long fromIndex) {
+        return untilCrashed(node.watch(topic, fromIndex));
+    }
+
+    Flux<Change<R>> watch(String topic, WatchPosition position) {
+        return untilCrashed(node.watch(topic, position));
+    }
+
     Flux<MemberStep> members(Members wanted) {
         return untilCrashed(node.members(wanted));
     }

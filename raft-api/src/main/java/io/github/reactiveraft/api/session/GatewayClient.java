@@ -17,10 +17,13 @@ import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.spi.ClientGateway;
+import io.github.reactiveraft.api.spi.TopicEvent;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -163,6 +166,18 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     @Override
     public Flux<Change<R>> watch(WatchPosition position) {
         return decoded(continued(Flux.empty(), position));
+    }
+
+    /** Continues with another member when one is lost, after the latest change or bookmark. */
+    @Override
+    public Flux<Change<R>> watch(String topic, WatchPosition position) {
+        return decoded(Flux.defer(() -> {
+            AtomicReference<WatchPosition> last = new AtomicReference<>(position);
+            return Flux.defer(() -> cluster.watch(Topics.checked(topic), Objects.requireNonNull(last.get())))
+                    .doOnNext(event -> last.set(event.position()))
+                    .retryWhen(retries.whileItMayPass())
+                    .mapNotNull(TopicEvent::change);
+        }));
     }
 
     private Flux<Change<Bytes>> continued(Flux<Change<Bytes>> beginning, @Nullable WatchPosition last) {

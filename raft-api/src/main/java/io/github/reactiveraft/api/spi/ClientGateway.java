@@ -57,6 +57,11 @@ public interface ClientGateway {
         return position.resume(index -> watch(index));
     }
 
+    /** The changes of a valid topic after a position, and bookmarks between them. */
+    default Flux<TopicEvent<Bytes>> watch(String topic, WatchPosition position) {
+        return Flux.error(() -> new RaftException.Unavailable("This node does not serve topics: ask another one"));
+    }
+
     /** The leader, now and at every change. */
     Flux<LeaderChange> leaders();
 

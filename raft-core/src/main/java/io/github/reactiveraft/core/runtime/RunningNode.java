@@ -87,6 +87,11 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
     }
 
     @Override
+    public Flux<Change<R>> watch(String topic, WatchPosition position) {
+        return UserCodeGuard.around(runtime.watches().watch(topic, position));
+    }
+
+    @Override
     public RaftStatus status() {
         return runtime.publisher().status();
     }

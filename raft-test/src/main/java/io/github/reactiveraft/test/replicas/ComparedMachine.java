@@ -174,6 +174,11 @@ public final class ComparedMachine<C, Q, R> implements StateMachine<C, Q, R> {
     }
 
     @Override
+    public String topicOf(R change) {
+        return machine.topicOf(change);
+    }
+
+    @Override
     public int commandVersionOf(C command) {
         return machine.commandVersionOf(command);
     }

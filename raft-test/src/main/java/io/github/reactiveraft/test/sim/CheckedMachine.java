@@ -54,6 +54,11 @@ final class CheckedMachine<C, Q, R> implements StateMachine<C, Q, R> {
     }
 
     @Override
+    public String topicOf(R change) {
+        return machine.topicOf(change);
+    }
+
+    @Override
     public int commandVersionOf(C command) {
         return machine.commandVersionOf(command);
     }

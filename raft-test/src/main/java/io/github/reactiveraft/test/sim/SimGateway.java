@@ -16,6 +16,7 @@ import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.ClientGateway;
+import io.github.reactiveraft.api.spi.TopicEvent;
 import io.github.reactiveraft.test.sim.ClientCall.Question;
 import io.github.reactiveraft.test.sim.check.Fingerprint;
 import java.time.Duration;
@@ -105,6 +106,11 @@ final class SimGateway implements ClientGateway {
     @Override
     public Flux<Change<Bytes>> watch(WatchPosition position) {
         return listen("watch behind " + position, gateway -> gateway.watch(position));
+    }
+
+    @Override
+    public Flux<TopicEvent<Bytes>> watch(String topic, WatchPosition position) {
+        return listen("watch " + topic + " behind " + position, gateway -> gateway.watch(topic, position));
     }
 
     @Override

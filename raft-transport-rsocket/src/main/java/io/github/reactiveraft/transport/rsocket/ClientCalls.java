@@ -19,6 +19,7 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.PeerException;
+import io.github.reactiveraft.api.spi.TopicEvent;
 import io.github.reactiveraft.transport.rsocket.ClientRequest.Operation;
 import io.netty.buffer.ByteBuf;
 import io.rsocket.Payload;
@@ -34,13 +35,11 @@ import reactor.core.publisher.Mono;
 /** Sends each request once, to the member that its route names, and knows what a missing answer means. */
 final class ClientCalls implements ClientGateway {
 
-    /** Changes that a member sends ahead; they queue there while the connection is slow. */
-    private static final int WATCH_DEMAND = 256;
-
     private final ClusterLinks links;
     private final String prefix;
     private final CallRoute leaderRoute;
     private final OperatorCalls operator;
+    private final WatchCalls watches;
     private final Batcher commands;
     private final Batcher reads;
     private final @Nullable ReadBalancer balancer;
@@ -50,6 +49,7 @@ final class ClientCalls implements ClientGateway {
         this.prefix = settings.prefix();
         this.leaderRoute = links.tracker();
         this.operator = new OperatorCalls(links, prefix);
+        this.watches = new WatchCalls(links, prefix);
         this.commands = batcher(leaderRoute);
         this.reads = batcher(leaderRoute);
         this.balancer = settings.readsFromFollowers()
@@ -115,20 +115,25 @@ final class ClientCalls implements ClientGateway {
 
     @Override
     public Flux<Change<Bytes>> watch() {
-        return changes(-1, Bytes.empty());
+        return watches.changes(-1, Bytes.empty());
     }
 
     @Override
     public Flux<Change<Bytes>> watch(long fromIndex) {
-        return changes(fromIndex, Bytes.empty());
+        return watches.changes(fromIndex, Bytes.empty());
     }
 
     /** Members of earlier releases ignore the position and start at the index: what was seen is skipped here. */
     @Override
     public Flux<Change<Bytes>> watch(WatchPosition position) {
-        return changes(position.nextIndex(), PositionCodec.encode(position))
+        return watches.changes(position.nextIndex(), PositionCodec.encode(position))
                 .switchOnFirst(
                         (first, all) -> PositionCodec.isIndexOnly(first.get()) ? position.resume(index -> all) : all);
+    }
+
+    @Override
+    public Flux<TopicEvent<Bytes>> watch(String topic, WatchPosition position) {
+        return watches.topic(topic, position);
     }
 
     @Override
@@ -229,42 +234,6 @@ final class ClientCalls implements ClientGateway {
         } finally {
             payload.release();
         }
-    }
-
-    /** Changes after a position or, if that is empty, from an index on; a negative index means new changes only. */
-    private Flux<Change<Bytes>> changes(long fromIndex, Bytes position) {
-        return Flux.defer(() -> {
-            Endpoint target = leaderRoute.target().endpoint();
-            return links.connection(target)
-                    .flatMapMany(open -> open.socket()
-                            .requestStream(
-                                    ClientRequest.watch(fromIndex, position).payload(prefix))
-                            .map(ClientCalls::change))
-                    .takeUntilOther(links.tracker().members().left(target).then(Mono.error(() -> removed(target))))
-                    .limitRate(WATCH_DEMAND)
-                    .doOnError(failure -> reportFailure(leaderRoute, target, asRaftException(target, failure)))
-                    .onErrorMap(failure -> watchFailure(target, failure));
-        });
-    }
-
-    private static RaftException removed(Endpoint target) {
-        return new RaftException.Unavailable(target + " is no member any more, and gets no more changes");
-    }
-
-    private static Change<Bytes> change(Payload payload) {
-        try {
-            return PositionCodec.change(
-                    WireFormat.copyOf(payload.sliceMetadata()), WireFormat.copyOf(payload.sliceData()));
-        } finally {
-            payload.release();
-        }
-    }
-
-    private static RaftException watchFailure(Endpoint target, Throwable failure) {
-        RaftException known = asRaftException(target, failure);
-        return known.isDefinitelyNotDone()
-                ? known
-                : new RaftException.Unavailable("The watch has ended: " + known.getMessage());
     }
 
     /** @param index the number in the metadata, 0 if there is none */
@@ -371,14 +340,14 @@ final class ClientCalls implements ClientGateway {
         }
     }
 
-    private static RaftException asRaftException(Endpoint target, Throwable failure) {
+    static RaftException asRaftException(Endpoint target, Throwable failure) {
         if (failure instanceof PeerException unsent && !unsent.isMaybeDelivered()) {
             return new RaftException.Unavailable(String.valueOf(unsent.getMessage()));
         }
         return ClientErrors.decode(target.toString(), failure);
     }
 
-    private static void reportFailure(CallRoute route, Endpoint target, Throwable failure) {
+    static void reportFailure(CallRoute route, Endpoint target, Throwable failure) {
         if (isMemberFailure(failure)) {
             route.reportFailure(target);
         }

@@ -1,9 +1,12 @@
 package io.github.reactiveraft.transport.rsocket;
 
+import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
+import io.github.reactiveraft.api.session.Topics;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.CompositeByteBuf;
@@ -15,6 +18,8 @@ import io.rsocket.metadata.RoutingMetadata;
 import io.rsocket.metadata.TaggingMetadataCodec;
 import io.rsocket.metadata.WellKnownMimeType;
 import io.rsocket.util.ByteBufPayload;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param position the metadata of the last change before a {@link Operation#WATCH}; empty if there is none, but
  *     positions are wanted; null if only indexes are
  * @param withMembers whether {@link Operation#LEADERS} also tells where all members are
- * @param data the command, query, wanted members or a member's name
+ * @param data the command, query, topic, wanted members or a member's name
  */
 record ClientRequest(
         Operation operation,
@@ -49,6 +54,9 @@ record ClientRequest(
 
     private static final String ROUTE_MIME = WellKnownMimeType.MESSAGE_RSOCKET_ROUTING.getString();
 
+    /** A char takes up to three bytes in UTF-8. */
+    private static final int MAX_TOPIC_BYTES = 3 * Codecs.MAX_TOPIC_LENGTH;
+
     /** A route ends with the name of its operation. */
     enum Operation {
         SESSION,
@@ -63,7 +71,8 @@ record ClientRequest(
         TRANSFER,
         SNAPSHOT,
         BACKUP,
-        VERSIONS;
+        VERSIONS,
+        TOPIC;
 
         String route() {
             return name().toLowerCase(Locale.ROOT);
@@ -78,6 +87,11 @@ record ClientRequest(
     /** A watch with positions. */
     static ClientRequest watch(long index, Bytes position) {
         return new ClientRequest(Operation.WATCH, null, index, position, false, Bytes.empty());
+    }
+
+    static ClientRequest watchTopic(String topic, Bytes position) {
+        return new ClientRequest(
+                Operation.TOPIC, null, -1, position, false, Bytes.of(topic.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Members of earlier releases tell the leader only. */
@@ -101,6 +115,29 @@ record ClientRequest(
         } catch (IllegalArgumentException malformed) {
             throw new RaftException.Rejected("Malformed name of a member: " + malformed.getMessage(), malformed);
         }
+    }
+
+    /** The topic that {@link Operation#TOPIC} watches. */
+    String topic() {
+        try {
+            return Topics.checked(
+                    StandardCharsets.UTF_8.newDecoder().decode(data.buffer()).toString());
+        } catch (CharacterCodingException malformed) {
+            throw new RaftException.Rejected("Malformed topic: send it in UTF-8", malformed);
+        } catch (IllegalArgumentException invalid) {
+            throw new RaftException.Rejected(String.valueOf(invalid.getMessage()), invalid);
+        }
+    }
+
+    /** The position after which {@link Operation#TOPIC} begins. */
+    WatchPosition start() {
+        if (position != null && position.length() > 0) {
+            return PositionCodec.decode(position);
+        }
+        if (index < 0) {
+            throw new RaftException.Rejected("The watch of a topic has no start: send an index or a position", null);
+        }
+        return WatchPosition.before(Math.max(1, index));
     }
 
     /** The start of all routes to a cluster's group; the name of an operation follows. */
@@ -198,6 +235,7 @@ record ClientRequest(
                 switch (operation) {
                     case BATCH -> Math.max(maxBytes, Batch.MAX_BYTES);
                     case MEMBERS, PLAN, TRANSFER, SNAPSHOT, BACKUP -> MembersText.MAX_BYTES;
+                    case TOPIC -> MAX_TOPIC_BYTES;
                     default -> maxBytes;
                 };
         if (payload.sliceData().readableBytes() > limit) {

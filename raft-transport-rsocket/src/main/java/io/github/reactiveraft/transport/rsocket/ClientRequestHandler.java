@@ -12,6 +12,7 @@ import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.LocalNode;
+import io.github.reactiveraft.api.spi.TopicEvent;
 import io.github.reactiveraft.transport.rsocket.Authorizer.Access;
 import io.netty.buffer.Unpooled;
 import io.rsocket.Payload;
@@ -131,7 +132,7 @@ final class ClientRequestHandler implements RSocket {
     private static @Nullable Access access(ClientRequest request, boolean isStream) {
         return switch (request.operation()) {
             case SESSION, SUBMIT -> Access.WRITE;
-            case READ, WATCH, CLUSTER -> Access.READ;
+            case READ, WATCH, TOPIC, CLUSTER -> Access.READ;
             case MEMBERS -> isStream ? Access.ADMIN : Access.READ;
             case PLAN, TRANSFER, SNAPSHOT, BACKUP -> Access.ADMIN;
             case BATCH, LEADERS, VERSIONS -> null;
@@ -160,7 +161,7 @@ final class ClientRequestHandler implements RSocket {
             case TRANSFER ->
                 text(request, gateway.transferLeadership(request.member()).map(NodeId::value));
             case SNAPSHOT -> gateway.snapshot(request.member()).map(index -> () -> DefaultPayload.create(bytes(index)));
-            case WATCH, LEADERS, BACKUP -> Mono.error(wrongInteraction("response", "stream"));
+            case WATCH, TOPIC, LEADERS, BACKUP -> Mono.error(wrongInteraction("response", "stream"));
             case MEMBERS -> text(request, members(request));
             case PLAN ->
                 text(request, gateway.plan(wanted(request)).collectList().map(MembersText::of));
@@ -248,6 +249,11 @@ final class ClientRequestHandler implements RSocket {
                         .concatMap(this::whenRoom, 1)
                         .doOnNext(change -> require(Access.READ))
                         .map(change -> () -> payload(change, request.position() != null));
+            case TOPIC ->
+                gateway.watch(request.topic(), request.start())
+                        .concatMap(this::whenRoom, 1)
+                        .doOnNext(event -> require(Access.READ))
+                        .map(event -> () -> payload(event));
             case LEADERS -> request.withMembers() ? leadersAndMembers() : leaders();
             case MEMBERS ->
                 gateway.members(wanted(request)).map(step -> () -> DefaultPayload.create(MembersText.of(step)));
@@ -308,6 +314,16 @@ final class ClientRequestHandler implements RSocket {
                 + change.leader()
                         .map(leader -> " " + leader + " " + addresses.apply(leader))
                         .orElse("");
+    }
+
+    private static Payload payload(TopicEvent<Bytes> event) {
+        Change<Bytes> change = event.change();
+        if (change != null) {
+            return payload(change, true);
+        }
+        return ByteBufPayload.create(
+                Unpooled.EMPTY_BUFFER,
+                Unpooled.wrappedBuffer(PositionCodec.bookmark(event.position()).buffer()));
     }
 
     private static Payload payload(Change<Bytes> change, boolean withPosition) {

@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.spi.TopicEvent;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,23 @@ final class PositionCodec {
                 ? new WatchPosition(metadata.buffer().getLong(), 0, 0, 0, 0)
                 : decode(metadata);
         return new Change<>(position.index(), value, position);
+    }
+
+    /** A bookmark has one more byte than a position: empty data could be a change. */
+    static Bytes bookmark(WatchPosition position) {
+        return Bytes.of(
+                ByteBuffer.allocate(LENGTH + 1).put(encode(position).buffer()).array());
+    }
+
+    /** Decodes a change of a topic, or a bookmark. */
+    static TopicEvent<Bytes> event(Bytes metadata, Bytes value) {
+        if (metadata.length() == LENGTH + 1) {
+            byte[] position = new byte[LENGTH];
+            metadata.buffer().get(position);
+            return TopicEvent.bookmark(decode(Bytes.of(position)));
+        }
+        WatchPosition position = decode(metadata);
+        return TopicEvent.of(new Change<>(position.index(), value, position));
     }
 
     /** Whether there is a change, and it has no position. */

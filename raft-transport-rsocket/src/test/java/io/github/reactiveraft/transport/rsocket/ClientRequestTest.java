@@ -70,7 +70,7 @@ class ClientRequestTest {
                 .isInstanceOf(Rejected.class)
                 .hasMessageContaining(
                         "raft/v1/orders/main/[session, submit, read, batch, watch, leaders, members, plan, cluster,"
-                                + " transfer, snapshot, backup, versions]");
+                                + " transfer, snapshot, backup, versions, topic]");
     }
 
     private static ClientRequest read(ClientRequest request, String prefix) {

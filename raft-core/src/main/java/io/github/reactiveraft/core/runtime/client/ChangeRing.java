@@ -37,6 +37,7 @@ public final class ChangeRing<R> {
 
     private long lastIndex;
     private long bytes;
+    private long addedBytes;
 
     private record Kept<R>(Change<R> change, long bytes) {}
 
@@ -60,6 +61,15 @@ public final class ChangeRing<R> {
 
     long bytes() {
         return bytes;
+    }
+
+    int maxBytes() {
+        return maxBytes;
+    }
+
+    /** Of all changes so far, dropped or not. */
+    long addedBytes() {
+        return addedBytes;
     }
 
     /** The place of the oldest change that is still here; {@link #endPlace} if there is none. */
@@ -113,9 +123,21 @@ public final class ChangeRing<R> {
 
     /** An entry was applied, and emitted these changes. Drops the oldest ones if they take too much room. */
     void add(long index, List<Change<R>> changes) {
+        add(index, changes, 0);
+    }
+
+    /**
+     * The same for changes with topics.
+     *
+     * @param topicBytes what those take elsewhere, until the changes are dropped
+     */
+    void add(long index, List<Change<R>> changes, long topicBytes) {
         lastIndex = index;
+        long uncounted = topicBytes;
         for (Change<R> change : changes) {
-            long size = OVERHEAD + encodedBytes(change.value());
+            long size = OVERHEAD + encodedBytes(change.value()) + uncounted;
+            uncounted = 0;
+            addedBytes += size;
             slots.add(new Kept<>(change, size));
             bytes += size;
         }

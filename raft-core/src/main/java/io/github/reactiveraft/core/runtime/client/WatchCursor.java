@@ -10,7 +10,7 @@ import reactor.core.publisher.FluxSink;
 final class WatchCursor<R> {
 
     /** A watcher that is far behind gets this many changes at a time, so that it does not hold up the loop. */
-    private static final int SLICE_COUNT = 32;
+    static final int SLICE_COUNT = 32;
 
     private final ChangeRing<R> ring;
     private final Executor loop;

@@ -19,6 +19,7 @@ import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.PayloadCodec;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.api.spi.ClientGateway;
+import io.github.reactiveraft.api.spi.TopicEvent;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.admin.Administration;
 import io.github.reactiveraft.core.runtime.admin.Administration.Caller;
@@ -101,6 +102,11 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
     @Override
     public Flux<Change<Bytes>> watch(WatchPosition position) {
         return UserCodeGuard.around(watches.watch(position).map(this::encoded));
+    }
+
+    @Override
+    public Flux<TopicEvent<Bytes>> watch(String topic, WatchPosition position) {
+        return UserCodeGuard.around(watches.watchWithBookmarks(topic, position).map(event -> event.map(this::encoded)));
     }
 
     private Change<Bytes> encoded(Change<R> change) {

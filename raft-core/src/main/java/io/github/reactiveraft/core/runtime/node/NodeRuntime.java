@@ -120,7 +120,7 @@ public final class NodeRuntime<C, Q, R> {
         ChangeRing<R> changes = new ChangeRing<>(
                 machine.resultCodec(), settings.limits().watchBytes(), snapshot == null ? 0 : snapshot.index());
         watches = new WatchRegistry<>(
-                self, changes, loop::execute, frontend.reads().caughtUp());
+                self, changes, loop::execute, frontend.reads().caughtUp(), machine::topicOf, parts.loop());
         Replica<C, R> replica = new Replica<>(machine);
         digests = new StateDigests<>(parts, replica, machine.resultCodec());
         snapshots = new SnapshotCatalog(parts, snapshot);

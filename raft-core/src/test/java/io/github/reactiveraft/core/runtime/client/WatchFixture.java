@@ -19,6 +19,7 @@ import reactor.core.publisher.BaseSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
+import reactor.test.scheduler.VirtualTimeScheduler;
 
 /**
  * Watchers of changes that the test applies, with the tasks of the loop in its hand. Every command emits its own index
@@ -35,12 +36,21 @@ class WatchFixture {
     final Sinks.Empty<Void> isCaughtUp = Sinks.empty();
 
     final Mono<Void> caughtUp = isCaughtUp.asMono();
-    WatchRegistry<Long> watches = new WatchRegistry<>(Words.N1, ring, tasks::add, caughtUp);
+    final VirtualTimeScheduler timers = VirtualTimeScheduler.create();
+    WatchRegistry<Long> watches = registry();
     int taskCount;
+
+    final WatchRegistry<Long> registry() {
+        return new WatchRegistry<>(Words.N1, ring, tasks::add, caughtUp, this::topicOf, timers);
+    }
+
+    String topicOf(long change) {
+        return "";
+    }
 
     void keep(int count) {
         ring = new ChangeRing<>(Codec.int64(), count * SIZE, 0);
-        watches = new WatchRegistry<>(Words.N1, ring, tasks::add, caughtUp);
+        watches = registry();
     }
 
     void apply(long first, long last) {

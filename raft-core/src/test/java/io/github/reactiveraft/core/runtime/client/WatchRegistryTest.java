@@ -133,7 +133,7 @@ class WatchRegistryTest extends WatchFixture {
     @Test
     void snapshotThatTheReplicaStartsWithEndsNobody() {
         ring = new ChangeRing<>(Codec.int64(), KEPT * SIZE, 50);
-        watches = new WatchRegistry<>(Words.N1, ring, tasks::add, caughtUp);
+        watches = registry();
         Client now = watching(watches.watch(), Long.MAX_VALUE);
         Client behind = watching(watches.watch(51), Long.MAX_VALUE);
 
