@@ -98,6 +98,7 @@ class ClientAccessTest extends SecuredFixture {
         assertThat(answered(() -> client.submit(1L))).isEqualTo(200);
         assertThat(answered(() -> client.read(""))).isZero();
         assertDenied(client.watch(), Reason.FORBIDDEN);
+        assertDenied(client.watch("topic", 1), Reason.FORBIDDEN);
         assertDenied(client.cluster(), Reason.FORBIDDEN);
         only.set(Access.READ);
         assertThat(answered(() -> client.submit(1L))).isZero();

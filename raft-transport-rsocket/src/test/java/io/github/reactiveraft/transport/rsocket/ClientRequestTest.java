@@ -73,6 +73,25 @@ class ClientRequestTest {
                                 + " transfer, snapshot, backup, versions, topic]");
     }
 
+    @Test
+    void longestTopicPassesWhateverTheLimitOfCommands() {
+        String topic = "€".repeat(2_048);
+
+        assertThat(read(ClientRequest.watchTopic(topic, DATA), PREFIX).topic()).isEqualTo(topic);
+    }
+
+    @Test
+    void watchOfATopicNeedsAValidTopicAndAStart() {
+        for (byte[] topic : List.of(new byte[0], new byte[2_049], new byte[] {-1})) {
+            assertThatThrownBy(ClientRequest.of(Operation.TOPIC, Bytes.of(topic))::topic)
+                    .isInstanceOf(Rejected.class)
+                    .hasMessageContaining("topic");
+        }
+        assertThatThrownBy(ClientRequest.of(Operation.TOPIC, DATA)::start).isInstanceOf(Rejected.class);
+        assertThat(new ClientRequest(Operation.TOPIC, null, 4, DATA).start().nextIndex())
+                .isEqualTo(4);
+    }
+
     private static ClientRequest read(ClientRequest request, String prefix) {
         Payload payload = request.payload(PREFIX);
         try {
