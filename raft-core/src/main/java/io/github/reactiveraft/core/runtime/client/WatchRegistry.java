@@ -33,6 +33,7 @@ public final class WatchRegistry<R> {
     private final Mono<Void> caughtUp;
     private final Set<WatchCursor<R>> cursors = new LinkedHashSet<>();
     private final TopicWatchers<R> topics;
+    private long lastWithTopic;
     private @Nullable RaftException closed;
     private volatile int cursorCount;
     /** Read on any thread, by watches that begin with the next change. */
@@ -161,6 +162,7 @@ public final class WatchRegistry<R> {
         long firstNew = ring.endPlace();
         long bytesBefore = ring.addedBytes();
         List<TopicIndex.Entry> withTopics = topics.index(changes);
+        lastWithTopic = withTopics.isEmpty() ? lastWithTopic : index;
         ring.add(index, changes, TopicIndex.bytesOf(withTopics));
         lastApplied = index;
         if (!changes.isEmpty()) {
@@ -203,5 +205,10 @@ public final class WatchRegistry<R> {
             }
             return isDue;
         });
+    }
+
+    /** The latest index whose changes had a topic; on the loop only. */
+    public long lastWithTopic() {
+        return lastWithTopic;
     }
 }

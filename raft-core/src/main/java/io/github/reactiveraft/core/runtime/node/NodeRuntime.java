@@ -283,6 +283,7 @@ public final class NodeRuntime<C, Q, R> {
             watches.jump(applier.lastApplied());
         }
         taker.applied(slice);
+        roles.announceCommit(watches.lastWithTopic());
         frontend.wakeups().applied(slice.last().term());
         frontend.reads().waiters().applied(applier.lastApplied());
         health.applied(applier.lastApplied(), loop.view());

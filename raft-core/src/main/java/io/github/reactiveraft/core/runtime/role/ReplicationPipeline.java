@@ -1,7 +1,10 @@
 package io.github.reactiveraft.core.runtime.role;
 
+import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
+
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.model.RaftRequest;
+import io.github.reactiveraft.api.model.RaftRequest.AppendEntries;
 import io.github.reactiveraft.api.model.RaftRequest.GetStatus;
 import io.github.reactiveraft.api.model.RaftRequest.InstallSnapshot;
 import io.github.reactiveraft.api.model.RaftResponse;
@@ -23,6 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 import reactor.core.publisher.SynchronousSink;
 
 /**
@@ -44,6 +48,13 @@ final class ReplicationPipeline {
     private final SnapshotOffer offer;
     private final DrainLoop drain = new DrainLoop();
     private long lastSent;
+
+    private final Sinks.Many<Long> commitNotices = Sinks.many().multicast().directBestEffort();
+
+    /** The highest commit index that the peer was sent, and the one that watchers there may wait for. */
+    private long toldCommit;
+
+    private long awaitedCommit;
     /** The end of the log at the latest heartbeat, and at the one before. */
     private long latestLastIndex;
 
@@ -70,8 +81,9 @@ final class ReplicationPipeline {
     Flux<Event> answers() {
         int window = parts.limits().windowCount();
         Flux<Event> appends = drain.rounds(this::due).flatMap(this::append, window, 1);
-        Flux<Event> heartbeats =
-                Flux.merge(heartbeatsDue(), readRounds()).flatMap(due -> heartbeat(), HEARTBEATS_IN_FLIGHT);
+        Flux<Event> heartbeats = Flux.merge(
+                        heartbeatsDue(), readRounds(), commitNotices.asFlux().onBackpressureLatest())
+                .flatMap(due -> heartbeat(), HEARTBEATS_IN_FLIGHT);
         Mono<Event> wakes = leadership.changes().doOnNext(view -> wake()).then(Mono.empty());
         return Flux.merge(appends, heartbeats, wakes).doFinally(signal -> offer.end());
     }
@@ -89,7 +101,16 @@ final class ReplicationPipeline {
     private void wake() {
         if (!isStaleCopy && cursor.isDue(leadership.view())) {
             drain.wake();
+        } else if (toldCommit < awaitedCommit && awaitedCommit <= cursor.matchIndex()) {
+            toldCommit = awaitedCommit;
+            commitNotices.emitNext(awaitedCommit, FAIL_FAST);
         }
+    }
+
+    /** Tells the peer of this commit as soon as it has the entry, by a heartbeat if no entries are due. */
+    void announceCommit(long index) {
+        awaitedCommit = index;
+        wake();
     }
 
     /** The requests that can be sent now, built one by one as the window asks for them. */
@@ -242,6 +263,9 @@ final class ReplicationPipeline {
     /** Answers on the loop. Empty if no answer came in time, whatever the reason: that costs time only. */
     private Mono<PeerReply> call(RaftRequest request, long byteCount) {
         lastSent = parts.time().nanos();
+        if (request instanceof AppendEntries append) {
+            toldCommit = Math.max(toldCommit, Math.min(append.commitIndex(), append.verifiedIndex()));
+        }
         return peer.ask(request, RequestSize.patience(parts.timing(), byteCount))
                 .handle(this::dropUnrecognised);
     }

@@ -52,6 +52,8 @@ public final class RoleFlows {
     /** Those of the present leadership. */
     private final SortedMap<NodeId, ReplicationPipeline> pipelines = new TreeMap<>();
 
+    private long announced;
+
     public RoleFlows(
             NodeParts parts,
             PeerClients peers,
@@ -228,5 +230,13 @@ public final class RoleFlows {
     public boolean isReady(NodeId node) {
         ReplicationPipeline pipeline = pipelines.get(node);
         return node.equals(parts.self()) || (pipeline != null && pipeline.isAnswering() && pipeline.isCaughtUp());
+    }
+
+    /** Watchers on other members may wait for this committed entry: they should not have to wait for a heartbeat. */
+    public void announceCommit(long index) {
+        if (index > announced) {
+            announced = index;
+            pipelines.values().forEach(pipeline -> pipeline.announceCommit(index));
+        }
     }
 }
