@@ -6,7 +6,6 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.recipes.Messages.Command;
-import io.github.reactiveraft.recipes.Messages.Event;
 import io.github.reactiveraft.recipes.Messages.Query;
 import io.github.reactiveraft.recipes.Messages.Refused;
 import java.time.Duration;
@@ -80,8 +79,7 @@ final class RecipeClient {
     }
 
     Flux<Change<RecipeMessage>> watchAfter(String topic, long index) {
-        return client.watch(index + 1)
-                .filter(change -> ((Event) change.value()).topic().equals(topic));
+        return client.watch(topic, index + 1);
     }
 
     /**

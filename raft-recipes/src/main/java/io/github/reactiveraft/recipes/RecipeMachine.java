@@ -66,6 +66,7 @@ public final class RecipeMachine implements StateMachine<RecipeMessage, RecipeMe
                         new Wakeup<>(Instant.ofEpochMilli((due / TICK_MILLIS + 1) * TICK_MILLIS), new Messages.Tick()));
     }
 
+    @Override
     public String topicOf(RecipeMessage change) {
         return ((Event) change).topic();
     }

@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.test.RaftCluster;
 import java.time.Duration;
 import java.util.List;
@@ -68,7 +69,15 @@ final class Application implements RaftClient<RecipeMessage, RecipeMessage, Reci
 
     @Override
     public Flux<Change<RecipeMessage>> watch(long fromIndex) {
-        return client.watch(fromIndex).publishOn(watches).publishOn(answers).publishOn(threads);
+        return watch();
+    }
+
+    @Override
+    public Flux<Change<RecipeMessage>> watch(String topic, WatchPosition position) {
+        return client.watch(topic, position)
+                .publishOn(watches)
+                .publishOn(answers)
+                .publishOn(threads);
     }
 
     @Override

@@ -42,6 +42,7 @@ final class AuditedMachine implements StateMachine<RecipeMessage, RecipeMessage,
         return machine.nextWakeup();
     }
 
+    @Override
     public String topicOf(RecipeMessage change) {
         return machine.topicOf(change);
     }

@@ -201,4 +201,17 @@ class LocksTest extends RecipesFixture {
 
         verify(latch.lead("a", Lease::release).then(latch.leader())).verifyComplete();
     }
+
+    @Test
+    void waitersOnFollowersNeedNotWaitForAHeartbeat() {
+        Lease held = await(first.recipes.lock("x").acquire());
+        Flux<Lease> readers = Flux.fromIterable(cluster.followers())
+                .map(node -> Recipes.over(node.raft().orElseThrow(), TIMEOUT, cluster.scheduler()))
+                .flatMap(recipes -> recipes.readWriteLock("x").readLock().acquire());
+        List<Lease> granted = inBackground(readers);
+
+        run(held.release().then(after(Duration.ofMillis(15))));
+
+        assertThat(granted).hasSize(2);
+    }
 }

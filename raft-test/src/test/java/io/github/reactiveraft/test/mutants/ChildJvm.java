@@ -14,6 +14,8 @@ import java.util.concurrent.TimeUnit;
 /** Lets a finder loose on a mutant, in a virtual machine of its own. */
 final class ChildJvm {
 
+    static final Path RECIPES = Path.of("target", "mutants", "recipes");
+
     private static final Path CORE_TESTS = Path.of("..", "raft-core", "target", "test-classes")
             .toAbsolutePath()
             .normalize();
@@ -59,6 +61,7 @@ final class ChildJvm {
                 File.pathSeparator,
                 overlay.classes().toString(),
                 System.getProperty("java.class.path"),
+                RECIPES.toString(),
                 coreTests().toString()));
         line.addAll(command);
         return line;

@@ -103,6 +103,11 @@ record Mutant(String name, SortedMap<String, String> labels, List<SourceChange> 
         return classes.isEmpty() ? List.of() : List.of(classes.split("[,\\s]+", -1));
     }
 
+    /** The simulator and the lab run state machines of their own, so they cannot find such a one. */
+    boolean isOfRecipes() {
+        return changes.stream().allMatch(change -> change.path().startsWith("raft-recipes/"));
+    }
+
     /** The changed files as they would be, by their path in the project. */
     SortedMap<String, String> mutated() {
         SortedMap<String, String> sources = new TreeMap<>();

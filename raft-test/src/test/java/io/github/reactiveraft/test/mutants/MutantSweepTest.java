@@ -2,12 +2,14 @@ package io.github.reactiveraft.test.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +41,11 @@ class MutantSweepTest {
         return Mutant.all().stream()
                 .filter(mutant -> chosen.matcher(mutant.name()).find())
                 .toList();
+    }
+
+    @BeforeAll
+    static void compileRecipes() throws IOException {
+        Overlay.compileRecipes(ChildJvm.RECIPES);
     }
 
     /** Otherwise whatever they say of a mutant would mean nothing. */
@@ -82,7 +89,8 @@ class MutantSweepTest {
         List<String> row = new ArrayList<>(List.of(mutant.name(), mutant.broken()));
         boolean isFound = false;
         for (Finder finder : finders()) {
-            List<String> command = finder.command(mutant);
+            List<String> command =
+                    mutant.isOfRecipes() && !(finder instanceof TestFinder) ? List.of() : finder.command(mutant);
             Optional<String> found = command.isEmpty() ? Optional.empty() : ChildJvm.run(finder, command, overlay);
             row.add(found.orElse("-"));
             isFound |= found.isPresent();

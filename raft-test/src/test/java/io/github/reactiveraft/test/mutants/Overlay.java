@@ -21,6 +21,25 @@ import org.jspecify.annotations.Nullable;
  */
 record Overlay(String name, Path classes) {
 
+    /** This module is built after the test kit, so only its sources are there. */
+    static final Path RECIPES = Path.of("..", "raft-recipes");
+
+    /** Compiles the recipes and their tests, without the adapters. */
+    static void compileRecipes(Path classes) throws IOException {
+        SortedMap<String, String> sources = new TreeMap<>();
+        for (String kind : List.of("test", "main")) {
+            try (Stream<Path> files =
+                    Files.list(RECIPES.resolve("src/" + kind + "/java/io/github/reactiveraft/recipes"))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    sources.put("src/main/java/" + file.getFileName(), Files.readString(file));
+                }
+            }
+        }
+        try (PlainCompiler compiler = new PlainCompiler()) {
+            compiler.compile(sources, classes);
+        }
+    }
+
     /** Compiles a mutant into a directory of its own. */
     static Overlay of(Mutant mutant, PlainCompiler compiler, Path directory) {
         Overlay overlay = empty(mutant.name(), directory);

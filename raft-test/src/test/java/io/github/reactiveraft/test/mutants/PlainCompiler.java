@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.mutants;
 
+import io.micrometer.observation.transport.Kind;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -32,6 +33,9 @@ final class PlainCompiler implements AutoCloseable {
         List<String> options = List.of(
                 "-proc:none",
                 "-nowarn",
+                "-implicit:none",
+                "-sourcepath",
+                Overlay.RECIPES.resolve(ROOT).toString(),
                 "-g:none",
                 "-cp",
                 System.getProperty("java.class.path"),
