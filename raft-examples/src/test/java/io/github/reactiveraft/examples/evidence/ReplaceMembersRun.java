@@ -3,7 +3,7 @@ package io.github.reactiveraft.examples.evidence;
 import io.github.reactiveraft.api.Members;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -25,7 +25,7 @@ final class ReplaceMembersRun {
     private final Path directory;
     private final Consumer<String> progress;
     private final MaintenanceRun run;
-    private final SortedSet<Integer> running = new TreeSet<>();
+    private final NavigableSet<Integer> running = new TreeSet<>();
 
     ReplaceMembersRun(Path directory, Consumer<String> progress) {
         this.directory = directory;

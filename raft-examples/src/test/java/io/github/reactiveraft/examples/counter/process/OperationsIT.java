@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -94,9 +95,9 @@ class OperationsIT {
         nodes.forEach((id, node) -> node.awaitLine(id + " of cluster counter listens on"));
         CommandRun run = CommandRun.of(command);
         assertThat(run.exitCode()).as("%s: %s", command, run).isZero();
-        run.out().stream()
-                .filter(step -> step.endsWith(" was removed"))
-                .forEach(step -> nodes.remove(step.split(" ", 2)[0]).close());
+        run.out().stream().filter(step -> step.endsWith(" was removed")).forEach(step -> Objects.requireNonNull(
+                        nodes.remove(step.split(" ", 2)[0]))
+                .close());
         return run.out();
     }
 }
