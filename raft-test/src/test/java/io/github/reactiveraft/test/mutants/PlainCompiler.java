@@ -1,6 +1,5 @@
 package io.github.reactiveraft.test.mutants;
 
-import io.micrometer.observation.transport.Kind;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
