@@ -26,7 +26,8 @@ class KvAppTest {
 
     @Test
     void linesAreAnsweredAndTheDataIsThereAgainNextTime(@TempDir Path data) {
-        assertThat(execute("put a 1\n\nset b 2\nput b 2\nquit\nput a 3\n", "--data", data.toString()))
+        assertThat(execute(
+                        "put a 1\n\nset b 2\nput b 2\nquit\nput a 3\n", "--port", "17600", "--data", data.toString()))
                 .isZero();
         assertThat(out.toString().lines())
                 .satisfiesExactly(
@@ -35,7 +36,7 @@ class KvAppTest {
                         line -> assertThat(line).startsWith("Write put KEY VALUE"),
                         line -> assertThat(line).matches("b stored \\(version \\d+\\): it was absent"));
 
-        assertThat(execute("watch b\ncas b 2 3\nlist", "--data", data.toString()))
+        assertThat(execute("watch b\ncas b 2 3\nlist", "--port", "17600", "--data", data.toString()))
                 .isZero();
         assertThat(out.toString()).contains("it held 2", "a = 1 (version ", "b = 3 (version ");
         assertThat(err.toString()).isEmpty();
@@ -54,7 +55,7 @@ class KvAppTest {
     void directoryThatIsNoneIsOneLine(@TempDir Path directory) throws Exception {
         Path file = Files.createFile(directory.resolve("file"));
 
-        assertThat(execute("", "--data", file.toString())).isEqualTo(2);
+        assertThat(execute("", "--port", "17600", "--data", file.toString())).isEqualTo(2);
 
         assertThat(err.toString().lines()).singleElement().asString().contains(file.toString());
     }

@@ -57,7 +57,7 @@ class SpringRequesterTest {
 
     @BeforeEach
     void start(@TempDir Path directory) {
-        List<Member> members = Member.onLoopback("tally", 3, 17_400, directory);
+        List<Member> members = Member.onLoopback("tally", 3, 17_440, directory);
         nodes = Nodes.start(members, Tally::new).blockOptional(LIMIT).orElseThrow();
         requester = requester(members.get(1).listen().port());
         Mono<String> leader = requester
