@@ -30,7 +30,8 @@ import reactor.core.publisher.Mono;
  * @param client used by the HTTP server
  * @param door the running HTTP server
  */
-record CounterService(Running nodes, RaftClient<Long, CounterQuery, CounterResult> client, CounterDoor.Open door) {
+record CounterService(Running nodes, RaftClient<Long, CounterQuery, CounterResult> client, CounterDoor.Open door)
+        implements Running {
 
     /** One node, with an HTTP server that uses the node directly, without a connection. */
     static Mono<CounterService> node(Member member, Address http, Supplier<Optional<SecurityStatus>> security) {
@@ -78,7 +79,8 @@ record CounterService(Running nodes, RaftClient<Long, CounterQuery, CounterResul
     }
 
     /** Completes when the nodes were closed; fails as soon as one had to stop. */
-    Mono<Void> terminated() {
+    @Override
+    public Mono<Void> terminated() {
         return nodes.terminated();
     }
 
@@ -86,7 +88,8 @@ record CounterService(Running nodes, RaftClient<Long, CounterQuery, CounterResul
      * Refuses new requests, then closes the nodes, the client and the HTTP server: in this order, every request is
      * answered.
      */
-    Mono<Void> close() {
+    @Override
+    public Mono<Void> close() {
         return door.stopAccepting().then(nodes.close()).then(client.close()).then(door.close());
     }
 }

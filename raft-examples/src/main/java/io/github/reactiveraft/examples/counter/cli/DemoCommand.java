@@ -1,5 +1,6 @@
 package io.github.reactiveraft.examples.counter.cli;
 
+import io.github.reactiveraft.cli.node.RunCommand;
 import io.github.reactiveraft.examples.members.Address;
 import io.github.reactiveraft.examples.members.FreshDirectory;
 import io.github.reactiveraft.examples.members.Member;
@@ -15,7 +16,7 @@ import reactor.core.publisher.Mono;
         name = "demo",
         sortOptions = false,
         description = "A whole cluster in this process, talking over TCP on the loopback interface.")
-final class DemoCommand extends RunCommand {
+final class DemoCommand extends RunCommand<CounterService> {
 
     private static final String LOOPBACK = "127.0.0.1";
     private static final int MAX_NODE_COUNT = 9;
@@ -48,7 +49,7 @@ final class DemoCommand extends RunCommand {
     private List<Member> members = List.of();
 
     @Override
-    Mono<CounterService> start() {
+    public Mono<CounterService> start() {
         if (nodeCount < 1 || nodeCount > MAX_NODE_COUNT) {
             throw wrong("--nodes takes 1 to " + MAX_NODE_COUNT + ", but is " + nodeCount);
         }
@@ -65,7 +66,7 @@ final class DemoCommand extends RunCommand {
     }
 
     @Override
-    void announce(CounterService service, PrintWriter out) {
+    public void announce(CounterService service, PrintWriter out) {
         out.println("This is a cluster of " + nodeCount
                 + " in one process. Its page, at the address below, counts, and stops" + " and starts its nodes.");
         members.forEach(member -> out.println(

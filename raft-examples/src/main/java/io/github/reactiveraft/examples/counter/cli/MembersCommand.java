@@ -1,6 +1,6 @@
 package io.github.reactiveraft.examples.counter.cli;
 
-import io.github.reactiveraft.examples.counter.cli.NodeCommand.AddressConverter;
+import io.github.reactiveraft.cli.node.NodeOptions.AddressConverter;
 import io.github.reactiveraft.examples.members.Address;
 import java.io.PrintWriter;
 import java.util.Objects;

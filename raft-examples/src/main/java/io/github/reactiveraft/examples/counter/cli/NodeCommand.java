@@ -1,194 +1,38 @@
 package io.github.reactiveraft.examples.counter.cli;
 
 import io.github.reactiveraft.api.Diagnosis;
-import io.github.reactiveraft.api.NodeId;
-import io.github.reactiveraft.api.SnapshotPolicy;
+import io.github.reactiveraft.cli.node.NodeOptions;
+import io.github.reactiveraft.cli.node.RunCommand;
 import io.github.reactiveraft.examples.members.Address;
-import io.github.reactiveraft.examples.members.Member;
 import io.github.reactiveraft.examples.members.Nodes;
-import io.github.reactiveraft.examples.members.Peers;
-import io.github.reactiveraft.transport.rsocket.Authorizer;
-import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
-import io.github.reactiveraft.transport.rsocket.SecurityStatus;
-import io.github.reactiveraft.transport.rsocket.Tls;
 import java.io.PrintWriter;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.Mixin;
 import reactor.core.publisher.Mono;
 
 @Command(
         name = "node",
         sortOptions = false,
         description = "One node in a process of its own. Start all with the same --peers; each keeps its --data.")
-final class NodeCommand extends RunCommand {
+final class NodeCommand extends RunCommand<CounterService> {
 
-    /** A tenth of a snapshot interval is kept in the log. */
-    private static final int TRAILING_DIVISOR = 10;
-
-    @Option(
-            names = "--id",
-            required = true,
-            paramLabel = "ID",
-            converter = IdConverter.class,
-            description = "This node's name, one of the peers.")
-    private @Nullable NodeId id;
-
-    @Option(
-            names = "--listen",
-            required = true,
-            paramLabel = "HOST:PORT",
-            converter = AddressConverter.class,
-            description = "Where to listen for the other nodes.")
-    private @Nullable Address listen;
-
-    @Option(
-            names = "--http",
-            required = true,
-            paramLabel = "HOST:PORT",
-            converter = AddressConverter.class,
-            description = "Where to listen for HTTP; port 0 for any free one.")
-    private @Nullable Address http;
-
-    @Option(
-            names = "--peers",
-            required = true,
-            paramLabel = "ID=HOST:PORT,...",
-            converter = PeersConverter.class,
-            description = "Every node of the cluster, this one included, and where the others reach it. With --join,"
-                    + " some members are enough.")
-    private @Nullable Peers peers;
-
-    @Option(
-            names = "--data",
-            required = true,
-            paramLabel = "DIR",
-            description = "This node's directory, made at the first start; no other process may use it.")
-    private @Nullable Path data;
-
-    @Option(
-            names = "--join",
-            description = "Wait until 'counter members' adds this node to a running cluster. Keep the option at"
-                    + " later starts.")
-    private boolean isJoining;
-
-    @Option(
-            names = "--refill-empty-disks",
-            description = "Take members in again that come back without their data: they get it from the others, and"
-                    + " vote again after that. Set it on all nodes.")
-    private boolean refillsEmptyDisks;
-
-    @Option(
-            names = "--cluster",
-            paramLabel = "NAME",
-            defaultValue = "counter",
-            converter = IdConverter.class,
-            description = "The cluster's name, the same on every node (default: ${DEFAULT-VALUE}).")
-    private @Nullable NodeId cluster;
-
-    @Option(
-            names = "--snapshot-entries",
-            paramLabel = "COUNT",
-            defaultValue = "100000",
-            description = "After how many entries to take a snapshot and delete the log before it, from 1 (default:"
-                    + " ${DEFAULT-VALUE}). A tenth as many entries are kept for nodes that are slightly behind.")
-    private long snapshotEntries;
-
-    @Option(
-            names = "--tls",
-            paramLabel = "DIR",
-            description = "Use mutual TLS on --listen, with cert.pem, key.pem and ca.pem from this directory. Replace"
-                    + " the files to rotate them. HTTP stays plain.")
-    private @Nullable Path tls;
-
-    @Option(
-            names = "--admin",
-            split = ",",
-            paramLabel = "NAME",
-            description =
-                    "With --tls, the clients that may change members and take backups, by the names in their certificates. Nobody can do that over HTTP then.")
-    private List<String> admins = new ArrayList<>();
-
-    @Option(
-            names = "--unsafe-connect-plain",
-            description = "With --tls, as a running cluster's first step: still open and accept plain connections.")
-    private boolean connectsPlain;
-
-    @Option(
-            names = "--unsafe-accept-plain",
-            description = "With --tls, as the second step: still accept plain connections.")
-    private boolean acceptsPlain;
-
-    /** Known when the node starts, if it has TLS. */
-    private volatile @Nullable SecurityStatus security;
+    @Mixin
+    private NodeOptions options = new NodeOptions("counter");
 
     @Override
-    Mono<CounterService> start() {
-        return CounterService.node(member(), given(http), () -> Optional.ofNullable(security));
-    }
-
-    private Member member() {
-        if (!isJoining && !given(peers).addresses().containsKey(given(id))) {
-            throw wrong("--id " + id + " is not among the --peers "
-                    + String.join(",", given(peers).names()) + "; a new node for a running cluster takes --join");
-        }
-        if (given(listen).port() == 0) {
-            throw wrong("--listen needs a port that the others know, not 0");
-        }
-        if (tls == null && (connectsPlain || acceptsPlain)) {
-            throw wrong((connectsPlain ? "--unsafe-connect-plain" : "--unsafe-accept-plain") + " needs --tls");
-        }
-        if (tls == null && !admins.isEmpty()) {
-            throw wrong("--admin needs --tls: without it, everybody may do everything");
-        }
-        return new Member(
-                given(cluster).value(),
-                given(id),
-                given(listen),
-                given(peers),
-                given(data),
-                snapshots(),
-                isJoining,
-                refillsEmptyDisks,
-                this::secured);
-    }
-
-    private RSocketRaftTransport secured(RSocketRaftTransport plain) {
-        if (tls == null) {
-            return plain;
-        }
-        RSocketRaftTransport secured = plain.tls(
-                        Tls.pem(tls.resolve("cert.pem"), tls.resolve("key.pem"), tls.resolve("ca.pem")))
-                .authorizer((caller, access) -> access != Authorizer.Access.ADMIN || admins.contains(caller.name()));
-        if (connectsPlain || acceptsPlain) {
-            secured = connectsPlain ? secured.unsafeConnectPlain() : secured.unsafeAcceptPlain();
-        }
-        security = secured.security();
-        return secured;
-    }
-
-    private SnapshotPolicy snapshots() {
-        if (snapshotEntries < 1) {
-            throw wrong("--snapshot-entries takes 1 or more, but is " + snapshotEntries);
-        }
-        return new SnapshotPolicy(
-                snapshotEntries, SnapshotPolicy.defaults().byteCount(), snapshotEntries / TRAILING_DIVISOR);
+    public Mono<CounterService> start() {
+        return CounterService.node(options.member(), options.http(), options::security);
     }
 
     @Override
-    void announce(CounterService service, PrintWriter out) {
-        Address door = new Address(given(http).host(), service.door().address().getPort());
-        out.println(id + " of cluster " + cluster + " listens on " + listen + ", keeps its data in " + data
+    public void announce(CounterService service, PrintWriter out) {
+        Address door =
+                new Address(options.http().host(), service.door().address().getPort());
+        out.println(options.description()
                 + " and counts at http://" + door + "/"
                 + (isWaiting(service)
-                        ? "; it waits to be added with '" + (tls == null ? "counter" : "raft") + " members'"
+                        ? "; it waits to be added with '" + (options.security().isEmpty() ? "counter" : "raft")
+                                + " members'"
                         : ""));
         out.flush();
     }
@@ -196,42 +40,5 @@ final class NodeCommand extends RunCommand {
     private static boolean isWaiting(CounterService service) {
         return service.nodes() instanceof Nodes<?, ?, ?> nodes
                 && nodes.first().diagnosis().cause() == Diagnosis.Cause.NOT_ADDED;
-    }
-
-    /** The parser has checked that no required option is missing. */
-    private static <T> T given(@Nullable T option) {
-        if (option == null) {
-            throw new IllegalStateException("A required option is missing");
-        }
-        return option;
-    }
-
-    private static <T> T converted(Function<String, T> parser, String text) {
-        try {
-            return parser.apply(text);
-        } catch (IllegalArgumentException wrong) {
-            throw new TypeConversionException(String.valueOf(wrong.getMessage()));
-        }
-    }
-
-    static final class IdConverter implements ITypeConverter<NodeId> {
-        @Override
-        public NodeId convert(String text) {
-            return converted(NodeId::of, text);
-        }
-    }
-
-    static final class AddressConverter implements ITypeConverter<Address> {
-        @Override
-        public Address convert(String text) {
-            return converted(Address::parse, text);
-        }
-    }
-
-    static final class PeersConverter implements ITypeConverter<Peers> {
-        @Override
-        public Peers convert(String text) {
-            return converted(Peers::parse, text);
-        }
     }
 }

@@ -2,11 +2,10 @@ package io.github.reactiveraft.examples.counter.http;
 
 import io.github.reactiveraft.api.Health;
 import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.cli.node.Probe;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerRoutes;
@@ -23,8 +22,6 @@ final class MonitoringRoutes {
     private final PrometheusMeterRegistry registry;
     private final Requests requests;
 
-    record Probed(String readiness, boolean live, String reason) {}
-
     MonitoringRoutes(RaftNode<?, ?, ?> node, PrometheusMeterRegistry registry, Requests requests) {
         this.node = node;
         this.registry = registry;
@@ -32,8 +29,9 @@ final class MonitoringRoutes {
     }
 
     void addTo(HttpServerRoutes routes) {
-        add(routes, "/health/ready", () -> probe(Health::isReady));
-        add(routes, "/health/live", () -> probe(Health::isLive));
+        for (Probe probe : Probe.values()) {
+            add(routes, probe.path(), () -> answer(probe));
+        }
         add(
                 routes,
                 "/metrics",
@@ -48,10 +46,8 @@ final class MonitoringRoutes {
         requests.wrongMethod(routes, path, "GET, HEAD");
     }
 
-    private Answer probe(Predicate<Health> passes) {
+    private Answer answer(Probe probe) {
         Health health = node.health();
-        String readiness = health.readiness().name().toLowerCase(Locale.ROOT);
-        return WholeAnswer.json(
-                passes.test(health) ? 200 : 503, new Probed(readiness, health.isLive(), health.reason()));
+        return WholeAnswer.json(probe.status(health), Probe.Body.of(health));
     }
 }

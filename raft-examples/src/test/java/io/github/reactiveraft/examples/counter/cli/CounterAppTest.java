@@ -61,7 +61,7 @@ class CounterAppTest {
     /** A node of one, started beside the command line that is tried. */
     private CounterService start(String... arguments) {
         CommandLine.ParseResult parsed = CounterApp.commandLine().parseArgs(arguments);
-        RunCommand command = (RunCommand) parsed.subcommand().commandSpec().userObject();
+        NodeCommand command = (NodeCommand) parsed.subcommand().commandSpec().userObject();
         CounterService service = Objects.requireNonNull(command.start().block(PATIENCE));
         running.add(service);
         return service;
@@ -168,7 +168,7 @@ class CounterAppTest {
     void nodeNamesWhereItListensAndWhereItCounts() {
         String[] arguments = node("n1", freePort(), 0);
         CommandLine.ParseResult parsed = CounterApp.commandLine().parseArgs(arguments);
-        RunCommand command = (RunCommand) parsed.subcommand().commandSpec().userObject();
+        NodeCommand command = (NodeCommand) parsed.subcommand().commandSpec().userObject();
         CounterService service = Objects.requireNonNull(command.start().block(PATIENCE));
         running.add(service);
 

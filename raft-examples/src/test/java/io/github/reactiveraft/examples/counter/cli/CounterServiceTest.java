@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.cli.node.RunCommand;
 import io.github.reactiveraft.examples.counter.CounterQuery;
 import io.github.reactiveraft.examples.counter.CounterResult;
 import io.github.reactiveraft.examples.counter.FakeNode;

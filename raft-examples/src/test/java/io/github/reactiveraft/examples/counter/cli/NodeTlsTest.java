@@ -10,7 +10,10 @@ import io.github.reactiveraft.examples.counter.CounterStateMachine;
 import io.github.reactiveraft.examples.members.FreePorts;
 import io.github.reactiveraft.examples.security.Guide;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
+import io.github.reactiveraft.transport.rsocket.Tls;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 class NodeTlsTest {
@@ -61,6 +65,36 @@ class NodeTlsTest {
         assertThat(askedPlain(node(tls, "--unsafe-connect-plain"))).hasToString("[n1]");
         assertThat(askedPlain(node(tls, "--unsafe-accept-plain"))).hasToString("[n1]");
         assertThatThrownBy(() -> askedPlain(node(tls))).isInstanceOf(Denied.class);
+    }
+
+    @Test
+    void tokenFileNamesItsClient() throws IOException {
+        Guide.in(directory);
+        String admin = "the token of the operator";
+        Files.writeString(directory.resolve("operator.token"), admin + "\n");
+        String other = Files.readString(directory.resolve("reader.token")).strip();
+        CounterService service = node("--tls=" + directory.resolve("n1"), "--tokens=" + directory, "--admin=operator")
+                .blockOptional(LIMIT)
+                .orElseThrow();
+        try {
+            assertThat(backupWith(admin)).isNotEmpty();
+            assertThatThrownBy(() -> backupWith(other)).hasFieldOrPropertyWithValue("reason", Denied.Reason.FORBIDDEN);
+            assertThatThrownBy(() -> backupWith("unknown"))
+                    .hasFieldOrPropertyWithValue("reason", Denied.Reason.INVALID_TOKEN);
+        } finally {
+            service.close().block(LIMIT);
+        }
+    }
+
+    private @Nullable List<ByteBuffer> backupWith(String token) {
+        var client = RSocketRaftClient.of(new CounterStateMachine(), "tally")
+                .seeds(address)
+                .tls(Tls.trusting(directory.resolve("ca1.pem")))
+                .token(token)
+                .connect();
+        return Flux.usingWhen(client, RaftClient::backup, RaftClient::close)
+                .collectList()
+                .block(LIMIT);
     }
 
     @Test

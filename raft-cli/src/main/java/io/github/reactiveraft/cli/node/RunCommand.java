@@ -1,6 +1,7 @@
-package io.github.reactiveraft.examples.counter.cli;
+package io.github.reactiveraft.cli.node;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.examples.members.Running;
 import io.github.reactiveraft.examples.members.StartFailure;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -14,10 +15,10 @@ import picocli.CommandLine.Spec;
 import reactor.core.publisher.Mono;
 
 /** Starts nodes, prints where they run, and waits until they or the process end. */
-abstract sealed class RunCommand implements Callable<Integer> permits DemoCommand, NodeCommand {
+public abstract class RunCommand<S extends Running> implements Callable<Integer> {
 
-    static final int CANNOT_START = 2;
-    static final int NODE_FAILED = 3;
+    public static final int CANNOT_START = 2;
+    public static final int NODE_FAILED = 3;
 
     /** Enough for the last writes and answers; if it takes longer, something hangs. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
@@ -28,15 +29,15 @@ abstract sealed class RunCommand implements Callable<Integer> permits DemoComman
     private CommandSpec spec = CommandSpec.create();
 
     /** Starts what the options describe; throws {@link #wrong} if they do not fit together. */
-    abstract Mono<CounterService> start();
+    public abstract Mono<S> start();
 
     /** Prints what runs where. */
-    abstract void announce(CounterService service, PrintWriter out);
+    public abstract void announce(S service, PrintWriter out);
 
     @Override
     public Integer call() {
         try {
-            CounterService service = Objects.requireNonNull(start().block());
+            S service = Objects.requireNonNull(start().block());
             Runtime.getRuntime().addShutdownHook(new Thread(() -> close(service), "shutdown"));
             announce(service, spec.commandLine().getOut());
             return await(service);
@@ -46,7 +47,8 @@ abstract sealed class RunCommand implements Callable<Integer> permits DemoComman
         }
     }
 
-    static int await(CounterService service) {
+    /** Blocks until the nodes have ended, and returns the exit code. */
+    public static int await(Running service) {
         try {
             service.terminated().block();
             return 0;
@@ -58,11 +60,11 @@ abstract sealed class RunCommand implements Callable<Integer> permits DemoComman
     }
 
     /** An error in the options, which prints the usage. */
-    ParameterException wrong(String message) {
+    protected ParameterException wrong(String message) {
         return new ParameterException(spec.commandLine(), message);
     }
 
-    private static void close(CounterService service) {
+    private static void close(Running service) {
         try {
             service.close().block(CLOSE_TIMEOUT);
         } catch (IllegalStateException late) {
