@@ -1,0 +1,100 @@
+package io.github.reactiveraft.server;
+
+import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.cli.node.NodeOptions;
+import io.github.reactiveraft.cli.node.RunCommand;
+import io.github.reactiveraft.examples.members.Address;
+import io.github.reactiveraft.examples.members.Member;
+import io.github.reactiveraft.examples.members.Nodes;
+import io.github.reactiveraft.examples.members.Running;
+import io.github.reactiveraft.micrometer.RaftMetrics;
+import io.github.reactiveraft.micrometer.TlsMetrics;
+import io.github.reactiveraft.recipes.RecipeMachine;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
+import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.io.PrintWriter;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+import reactor.netty.DisposableServer;
+
+@Command(
+        name = "node",
+        sortOptions = false,
+        description = "One node in a process of its own. Start all with the same --peers; each keeps its --data.")
+final class NodeCommand extends RunCommand<NodeCommand.Service> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeCommand.class);
+
+    @Mixin
+    private NodeOptions options = new NodeOptions(ServerApp.DEFAULT_CLUSTER);
+
+    @ArgGroup(exclusive = false)
+    private @Nullable ScheduledBackups backups;
+
+    record Service(RaftNode<?, ?, ?> node, DisposableServer http, Disposable backups) implements Running {
+
+        @Override
+        public Mono<Void> terminated() {
+            return node.terminated();
+        }
+
+        /** Probes are answered until the node has handed over. */
+        @Override
+        public Mono<Void> close() {
+            return Mono.fromRunnable(backups::dispose).then(node.close()).doOnTerminate(http::dispose);
+        }
+    }
+
+    @Override
+    public Mono<Service> start() {
+        Member member = options.member();
+        if (backups != null) {
+            backups.prepare();
+        }
+        return Nodes.start(List.of(member), RecipeMachine::new)
+                // Loading Micrometer and the HTTP server would hold up the node's thread.
+                .publishOn(Schedulers.boundedElastic())
+                .flatMap(nodes -> Mono.defer(() -> serve(nodes.first(), Tags.of("raft_cluster", member.cluster())))
+                        .onErrorResume(failure -> nodes.close().then(Mono.error(failure))));
+    }
+
+    private Mono<Service> serve(RaftNode<?, ?, ?> node, Tags tags) {
+        PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        new RaftMetrics(node, tags).bindTo(registry);
+        new JvmMemoryMetrics().bindTo(registry);
+        new FileDescriptorMetrics().bindTo(registry);
+        options.security()
+                .ifPresentOrElse(
+                        status -> new TlsMetrics(node, status, tags).bindTo(registry),
+                        () -> LOG.warn("Without --tls, anybody who reaches --listen may do everything"));
+        return MonitoringServer.start(options.http(), node, registry)
+                .map(http -> new Service(
+                        node,
+                        http,
+                        backups == null
+                                ? Disposables.disposed()
+                                : backups.start(node, registry, tags, Schedulers.single())));
+    }
+
+    @Override
+    public void announce(Service service, PrintWriter out) {
+        Address http = new Address(options.http().host(), service.http().port());
+        boolean isWaiting = service.node().diagnosis().cause() == Diagnosis.Cause.NOT_ADDED;
+        out.println(options.description() + " and is monitored at http://" + http + "/metrics"
+                + (isWaiting ? "; it waits to be added with 'raft members'" : ""));
+        out.flush();
+    }
+}

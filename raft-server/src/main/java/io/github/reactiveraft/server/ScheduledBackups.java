@@ -1,0 +1,84 @@
+package io.github.reactiveraft.server;
+
+import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.core.Backups;
+import io.github.reactiveraft.core.backup.Backup;
+import io.github.reactiveraft.examples.members.StartFailure;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Option;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
+import reactor.core.scheduler.Scheduler;
+
+/** Saves a node's state at intervals, as its options say. */
+final class ScheduledBackups {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
+    private static final Duration READY_POLL = Duration.ofMillis(200);
+
+    @Option(
+            names = "--backups",
+            required = true,
+            paramLabel = "DIR",
+            description = "Save backups into this directory, best on another disk than --data.")
+    private Path directory = Path.of("");
+
+    @Option(
+            names = "--backup-every",
+            paramLabel = "DURATION",
+            defaultValue = "PT1H",
+            description = "The pause between backups (default: ${DEFAULT-VALUE}).")
+    private Duration interval = Duration.ZERO;
+
+    @Option(
+            names = "--backup-keep",
+            paramLabel = "COUNT",
+            defaultValue = "24",
+            description = "Delete all but so many backups (default: ${DEFAULT-VALUE}).")
+    private int keepCount;
+
+    /** Checks the options and makes the directory, so that a mistake shows at the start. */
+    void prepare() {
+        if (interval.toSeconds() < 1 || interval.compareTo(Duration.ofDays(365)) > 0) {
+            throw new StartFailure("--backup-every takes PT1S to P365D, but is " + interval, null);
+        }
+        if (keepCount < 1) {
+            throw new StartFailure("--backup-keep takes 1 or more, but is " + keepCount, null);
+        }
+        try {
+            Files.delete(Files.createTempFile(Files.createDirectories(directory), "writable", null));
+        } catch (IOException refused) {
+            throw new StartFailure("--backups needs a directory that this user may write: " + refused, refused);
+        }
+    }
+
+    Disposable start(RaftNode<?, ?, ?> node, MeterRegistry registry, Tags tags, Scheduler timers) {
+        Counter saved = registry.counter("raft.backups", tags.and("outcome", "saved"));
+        Counter failed = registry.counter("raft.backups", tags.and("outcome", "failed"));
+        Flux<Backup> schedule = Backups.schedule(node.backup(), directory, interval, keepCount, failure -> {
+            failed.increment();
+            LOG.warn("No backup this time, the next is due in {}: {}", interval, failure.getMessage());
+        });
+        // An attempt before the other members are up would fail, and cost a whole interval.
+        return Flux.interval(READY_POLL, timers)
+                .any(tick -> node.health().isReady())
+                .thenMany(schedule)
+                .subscribe(
+                        backup -> {
+                            saved.increment();
+                            LOG.info("Saved the backup {}", backup.file());
+                        },
+                        failure -> {
+                            failed.increment();
+                            LOG.error("No more backups until the node is restarted: {}", failure.getMessage());
+                        });
+    }
+}

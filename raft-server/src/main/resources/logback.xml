@@ -1,0 +1,17 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- Logs to standard output, so that standard error has only the line that says why the program cannot start. -->
+<configuration>
+    <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
+    <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
+        <encoder>
+            <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0}: %msg%n</pattern>
+        </encoder>
+    </appender>
+    <logger name="io.github.reactiveraft" level="INFO"/>
+    <!-- Their warnings are only about single clients, which disconnected or sent malformed requests. -->
+    <logger name="reactor.netty.channel" level="ERROR"/>
+    <logger name="reactor.netty.http.server" level="ERROR"/>
+    <root level="WARN">
+        <appender-ref ref="console"/>
+    </root>
+</configuration>

@@ -1,0 +1,162 @@
+package io.github.reactiveraft.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.benchmarks.process.FreePorts;
+import io.github.reactiveraft.cli.node.RunCommand;
+import io.github.reactiveraft.core.Backups;
+import io.github.reactiveraft.core.backup.BackupProgress;
+import io.github.reactiveraft.examples.members.Running;
+import io.github.reactiveraft.recipes.Recipes;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+class ServerAppTest {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private final int port = FreePorts.find(1).get(0);
+    private final List<Running> running = new ArrayList<>();
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    @AfterEach
+    void close() {
+        running.forEach(each -> each.close().block(PATIENCE));
+    }
+
+    private String[] node(int httpPort, String... more) {
+        String address = "127.0.0.1:" + port;
+        Stream<String> usual = Stream.of(
+                "--id=n1",
+                "--listen=" + address,
+                "--peers=n1=" + address,
+                "--http=127.0.0.1:" + httpPort,
+                "--data=DIR/data");
+        return Stream.concat(usual, Stream.of(more))
+                .map(option -> option.replace("DIR", directory.toString()))
+                .toArray(String[]::new);
+    }
+
+    private <S extends Running> S start(RunCommand<S> command, String... options) {
+        S started = CommandLine.populateCommand(command, options)
+                .start()
+                .blockOptional(PATIENCE)
+                .orElseThrow();
+        running.add(started);
+        return started;
+    }
+
+    /** The status, a space and the body. */
+    private static String get(NodeCommand.Service service, String path) throws IOException {
+        URI uri = URI.create("http://127.0.0.1:" + service.http().port() + path);
+        HttpURLConnection http = (HttpURLConnection) uri.toURL().openConnection();
+        int status = http.getResponseCode();
+        try (InputStream body = status == 200 ? http.getInputStream() : http.getErrorStream()) {
+            return status + " " + new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private static String refusal(String... options) {
+        StringWriter err = new StringWriter();
+        assertThat(new CommandLine(new NodeCommand())
+                        .setErr(new PrintWriter(err, true))
+                        .execute(options))
+                .isEqualTo(2);
+        return err.toString().lines().findFirst().orElseThrow();
+    }
+
+    @Test
+    void readyNodeSavesABackupAndCountsIt() throws IOException {
+        var service = start(new NodeCommand(), node(0, "--backups=DIR/backups"));
+
+        String metrics = Mono.fromCallable(() -> get(service, "/metrics"))
+                .delaySubscription(Duration.ofMillis(50), Schedulers.boundedElastic())
+                .repeat()
+                .filter(text -> text.contains("raft_backups_total{outcome=\"saved\",raft_cluster=\"recipes\"} 1"))
+                .blockFirst(PATIENCE);
+
+        assertThat(metrics).contains("raft_term{", "jvm_memory_used_bytes");
+        assertThat(get(service, "/health/ready")).startsWith("200 {\"readiness\":\"ready\"");
+        try (Stream<Path> files = Files.list(directory.resolve("backups"))) {
+            assertThat(files.map(
+                            file -> Backups.verify(file, BackupProgress.NONE).cluster()))
+                    .containsExactly("recipes");
+        }
+    }
+
+    @Test
+    void nodeThatWaitsToBeAddedIsLiveButNotReady() throws IOException {
+        var service = start(new NodeCommand(), node(0, "--join"));
+
+        assertThat(get(service, "/health/live")).startsWith("200 ");
+        assertThat(get(service, "/health/ready")).startsWith("503 {\"readiness\":\"starting\"");
+    }
+
+    @Test
+    void demoServesRecipesAtTheSeedsThatItPrints() {
+        DemoCommand demo = new DemoCommand();
+        StringWriter out = new StringWriter();
+        demo.announce(start(demo, "--port=" + port, "--data=" + directory), new PrintWriter(out));
+        String[] seeds =
+                out.toString().strip().replaceAll("(?s).*RAFT_SEEDS=", "").split(",", -1);
+
+        assertThat(seeds).hasSize(3).startsWith("127.0.0.1:" + port);
+        var client = LockHolder.connect(seeds);
+        try {
+            assertThat(Recipes.over(client).counter("visits").add(5).block(PATIENCE))
+                    .isEqualTo(5);
+        } finally {
+            client.close().block(PATIENCE);
+        }
+    }
+
+    @Test
+    void busyHttpPortLeavesTheNodeClosed() throws IOException {
+        try (ServerSocket busy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertThat(refusal(node(busy.getLocalPort()))).startsWith("Cannot listen for HTTP");
+        }
+        assertThat(get(start(new NodeCommand(), node(0)), "/health/live")).startsWith("200 ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--backup-keep=3, --backups",
+        "--backups=DIR --backup-keep=0, takes 1 or more",
+        "--backups=DIR --backup-every=PT0S, takes PT1S to P365D",
+        "--backups=DIR/short.token, needs a directory",
+        "--tokens=DIR, needs --tls",
+        "--tls=DIR --tokens=DIR/missing, needs a directory",
+        "--tls=DIR --tokens=DIR/empty, has no tokens",
+        "--tls=DIR --tokens=DIR, 16 characters"
+    })
+    void mistakeIsNamedBeforeTheNodeStarts(String options, String message) throws IOException {
+        Files.writeString(directory.resolve("short.token"), "secret");
+        Files.createDirectory(directory.resolve("empty"));
+
+        assertThat(refusal(node(0, options.split(" ", -1)))).contains(message).doesNotContain("secret");
+        assertThat(directory.resolve("data")).doesNotExist();
+    }
+}
