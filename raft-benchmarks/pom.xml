@@ -35,6 +35,10 @@
         </dependency>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-recipes</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.github.reactiveraft</groupId>
             <artifactId>raft-test</artifactId>
         </dependency>
         <dependency>

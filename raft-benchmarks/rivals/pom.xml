@@ -21,6 +21,7 @@
         <module>jgroups</module>
         <module>jraft</module>
         <module>ratis</module>
+        <module>zookeeper</module>
     </modules>
 
     <properties>

@@ -19,6 +19,7 @@ import picocli.CommandLine.ScopeType;
             CompareCommand.class,
             FailoverCommand.class,
             GrowthCommand.class,
+            LocksCommand.class,
             MicroCommand.class,
             RestartCommand.class,
             SnapshotCommand.class,

@@ -13,7 +13,7 @@ import java.util.jar.Manifest;
 public final class ClassPaths {
 
     /** The systems in this module. */
-    private static final Set<String> OWN = Set.of("ours", "ours-tls", "limit", "limit-batched");
+    private static final Set<String> OWN = Set.of("ours", "ours-tls", "recipes", "limit", "limit-batched");
 
     /** The attribute in a jar's manifest that has the system's version. */
     private static final String VERSION = "Measured-Version";

@@ -3,6 +3,8 @@ package io.github.reactiveraft.benchmarks.cluster;
 import io.github.reactiveraft.benchmarks.probe.LoadMain;
 import io.github.reactiveraft.benchmarks.probe.LoadResult;
 import io.github.reactiveraft.benchmarks.probe.LoadSpec;
+import io.github.reactiveraft.benchmarks.probe.LockLoad;
+import io.github.reactiveraft.benchmarks.probe.LockMain;
 import io.github.reactiveraft.benchmarks.probe.MemberMain;
 import io.github.reactiveraft.benchmarks.probe.Mode;
 import io.github.reactiveraft.benchmarks.probe.Words;
@@ -43,7 +45,7 @@ public final class Cluster implements AutoCloseable {
     /** The members that are killed now. */
     private final Set<Integer> down = new HashSet<>();
 
-    private Cluster(ClusterSpec spec, Path directory) {
+    private Cluster(ClusterSpec spec, Path directory, Class<?> clientMain) {
         this.spec = spec;
         this.directory = directory;
         this.addresses = FreePorts.find(spec.memberCount()).stream()
@@ -53,7 +55,7 @@ public final class Cluster implements AutoCloseable {
             members.add(startMember(i));
         }
         members.forEach(member -> member.await("ready", START_TIMEOUT));
-        this.client = startClient();
+        this.client = startClient(clientMain);
     }
 
     /**
@@ -62,19 +64,28 @@ public final class Cluster implements AutoCloseable {
      * @throws IllegalStateException if that fails; everything is cleaned up then
      */
     public static Cluster start(ClusterSpec spec) {
+        return start(spec, LoadMain.class);
+    }
+
+    /** Likewise for a lock service, with a client for each call in flight. Its only load is {@link #locks}. */
+    public static Cluster startForLocks(ClusterSpec spec) {
+        return start(spec, LockMain.class);
+    }
+
+    private static Cluster start(ClusterSpec spec, Class<?> clientMain) {
         try {
             Files.createDirectories(spec.directory());
             Path directory = Files.createTempDirectory(spec.directory(), "benchmark-" + spec.system() + "-");
             CleanupHook.add(directory);
-            return start(spec, directory);
+            return start(spec, directory, clientMain);
         } catch (IOException refused) {
             throw new UncheckedIOException("Cannot create a directory in " + spec.directory(), refused);
         }
     }
 
-    private static Cluster start(ClusterSpec spec, Path directory) {
+    private static Cluster start(ClusterSpec spec, Path directory, Class<?> clientMain) {
         try {
-            Cluster cluster = new Cluster(spec, directory);
+            Cluster cluster = new Cluster(spec, directory, clientMain);
             cluster.leader();
             cluster.awaitFirst();
             return cluster;
@@ -103,9 +114,9 @@ public final class Cluster implements AutoCloseable {
         return start(name, MemberMain.class, MemberMain.arguments(spec.system(), member));
     }
 
-    private MeasuredProcess startClient() {
+    private MeasuredProcess startClient(Class<?> main) {
         ClientSpec connecting = new ClientSpec(addresses, spec.inFlight());
-        MeasuredProcess started = start("client", LoadMain.class, LoadMain.arguments(spec.system(), connecting));
+        MeasuredProcess started = start("client", main, LoadMain.arguments(spec.system(), connecting));
         started.await("ready", START_TIMEOUT);
         return started;
     }
@@ -167,6 +178,16 @@ public final class Cluster implements AutoCloseable {
         Reading after = reading(areMembersFree);
         LoadResult result = LoadResult.of(caller.await("result", EXTRA_TIME));
         return new Measured(result, after.since(before));
+    }
+
+    /** The client's answer to a load of locks, and its costs. */
+    public record MeasuredLocks(Words result, Reading cost) {}
+
+    /** Takes locks and gives them back; throws if a call fails or two clients hold the same lock. */
+    public MeasuredLocks locks(LockLoad load, Duration patience) {
+        Reading before = reading(false);
+        Words result = client.ask(load.words(), "result", patience);
+        return new MeasuredLocks(result, reading(false).since(before));
     }
 
     private Reading reading(boolean areMembersFree) {

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 public class Ours implements MeasuredSystem {
 
     /** As in the certificates of docs/security.md. */
-    private static final String CLUSTER = "tally";
+    static final String CLUSTER = "tally";
 
     /** The system property that makes commands emit changes. */
     private static final String CHANGES = "benchmark.changes";
@@ -65,7 +65,7 @@ public class Ours implements MeasuredSystem {
         return Optional.empty();
     }
 
-    private static RaftSettings settings(MemberSpec member) {
+    static RaftSettings settings(MemberSpec member) {
         return RaftSettings.of(s -> {
             s.cluster(CLUSTER)
                     .node(name(member.number()))
@@ -85,7 +85,7 @@ public class Ours implements MeasuredSystem {
         });
     }
 
-    private static RSocketRaftTransport transport(MemberSpec member) {
+    static RSocketRaftTransport transport(MemberSpec member) {
         RSocketRaftTransport transport =
                 RSocketRaftTransport.listening(member.addresses().get(member.number()));
         for (int i = 0; i < member.addresses().size(); i++) {

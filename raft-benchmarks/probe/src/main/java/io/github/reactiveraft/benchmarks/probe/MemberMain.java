@@ -2,6 +2,8 @@ package io.github.reactiveraft.benchmarks.probe;
 
 import io.github.reactiveraft.benchmarks.system.Ballast;
 import io.github.reactiveraft.benchmarks.system.Caller;
+import io.github.reactiveraft.benchmarks.system.LockSystem;
+import io.github.reactiveraft.benchmarks.system.MeasuredSystem;
 import io.github.reactiveraft.benchmarks.system.MemberSpec;
 import io.github.reactiveraft.benchmarks.system.RunningMember;
 import java.nio.file.Path;
@@ -16,7 +18,8 @@ public final class MemberMain extends ProbeMain {
     private @Nullable Caller embedded;
 
     private MemberMain(Words arguments) throws Exception {
-        this.member = system(arguments.text("system")).serve(spec(arguments));
+        this.member = system(arguments.text("system"), List.of(MeasuredSystem.class, LockSystem.class))
+                .serve(spec(arguments));
     }
 
     /** Starts the member, and answers questions until the input ends. */

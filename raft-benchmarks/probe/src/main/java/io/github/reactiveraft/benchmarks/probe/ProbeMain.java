@@ -3,6 +3,7 @@ package io.github.reactiveraft.benchmarks.probe;
 import com.sun.management.OperatingSystemMXBean;
 import io.github.reactiveraft.benchmarks.system.Caller;
 import io.github.reactiveraft.benchmarks.system.MeasuredSystem;
+import io.github.reactiveraft.benchmarks.system.ServedSystem;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -10,6 +11,7 @@ import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.ServiceLoader;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -19,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  * The common part of member and client processes: they answer questions over standard input and output, and exit when
  * the input ends.
  */
-abstract sealed class ProbeMain permits MemberMain, LoadMain {
+abstract sealed class ProbeMain permits MemberMain, LoadMain, LockMain {
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final long EXIT_SECONDS = 5;
@@ -96,8 +98,12 @@ abstract sealed class ProbeMain permits MemberMain, LoadMain {
     }
 
     static MeasuredSystem system(String name) {
-        return ServiceLoader.load(MeasuredSystem.class).stream()
-                .map(ServiceLoader.Provider::get)
+        return system(name, List.of(MeasuredSystem.class));
+    }
+
+    static <S extends ServedSystem> S system(String name, List<Class<? extends S>> kinds) {
+        return kinds.stream()
+                .<S>flatMap(kind -> ServiceLoader.load(kind).stream().map(ServiceLoader.Provider::get))
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("No system " + name + " on the class path"));

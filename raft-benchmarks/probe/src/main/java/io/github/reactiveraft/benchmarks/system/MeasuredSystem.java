@@ -4,18 +4,7 @@ package io.github.reactiveraft.benchmarks.system;
  * A replicated system to be measured; found by {@link java.util.ServiceLoader}. Its state machine is a counter: a
  * command adds its first eight bytes, big-endian, and the rest is ballast. Commands and reads return the sum.
  */
-public interface MeasuredSystem {
-
-    /** The name on the command line, one word. */
-    String name();
-
-    /**
-     * Starts one member in this process.
-     *
-     * @return the member, once it listens; it runs until the process is killed
-     * @throws Exception if it cannot
-     */
-    RunningMember serve(MemberSpec member) throws Exception;
+public interface MeasuredSystem extends ServedSystem {
 
     /**
      * Connects a client in this process, with the system's own client library.
