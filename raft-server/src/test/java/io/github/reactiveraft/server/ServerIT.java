@@ -123,6 +123,9 @@ class ServerIT {
         process(leader).terminate();
 
         assertThat(process(leader).exitCode()).isEqualTo(143);
+        // Its log is complete once it has ended.
+        last.terminate();
+        assertThat(last.exitCode()).isEqualTo(143);
         assertThat(last.outLines().stream().skip(before)).anyMatch(line -> line.contains("role=LEADER"));
     }
 
