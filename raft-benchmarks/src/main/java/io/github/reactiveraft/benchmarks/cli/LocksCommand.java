@@ -73,7 +73,7 @@ final class LocksCommand implements Callable<Integer> {
 
     @Option(
             names = "--warmup",
-            defaultValue = "40",
+            defaultValue = "60",
             paramLabel = "SECONDS",
             description = "Rounds that begin within this time do not count (default: ${DEFAULT-VALUE}).")
     private int warmUp;
