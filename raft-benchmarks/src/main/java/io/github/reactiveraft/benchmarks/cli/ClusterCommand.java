@@ -88,7 +88,7 @@ final class ClusterCommand implements Callable<Integer> {
         try (Survey survey =
                 new Survey(cluster.spec(system.available(spec), isDurable, inFlight, Duration.ZERO), progress)) {
             for (String mode : measuredModes) {
-                survey.warmUp(mode, measuring.warmUp());
+                survey.warmUp(points(mode), measuring.warmUp());
                 for (int i = 0; i < measuring.repeat(); i++) {
                     for (Point point : points(mode)) {
                         Sample sample = survey.measure(point, measuring.time());

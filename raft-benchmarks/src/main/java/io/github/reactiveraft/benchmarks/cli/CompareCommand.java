@@ -10,11 +10,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -38,10 +41,16 @@ final class CompareCommand implements Callable<Integer> {
             split = ",",
             defaultValue = "ours,limit,ratis,jraft,jgroups,etcd",
             paramLabel = "NAME",
-            description =
-                    "Which (default: ${DEFAULT-VALUE}; there are also limit-batched and jgroups-pipe); those that were not built are"
-                            + " left out.")
+            description = "Which (default: ${DEFAULT-VALUE}; there are also ours-metrics, ours-tls, released,"
+                    + " limit-batched and jgroups-pipe); those that were not built are left out.")
     private List<String> systems = List.of();
+
+    @Option(
+            names = "--release",
+            paramLabel = "JAR",
+            description = "The benchmarks.jar of an earlier release; adds the system 'released'."
+                    + " A copy stays beside this jar, for the other commands too.")
+    private @Nullable Path release;
 
     @Option(
             names = "--key",
@@ -75,6 +84,13 @@ final class CompareCommand implements Callable<Integer> {
         measuring.check(spec);
         Progress progress = new Progress(spec.commandLine().getErr());
         Files.createDirectories(state);
+        if (release != null) {
+            Output.require(spec, Files.isRegularFile(release), "--release takes a jar, but there is no " + release);
+            Files.copy(release, ClassPaths.released(), StandardCopyOption.REPLACE_EXISTING);
+            systems = Stream.concat(systems.stream(), Stream.of(ClassPaths.RELEASED))
+                    .distinct()
+                    .toList();
+        }
         boolean isAllMeasured = true;
         for (String system : isReportOnly ? List.<String>of() : systems) {
             isAllMeasured &= compare(system, progress);
@@ -115,7 +131,7 @@ final class CompareCommand implements Callable<Integer> {
     private void measure(String system, List<Point> points, Progress progress) {
         ClusterSpec described = cluster.spec(system, true, Grid.MOST_IN_FLIGHT, Duration.ZERO);
         try (Survey survey = new Survey(described, progress)) {
-            survey.warmUp(points.get(0).mode(), measuring.warmUp());
+            survey.warmUp(points, measuring.warmUp());
             for (int i = 0; i < measuring.repeat(); i++) {
                 for (Point point : points) {
                     JsonLines.append(samplesOf(system), survey.measure(point, measuring.time()));

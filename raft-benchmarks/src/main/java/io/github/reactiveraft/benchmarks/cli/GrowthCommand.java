@@ -1,5 +1,8 @@
 package io.github.reactiveraft.benchmarks.cli;
 
+import io.github.reactiveraft.benchmarks.cluster.Cluster;
+import io.github.reactiveraft.benchmarks.cluster.ClusterSpec;
+import io.github.reactiveraft.benchmarks.results.Disturbance;
 import io.github.reactiveraft.benchmarks.results.Growth;
 import io.github.reactiveraft.benchmarks.results.LineChart;
 import java.io.IOException;
@@ -26,6 +29,7 @@ import picocli.CommandLine.Spec;
 final class GrowthCommand implements Callable<Integer> {
 
     private static final double THOUSAND = 1_000;
+    private static final String DISTURBANCES = "disturbances";
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -35,7 +39,7 @@ final class GrowthCommand implements Callable<Integer> {
             split = ",",
             defaultValue = "log,members,payload,watchers,sessions",
             paramLabel = "NAME",
-            description = "What grows (default: ${DEFAULT-VALUE}).")
+            description = "What grows (default: ${DEFAULT-VALUE}); or disturbances, for the latency during each.")
     private List<String> series = List.of();
 
     @Option(
@@ -44,6 +48,21 @@ final class GrowthCommand implements Callable<Integer> {
             paramLabel = "COUNT",
             description = "The final length of the log in the series 'log' (default: ${DEFAULT-VALUE}).")
     private long entries;
+
+    @Option(
+            names = "--disturbances",
+            split = ",",
+            defaultValue = Disturbances.ALL,
+            paramLabel = "NAME",
+            description = "Which (default: ${DEFAULT-VALUE}). Calm and metrics take three times --seconds.")
+    private List<String> disturbances = List.of();
+
+    @Option(
+            names = "--mib",
+            defaultValue = "1024",
+            paramLabel = "COUNT",
+            description = "How large snapshots are in the series 'disturbances' (default: ${DEFAULT-VALUE}).")
+    private int mib;
 
     @Option(
             names = "--seconds",
@@ -73,10 +92,14 @@ final class GrowthCommand implements Callable<Integer> {
                 "--seconds and --entries take 1 and more, --warmup 0 and more");
         Output.require(
                 spec,
-                GrowthSeries.TITLES.keySet().containsAll(series),
-                "--series takes " + GrowthSeries.TITLES.keySet());
+                series.stream().allMatch(name -> name.equals(DISTURBANCES) || GrowthSeries.TITLES.containsKey(name)),
+                "--series takes " + GrowthSeries.TITLES.keySet() + " and " + DISTURBANCES);
         Progress progress = new Progress(spec.commandLine().getErr());
-        for (String name : series) {
+        if (series.contains(DISTURBANCES)) {
+            disturb(progress);
+        }
+        for (String name :
+                series.stream().filter(GrowthSeries.TITLES::containsKey).toList()) {
             List<Growth> points = new ArrayList<>();
             new GrowthSeries(
                             cluster.spec("ours", true, Grid.MOST_IN_FLIGHT, Duration.ZERO),
@@ -92,6 +115,48 @@ final class GrowthCommand implements Callable<Integer> {
             docs.writeChart("growth-" + name + ".svg", chart(name, points));
         }
         return 0;
+    }
+
+    private void disturb(Progress progress) throws IOException {
+        List<String> plain = new ArrayList<>(List.of(Disturbances.ALL.split(",")));
+        Output.require(spec, plain.containsAll(disturbances), "--disturbances takes " + plain);
+        plain.retainAll(disturbances);
+        boolean hasTls = plain.remove(Disturbances.CERTIFICATE);
+        ClusterSpec secured = disturbed("ours-tls");
+        Output.require(spec, mib > 0 && secured.memberCount() >= 3, "--mib takes 1 and more, --members 3 and more");
+        Output.require(
+                spec,
+                !hasTls || Certificates.directory(secured).isPresent(),
+                "Make the certificates of docs/security.md in DIR, and later ones for the members in DIR/renewed;"
+                        + " then add --java-option=-Dbenchmark.tls=DIR. Or leave certificate out of --disturbances");
+        List<Disturbance> results = new ArrayList<>();
+        if (!plain.isEmpty()) {
+            try (Cluster running = Cluster.start(disturbed("ours"))) {
+                Disturbances warm = calm("calm", running, progress, results);
+                plain.forEach(name -> warm.measure(name, mib));
+            }
+        }
+        if (hasTls) {
+            try (Certificates certificates = new Certificates(secured);
+                    Cluster running = Cluster.start(certificates.spec())) {
+                calm("calm-tls", running, progress, results).certificate(certificates);
+            }
+        }
+        docs.writeChart("growth-disturbances.svg", Disturbance.chart(Disturbances.TITLE, results));
+    }
+
+    private ClusterSpec disturbed(String system) {
+        return cluster.spec(system, true, Grid.MOST_IN_FLIGHT, Duration.ZERO).withSnapshots(Long.MAX_VALUE, mib);
+    }
+
+    private Disturbances calm(String name, Cluster running, Progress progress, List<Disturbance> results) {
+        Disturbances measured = new Disturbances(running, Duration.ofSeconds(3L * seconds), progress, result -> {
+            progress.clear();
+            Output.print(spec, result);
+            results.add(result);
+        });
+        measured.calm(name, Duration.ofSeconds(warmUp));
+        return measured;
     }
 
     private static String chart(String series, List<Growth> points) {

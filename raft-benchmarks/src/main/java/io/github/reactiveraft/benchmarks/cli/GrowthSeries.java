@@ -119,7 +119,7 @@ final class GrowthSeries {
 
     private Survey warm(ClusterSpec described) {
         Survey survey = new Survey(described, progress);
-        survey.warmUp(Point.DURABLE, warmUp);
+        survey.warmUp(List.of(new Point(Point.DURABLE, USUAL, SOME, 0)), warmUp);
         return survey;
     }
 

@@ -9,6 +9,7 @@ import io.github.reactiveraft.benchmarks.probe.LoadSpec;
 import io.github.reactiveraft.benchmarks.process.Pause;
 import io.github.reactiveraft.benchmarks.results.Sample;
 import java.time.Duration;
+import java.util.List;
 
 /** Starts a cluster and measures it at several points. */
 final class Survey implements AutoCloseable {
@@ -25,8 +26,7 @@ final class Survey implements AutoCloseable {
     private static final Duration DISK_REST = Duration.ofMillis(300);
     private static final int ATTEMPTS = 4;
     private static final Duration MAX_SETTLING = Duration.ofSeconds(2);
-    private static final int WARM_UP_PAYLOAD = 256;
-    private static final int WARM_UP_CONCURRENCY = 64;
+    private static final int WARM_UP_ROUNDS = 3;
     private static final double MICRO = 1_000;
     private static final double SECOND = 1e9;
     private static final long MIB = 1024L * 1024;
@@ -48,11 +48,14 @@ final class Survey implements AutoCloseable {
         return cluster;
     }
 
-    /** Runs a load until the JIT compilers have done their work. */
-    void warmUp(String mode, Duration time) {
-        progress.now(system + ": warming up for " + time.toSeconds() + " s, " + mode);
-        Point point = new Point(mode, WARM_UP_PAYLOAD, WARM_UP_CONCURRENCY, 0);
-        load(point, point.load(time, Duration.ZERO));
+    /** Runs the points in turns, for this time in all: each takes paths that the JIT compilers have to see. */
+    void warmUp(List<Point> points, Duration time) {
+        progress.now(system + ": warming up for " + time.toSeconds() + " s, "
+                + points.get(0).mode());
+        Duration turn = time.dividedBy((long) WARM_UP_ROUNDS * points.size());
+        for (int i = 0; i < WARM_UP_ROUNDS; i++) {
+            points.forEach(point -> load(point, point.load(turn, Duration.ZERO)));
+        }
     }
 
     /** Measures a point; repeats it up to three times if other processes disturbed it. */

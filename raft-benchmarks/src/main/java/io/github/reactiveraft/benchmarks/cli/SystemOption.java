@@ -16,9 +16,9 @@ final class SystemOption {
             names = "--system",
             defaultValue = "ours",
             paramLabel = "NAME",
-            description =
-                    "ours, ours-tls; limit or limit-batched, which are only the network and the disk without a protocol;"
-                            + " or a rival that was built (default: ${DEFAULT-VALUE}).")
+            description = "ours, ours-tls, ours-metrics, released; limit or limit-batched, which are only"
+                    + " the network and the disk without a protocol;"
+                    + " or a rival that was built (default: ${DEFAULT-VALUE}).")
     private String name = "";
 
     /** The system's name; throws if it was not built. */
@@ -48,6 +48,9 @@ final class SystemOption {
 
     /** Why a system cannot be measured. */
     static String missing(String system) {
+        if (system.equals(ClassPaths.RELEASED)) {
+            return "There is no earlier release here: name its benchmarks.jar with compare --release";
+        }
         return "There is no " + system + " here: " + ClassPaths.rival(system) + " was not built";
     }
 }

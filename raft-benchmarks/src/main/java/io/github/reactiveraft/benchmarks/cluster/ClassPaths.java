@@ -12,8 +12,12 @@ import java.util.jar.Manifest;
 /** Finds the classes of the measured systems. A rival runs without our classes, except for the probe. */
 public final class ClassPaths {
 
-    /** The systems in this module. */
-    private static final Set<String> OWN = Set.of("ours", "ours-tls", "recipes", "limit", "limit-batched");
+    /** The name for the system "ours" of an earlier release. */
+    public static final String RELEASED = "released";
+
+    /** The systems in this module, now or then. */
+    private static final Set<String> OWN =
+            Set.of("ours", "ours-tls", "ours-metrics", RELEASED, "recipes", "limit", "limit-batched");
 
     /** The attribute in a jar's manifest that has the system's version. */
     private static final String VERSION = "Measured-Version";
@@ -31,6 +35,9 @@ public final class ClassPaths {
 
     /** Whether a system was built. */
     public static boolean isThere(String system) {
+        if (system.equals(RELEASED)) {
+            return Files.isRegularFile(released());
+        }
         return isOwn(system) || (Files.isRegularFile(rival(system)) && Files.isRegularFile(probe()));
     }
 
@@ -42,7 +49,7 @@ public final class ClassPaths {
 
     /** The version of a system, from its jar. */
     public static String version(String system) {
-        Path jar = isOwn(system) ? here() : rival(system);
+        Path jar = isOwn(system) ? own(system) : rival(system);
         if (!Files.isRegularFile(jar)) {
             return UNKNOWN;
         }
@@ -59,10 +66,24 @@ public final class ClassPaths {
     /** The class path of a system, for {@code -cp}. */
     static String of(String system) {
         if (isOwn(system)) {
-            Path own = here();
+            Path own = own(system);
             return Files.isDirectory(own) ? System.getProperty("java.class.path") : own.toString();
         }
         return probe() + File.pathSeparator + rival(system);
+    }
+
+    /** The benchmarks.jar of an earlier release, which may not exist. It runs with its own probe. */
+    public static Path released() {
+        return here().resolveSibling("released.jar");
+    }
+
+    /** The name that a system has on its class path. */
+    static String nameWithin(String system) {
+        return system.equals(RELEASED) ? "ours" : system;
+    }
+
+    private static Path own(String system) {
+        return system.equals(RELEASED) ? released() : here();
     }
 
     private static Path probe() {

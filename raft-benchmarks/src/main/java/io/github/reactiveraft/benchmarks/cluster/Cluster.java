@@ -16,6 +16,7 @@ import io.github.reactiveraft.benchmarks.process.Pause;
 import io.github.reactiveraft.benchmarks.system.Ballast;
 import io.github.reactiveraft.benchmarks.system.ClientSpec;
 import io.github.reactiveraft.benchmarks.system.MemberSpec;
+import io.github.reactiveraft.benchmarks.system.Operation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Some members and a client, each in its own process. For one thread at a time. */
@@ -36,6 +38,8 @@ public final class Cluster implements AutoCloseable {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(30);
     /** The additional time for a load's last calls, or for noticing a stall. */
     private static final Duration EXTRA_TIME = Duration.ofSeconds(60);
+
+    private static final Duration OPERATION_TIMEOUT = Duration.ofMinutes(3);
 
     private final ClusterSpec spec;
     private final Path directory;
@@ -50,7 +54,7 @@ public final class Cluster implements AutoCloseable {
         this.directory = directory;
         this.addresses = FreePorts.find(spec.memberCount()).stream()
                 .map(port -> "127.0.0.1:" + port)
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
         for (int i = 0; i < spec.memberCount(); i++) {
             members.add(startMember(i));
         }
@@ -95,7 +99,7 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    private MeasuredProcess startMember(int number) {
+    private MeasuredProcess startMember(int number, String... options) {
         String name = "n" + (number + 1);
         Path data = directory.resolve(name).resolve("data");
         try {
@@ -111,18 +115,21 @@ public final class Cluster implements AutoCloseable {
                 spec.electionTimeout(),
                 spec.snapshotEntries(),
                 new Ballast(spec.ballastMib()));
-        return start(name, MemberMain.class, MemberMain.arguments(spec.system(), member));
+        return start(
+                name, MemberMain.class, MemberMain.arguments(ClassPaths.nameWithin(spec.system()), member), options);
     }
 
     private MeasuredProcess startClient(Class<?> main) {
         ClientSpec connecting = new ClientSpec(addresses, spec.inFlight());
-        MeasuredProcess started = start("client", main, LoadMain.arguments(spec.system(), connecting));
+        MeasuredProcess started =
+                start("client", main, LoadMain.arguments(ClassPaths.nameWithin(spec.system()), connecting));
         started.await("ready", START_TIMEOUT);
         return started;
     }
 
-    private MeasuredProcess start(String name, Class<?> main, Words arguments) {
+    private MeasuredProcess start(String name, Class<?> main, Words arguments, String... options) {
         List<String> command = new ArrayList<>(spec.javaOptions());
+        command.addAll(List.of(options));
         command.addAll(List.of("-cp", ClassPaths.of(spec.system()), main.getName()));
         command.addAll(List.of(arguments.line().split(" ")));
         return MeasuredProcess.start(name, directory.resolve(name), ChildProcess.java(spec.heap(), command));
@@ -294,6 +301,47 @@ public final class Cluster implements AutoCloseable {
      */
     public long freeze(int member) {
         return members.get(member).process().pause();
+    }
+
+    /** Lets a suspended member go on. */
+    public void resume(int member) {
+        members.get(member).process().resume();
+    }
+
+    /** Runs an action, and returns the latencies of the calls of the background load that were due meanwhile. */
+    public Words during(Runnable action) {
+        client.ask(Words.of("open"), "opened", ANSWER_TIMEOUT);
+        action.run();
+        return client.ask(Words.of("close"), "window", OPERATION_TIMEOUT);
+    }
+
+    /** The bytes that a member has written to disk. */
+    public long writtenBytes(int member) {
+        return members.get(member).process().writtenBytes();
+    }
+
+    /** Starts a node of ours that waits to be added, and returns its number. */
+    public int startJoining() {
+        int number = members.size();
+        addresses.add("127.0.0.1:" + FreePorts.find(1).get(0));
+        members.add(startMember(number, "-Dbenchmark.joining=true"));
+        members.get(number).await("ready", START_TIMEOUT);
+        return number;
+    }
+
+    /** Has a member add such a node as a learner, and returns the number of learners. */
+    public long addLearner(int member, int learner) {
+        return operate(member, Operation.ADD_LEARNER, "n" + (learner + 1) + "@" + addresses.get(learner));
+    }
+
+    /** Runs an operation on a member, and waits for its answer. */
+    public long operate(int member, Operation operation) {
+        return operate(member, operation, "");
+    }
+
+    private long operate(int member, Operation operation, String argument) {
+        Words question = Words.of("operate").with("operation", operation).with("argument", argument);
+        return members.get(member).ask(question, "operated", OPERATION_TIMEOUT).number("answer");
     }
 
     /** Restarts a killed member and waits until it is ready. */

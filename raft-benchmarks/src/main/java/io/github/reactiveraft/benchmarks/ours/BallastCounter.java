@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.benchmarks.system.Ballast;
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.LongAdder;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -17,6 +18,7 @@ public final class BallastCounter implements StateMachine<byte[], Long, Long> {
 
     private final boolean isEmitting;
     private final Ballast ballast;
+    private final LongAdder restored = new LongAdder();
     private long sum;
 
     /** Starts at 0 and emits no changes. */
@@ -69,6 +71,7 @@ public final class BallastCounter implements StateMachine<byte[], Long, Long> {
     public Mono<Void> restore(Flux<ByteBuffer> chunks) {
         ByteBuffer head = ByteBuffer.allocate(Long.BYTES);
         return chunks.doOnNext(chunk -> {
+                    restored.add(chunk.remaining());
                     while (head.hasRemaining() && chunk.hasRemaining()) {
                         head.put(chunk.get());
                     }
@@ -89,5 +92,9 @@ public final class BallastCounter implements StateMachine<byte[], Long, Long> {
     @Override
     public Codec<Long> resultCodec() {
         return Codec.int64();
+    }
+
+    long restoredBytes() {
+        return restored.sum();
     }
 }

@@ -4,7 +4,6 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
-import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.SnapshotPolicy;
 import io.github.reactiveraft.benchmarks.system.Caller;
 import io.github.reactiveraft.benchmarks.system.ClientSpec;
@@ -33,6 +32,9 @@ public class Ours implements MeasuredSystem {
     /** The system property that makes commands emit changes. */
     private static final String CHANGES = "benchmark.changes";
 
+    /** The system property that makes a node wait to be added. */
+    private static final String JOINING = "benchmark.joining";
+
     private static final int HEARTBEATS_IN_ELECTION_TIMEOUT = 5;
 
     /** Made by the service loader. */
@@ -47,17 +49,19 @@ public class Ours implements MeasuredSystem {
     public RunningMember serve(MemberSpec member) {
         LongAdder forces = new LongAdder();
         RSocketRaftTransport plain = transport(member);
-        RaftNode<byte[], Long, Long> node = Objects.requireNonNull(
-                RaftServer.of(new BallastCounter(Boolean.getBoolean(CHANGES), member.ballast()), settings(member))
-                        .transport(tls(name(member.number())).map(plain::tls).orElse(plain))
-                        .storage(
-                                member.isDurable()
-                                        ? RaftStorage.on(new CountingDisk(Disk.in(member.directory()), forces))
-                                                .log()
-                                        : new MemoryStorage())
-                        .start()
-                        .block());
-        return new Member(node, forces);
+        RSocketRaftTransport transport =
+                tls(name(member.number())).map(plain::tls).orElse(plain);
+        BallastCounter machine = new BallastCounter(Boolean.getBoolean(CHANGES), member.ballast());
+        RaftNode<byte[], Long, Long> node = Objects.requireNonNull(RaftServer.of(machine, settings(member))
+                .transport(transport)
+                .storage(
+                        member.isDurable()
+                                ? RaftStorage.on(new CountingDisk(Disk.in(member.directory()), forces))
+                                        .log()
+                                : new MemoryStorage())
+                .start()
+                .block());
+        return new OursMember(node, machine, transport, forces);
     }
 
     /** The files of a member or client, if connections are secured. */
@@ -67,11 +71,14 @@ public class Ours implements MeasuredSystem {
 
     static RaftSettings settings(MemberSpec member) {
         return RaftSettings.of(s -> {
-            s.cluster(CLUSTER)
-                    .node(name(member.number()))
-                    .members(IntStream.range(0, member.addresses().size())
-                            .mapToObj(Ours::name)
-                            .toArray(String[]::new));
+            s.cluster(CLUSTER).node(name(member.number()));
+            if (Boolean.getBoolean(JOINING)) {
+                s.joining();
+            } else {
+                s.members(IntStream.range(0, member.addresses().size())
+                        .mapToObj(Ours::name)
+                        .toArray(String[]::new));
+            }
             Duration election = member.electionTimeout();
             if (!election.isZero()) {
                 s.timing(election.dividedBy(HEARTBEATS_IN_ELECTION_TIMEOUT), election, election.multipliedBy(2));
@@ -113,28 +120,5 @@ public class Ours implements MeasuredSystem {
 
     private static RaftClient<byte[], Long, Long> connect(RSocketRaftClient<byte[], Long, Long> described) {
         return Objects.requireNonNull(described.connect().block());
-    }
-
-    private record Member(RaftNode<byte[], Long, Long> node, LongAdder forces) implements RunningMember {
-
-        @Override
-        public boolean isLeader() {
-            return node.status().role() == Role.LEADER;
-        }
-
-        @Override
-        public long applied() {
-            return node.status().lastApplied();
-        }
-
-        @Override
-        public Caller embedded() {
-            return new ReactiveCaller(node, () -> node);
-        }
-
-        @Override
-        public long forceCount() {
-            return forces.sum();
-        }
     }
 }

@@ -21,6 +21,9 @@ public final class Report {
     static final String END = "<!-- end of results -->";
 
     private static final String OURS = "ours";
+    private static final String RELEASED = "released";
+    /** Ours with a feature that has a price. */
+    private static final List<String> VARIANTS = List.of("ours-metrics", "ours-tls");
     /** Systems without a protocol, or without a real client. */
     private static final List<String> BARE = List.of("limit", "limit-batched", "jgroups-pipe");
 
@@ -40,6 +43,7 @@ public final class Report {
         this.origins = List.copyOf(origins);
         this.rivals = summary.systems().stream()
                 .filter(system -> !system.equals(OURS) && !BARE.contains(system))
+                .filter(system -> !system.equals(RELEASED) && !VARIANTS.contains(system))
                 .toList();
     }
 
@@ -56,7 +60,7 @@ public final class Report {
     String text() {
         return String.join(
                 "\n",
-                "Thousands of operations per second (median latency in ms). `*`: calls failed, stalled or were lost, or the machine had other work.\n",
+                "Thousands of operations per second (p50 / p99 of latency in ms). `*`: calls failed, stalled or were lost, or the machine had other work.\n",
                 table(),
                 images(),
                 measured());
@@ -87,7 +91,10 @@ public final class Report {
                         + summary.median(system, place, Sample::p50Micros)
                                 .map(Report::millis)
                                 .orElse(NOTHING)
-                        + ")" + (summary.isDoubtful(system, place) ? "*" : ""));
+                        + " / "
+                        + summary.median(system, place, Sample::p99Micros)
+                                .map(Report::millis)
+                                .orElse(NOTHING) + ")" + (summary.isDoubtful(system, place) ? "*" : ""));
     }
 
     private String table() {
@@ -106,15 +113,19 @@ public final class Report {
             table.row(row);
         }
         table.row(toBest);
-        BARE.stream().filter(summary.systems()::contains).forEach(bare -> table.row(to(bare)));
+        BARE.stream().filter(summary.systems()::contains).forEach(bare -> table.row(ratios(OURS, bare)));
+        if (summary.systems().contains(RELEASED)) {
+            table.row(ratios(OURS, RELEASED));
+        }
+        VARIANTS.stream().filter(summary.systems()::contains).forEach(variant -> table.row(ratios(variant, OURS)));
         return table.toString();
     }
 
-    private List<String> to(String bare) {
-        List<String> row = new ArrayList<>(List.of("ours / " + bare));
+    private List<String> ratios(String system, String other) {
+        List<String> row = new ArrayList<>(List.of(system + " / " + other));
         summary.places()
                 .forEach(place -> row.add(
-                        summary.ratio(OURS, bare, place).map(Report::number).orElse(NOTHING)));
+                        summary.ratio(system, other, place).map(Report::number).orElse(NOTHING)));
         return row;
     }
 

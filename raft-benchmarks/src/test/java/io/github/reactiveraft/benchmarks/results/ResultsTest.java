@@ -79,6 +79,9 @@ class ResultsTest {
                         SamplesOf.durable("ours", 256, 64, 60_000),
                         SamplesOf.durable("limit", 256, 64, 80_000),
                         SamplesOf.durable("slow", 256, 64, 10_000),
+                        SamplesOf.durable("released", 256, 64, 50_000),
+                        SamplesOf.durable("ours-metrics", 256, 64, 57_000),
+                        SamplesOf.durable("ours-tls", 256, 64, 48_000),
                         SamplesOf.durable("fast", 256, 64, 30_000),
                         SamplesOf.durable("fast", 4096, 64, 5_000)),
                 List.of(
@@ -93,9 +96,10 @@ class ResultsTest {
                 .endsWith(Report.END + "\n\nBelow.\n")
                 .doesNotContain("old")
                 .contains("|  | 256 B ×64 | 4 KiB ×64 |")
-                .contains("| **ours** | 60.0 (1.50) | – |")
+                .contains("| **ours** | 60.0 (1.50 / 4.00) | – |")
                 .contains("| ours / best of the others | 2.00 (fast) | – |")
                 .contains("| ours / limit | 0.75 | – |")
+                .contains("| ours / released | 1.20 |", "| ours-metrics / ours | 0.95 |", "| ours-tls / ours | 0.80 |")
                 .contains("](benchmarks/throughput.svg)", "](benchmarks/latency.svg)", "](benchmarks/cpu.svg)")
                 .contains(
                         "\nMeasured on two cores; 17: ours 1.0, fast 2.1.\n",

@@ -4,6 +4,7 @@ import io.github.reactiveraft.benchmarks.system.Caller;
 import io.github.reactiveraft.benchmarks.system.ClientSpec;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -14,12 +15,18 @@ import org.jspecify.annotations.Nullable;
 public final class LoadMain extends ProbeMain {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
+    /** A window's calls count as ended when one is done that was due this much later. */
+    private static final Duration WINDOW_MARGIN = Duration.ofMillis(500);
+
+    private static final Duration WINDOW_TIMEOUT = Duration.ofSeconds(60);
 
     private final String system;
     private final ClientSpec client;
     private final Caller caller;
     /** Measures the background load, which runs until the process ends. */
     private @Nullable Meter background;
+
+    private @Nullable Window window;
 
     private LoadMain(Words arguments) throws Exception {
         this.system = arguments.text("system");
@@ -48,6 +55,8 @@ public final class LoadMain extends ProbeMain {
                 .on("begin", this::begin)
                 .on("watch", this::watch)
                 .on("connect", this::connectMore)
+                .on("open", question -> openWindow())
+                .on("close", question -> closeWindow())
                 .on("done?", this::done);
         converse();
     }
@@ -100,12 +109,28 @@ public final class LoadMain extends ProbeMain {
      * machine's monotonic clock.
      */
     private Words done(Words question) throws InterruptedException {
-        Meter running = background;
-        if (running == null) {
+        CompletableFuture<Long> done = background().firstBegunAfter(question.number("after"));
+        return Words.of("done").with("at", awaited(done, Duration.ofMillis(question.number("patience"))));
+    }
+
+    private Words openWindow() {
+        window = background().open(System.nanoTime());
+        return Words.of("opened");
+    }
+
+    private Words closeWindow() throws InterruptedException {
+        Window open = Objects.requireNonNull(window, "No window is open");
+        long now = System.nanoTime();
+        open.close(now);
+        awaited(background().firstBegunAfter(now + WINDOW_MARGIN.toNanos()), WINDOW_TIMEOUT);
+        return open.words();
+    }
+
+    private Meter background() {
+        if (background == null) {
             throw new IllegalStateException("There is no background load");
         }
-        CompletableFuture<Long> done = running.firstBegunAfter(question.number("after"));
-        return Words.of("done").with("at", awaited(done, Duration.ofMillis(question.number("patience"))));
+        return background;
     }
 
     private static long awaited(CompletableFuture<Long> done, Duration patience) throws InterruptedException {

@@ -5,6 +5,7 @@ import io.github.reactiveraft.benchmarks.system.Caller;
 import io.github.reactiveraft.benchmarks.system.LockSystem;
 import io.github.reactiveraft.benchmarks.system.MeasuredSystem;
 import io.github.reactiveraft.benchmarks.system.MemberSpec;
+import io.github.reactiveraft.benchmarks.system.Operation;
 import io.github.reactiveraft.benchmarks.system.RunningMember;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,8 +58,14 @@ public final class MemberMain extends ProbeMain {
                 .on("applied?", question -> Words.of("applied").with("index", member.applied()))
                 .on("cost?", question -> cost())
                 .on("heap?", question -> heap())
+                .on("operate", this::operate)
                 .on("load", question -> load(embedded(), question));
         converse();
+    }
+
+    private Words operate(Words question) {
+        Operation operation = Operation.valueOf(question.text("operation"));
+        return Words.of("operated").with("answer", member.operate(operation, question.text("argument")));
     }
 
     private Words cost() {

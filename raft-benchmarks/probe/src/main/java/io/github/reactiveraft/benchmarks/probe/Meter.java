@@ -20,6 +20,7 @@ final class Meter {
     private final AtomicReference<@Nullable Throwable> firstFailure = new AtomicReference<>();
     private volatile boolean isMeasuring;
     private volatile @Nullable Awaited awaited;
+    private volatile @Nullable Window window;
 
     /** Waits for the first completed call that began after a given time. */
     private record Awaited(long after, CompletableFuture<Long> doneAt) {}
@@ -28,6 +29,10 @@ final class Meter {
         ended.increment();
         if (isMeasuring) {
             latencies.recordValue(Math.max(0, Math.min(now - begunAt, LONGEST)));
+        }
+        Window open = window;
+        if (open != null) {
+            open.done(begunAt, now);
         }
         Awaited current = awaited;
         if (current != null && begunAt - current.after > 0) {
@@ -38,9 +43,20 @@ final class Meter {
     void failed(Throwable cause) {
         ended.increment();
         firstFailure.compareAndSet(null, cause);
+        Window open = window;
+        if (open != null) {
+            open.failed();
+        }
         if (isMeasuring) {
             failures.increment();
         }
+    }
+
+    /** Opens a window, which replaces the one before. */
+    Window open(long now) {
+        Window opened = new Window(now);
+        window = opened;
+        return opened;
     }
 
     void measure(boolean isOn) {

@@ -23,4 +23,9 @@ public interface RunningMember {
     default long allocatedBytes() {
         return Allocation.bytes();
     }
+
+    /** Runs an operation and waits for its answer. Most take no argument. */
+    default long operate(Operation operation, String argument) {
+        throw new UnsupportedOperationException("This system does not support " + operation);
+    }
 }

@@ -1,0 +1,100 @@
+package io.github.reactiveraft.benchmarks.ours;
+
+import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.benchmarks.system.Caller;
+import io.github.reactiveraft.benchmarks.system.Operation;
+import io.github.reactiveraft.benchmarks.system.RunningMember;
+import io.github.reactiveraft.micrometer.RaftMetrics;
+import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.util.Objects;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/** A running member of this library. For one thread at a time. */
+final class OursMember implements RunningMember {
+
+    private final RaftNode<byte[], Long, Long> node;
+    private final BallastCounter machine;
+    private final RSocketRaftTransport transport;
+    private final LongAdder forces;
+    private @Nullable Metrics metrics;
+
+    private record Metrics(RaftMetrics binder, PrometheusMeterRegistry registry) {}
+
+    OursMember(
+            RaftNode<byte[], Long, Long> node,
+            BallastCounter machine,
+            RSocketRaftTransport transport,
+            LongAdder forces) {
+        this.node = node;
+        this.machine = machine;
+        this.transport = transport;
+        this.forces = forces;
+    }
+
+    @Override
+    public boolean isLeader() {
+        return node.status().role() == Role.LEADER;
+    }
+
+    @Override
+    public long applied() {
+        return node.status().lastApplied();
+    }
+
+    @Override
+    public Caller embedded() {
+        return new ReactiveCaller(node, () -> node);
+    }
+
+    @Override
+    public long forceCount() {
+        return forces.sum();
+    }
+
+    @Override
+    public long operate(Operation operation, String argument) {
+        return switch (operation) {
+            case SNAPSHOT -> Objects.requireNonNull(node.snapshot().block());
+            case RESTORED_BYTES -> machine.restoredBytes();
+            case ADD_LEARNER -> addLearner(argument);
+            case CERTIFICATE_EXPIRY ->
+                transport.security().certificateExpiry().orElseThrow().getEpochSecond();
+            case SCRAPE -> scrape();
+            case END_METRICS -> endMetrics();
+            case TERM -> node.status().term();
+        };
+    }
+
+    private long addLearner(String learner) {
+        String[] parts = learner.split("@", 2);
+        node.members()
+                .flatMapMany(now -> node.members(now.withLearner(parts[0]).at(parts[0], parts[1])))
+                .blockLast();
+        return Objects.requireNonNull(node.members().block()).learners().size();
+    }
+
+    private long scrape() {
+        if (metrics == null) {
+            metrics = new Metrics(new RaftMetrics(node), new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
+            metrics.binder().bindTo(metrics.registry());
+        }
+        return metrics.registry()
+                .scrape()
+                .lines()
+                .filter(line -> line.startsWith("raft_"))
+                .count();
+    }
+
+    private long endMetrics() {
+        if (metrics != null) {
+            metrics.binder().close();
+            metrics.registry().close();
+            metrics = null;
+        }
+        return 0;
+    }
+}
