@@ -1,6 +1,7 @@
 package io.github.reactiveraft.transport.rsocket;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -43,11 +44,39 @@ final class KeyFiles {
         if (!text.find()) {
             throw new KeyException("The key is not PKCS #8 without a password: convert it with 'openssl pkey'");
         }
+        return pkcs8Key(chain, Base64.getMimeDecoder().decode(text.group(1)));
+    }
+
+    private static OwnKey pkcs8Key(List<X509Certificate> chain, byte[] key) throws GeneralSecurityException {
         KeyFactory keys = KeyFactory.getInstance(chain.get(0).getPublicKey().getAlgorithm());
-        return matching(
-                keys.generatePrivate(
-                        new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(text.group(1)))),
-                chain);
+        return matching(keys.generatePrivate(new PKCS8EncodedKeySpec(key)), chain);
+    }
+
+    /** The authorities, then any own certificates and key: bytes that can be compared like those of files. */
+    static List<byte[]> encoded(Tls.Keys keys) throws GeneralSecurityException {
+        KeyStore.PrivateKeyEntry own = keys.own().orElse(null);
+        if (own == null) {
+            return List.of(der(keys.authorities()));
+        }
+        byte[] key = own.getPrivateKey().getEncoded();
+        if (key == null) {
+            throw new KeyException("The key cannot leave its device: use one that can be exported");
+        }
+        return List.of(der(keys.authorities()), der(List.of(own.getCertificateChain())), key);
+    }
+
+    static KeyMaterial decoded(List<byte[]> encoded) throws GeneralSecurityException, IOException {
+        // The parser of PEM reads DER, too.
+        OwnKey own = encoded.size() == 1 ? null : pkcs8Key(pemCertificates(encoded.get(1)), encoded.get(2));
+        return new KeyMaterial(own, pemCertificates(encoded.get(0)));
+    }
+
+    private static byte[] der(List<? extends Certificate> certificates) throws CertificateException {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        for (Certificate certificate : certificates) {
+            all.writeBytes(certificate.getEncoded());
+        }
+        return all.toByteArray();
     }
 
     static OwnKey storedKey(byte[] content, char[] password) throws GeneralSecurityException, IOException {

@@ -4,9 +4,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Where a member or a client has its certificate, its key and the authorities that it trusts. Immutable. The files are
@@ -19,9 +24,28 @@ public final class Tls {
 
     private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(2);
 
-    private final List<Path> files;
+    private final String name;
+    private final Source source;
     private final Parser parser;
     private final Duration interval;
+
+    /**
+     * What a member or a client needs for TLS, at one moment.
+     *
+     * @param own its key with its certificate, then any intermediate ones; empty for a client with a token only
+     * @param authorities the certificates of one or more authorities
+     */
+    public record Keys(Optional<KeyStore.PrivateKeyEntry> own, List<X509Certificate> authorities) {
+
+        /** Copies the list. */
+        public Keys {
+            authorities = List.copyOf(authorities);
+        }
+    }
+
+    private interface Source {
+        List<byte[]> read() throws GeneralSecurityException, IOException;
+    }
 
     /** Gets the contents of the files, in their order. */
     private interface Parser {
@@ -29,7 +53,12 @@ public final class Tls {
     }
 
     private Tls(List<Path> files, Duration interval, Parser parser) {
-        this.files = files;
+        this("TLS files " + files, () -> contents(files), interval, parser);
+    }
+
+    private Tls(String name, Source source, Duration interval, Parser parser) {
+        this.name = name;
+        this.source = source;
         this.interval = interval;
         this.parser = parser;
     }
@@ -75,6 +104,18 @@ public final class Tls {
     }
 
     /**
+     * From a source other than files, such as a store of secrets.
+     *
+     * @param name of the source, for messages
+     * @param keys asked whenever files would be read, on a thread that may block. If it throws, the start fails; later,
+     *     the former keys stay in use
+     */
+    public static Tls supplied(String name, Supplier<Keys> keys) {
+        Objects.requireNonNull(keys, "keys");
+        return new Tls("TLS keys of " + name, () -> KeyFiles.encoded(keys.get()), DEFAULT_INTERVAL, KeyFiles::decoded);
+    }
+
+    /**
      * How often the files are read and open connections are checked: 10 ms to 1 h, default 2 s. Changed files are used
      * when two readings in a row agree.
      */
@@ -82,7 +123,7 @@ public final class Tls {
         if (time.compareTo(Duration.ofMillis(10)) < 0 || time.compareTo(Duration.ofHours(1)) > 0) {
             throw new IllegalArgumentException("checkEvery takes 10 ms to 1 h, but is " + time);
         }
-        return new Tls(files, time, parser);
+        return new Tls(name, source, time, parser);
     }
 
     Duration interval() {
@@ -90,7 +131,11 @@ public final class Tls {
     }
 
     /** Blocks. */
-    List<byte[]> read() throws IOException {
+    List<byte[]> read() throws GeneralSecurityException, IOException {
+        return source.read();
+    }
+
+    private static List<byte[]> contents(List<Path> files) throws IOException {
         List<byte[]> contents = new ArrayList<>();
         for (Path file : files) {
             contents.add(Files.readAllBytes(file));
@@ -104,6 +149,6 @@ public final class Tls {
 
     @Override
     public String toString() {
-        return "TLS files " + files;
+        return name;
     }
 }
