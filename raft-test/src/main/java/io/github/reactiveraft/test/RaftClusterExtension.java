@@ -6,7 +6,6 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
-import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -14,6 +13,8 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
+import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -47,6 +48,15 @@ public final class RaftClusterExtension
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        return clustersOf(context);
+    }
+
+    /**
+     * The clusters of a test, for other extensions, from the construction of the test's instance on.
+     *
+     * @param context of a test method that runs with this extension
+     */
+    public static RaftClusters clustersOf(ExtensionContext context) {
         return context.getStore(NAMESPACE)
                 .computeIfAbsent(RaftClusters.class, key -> clusters(context), RaftClusters.class);
     }
@@ -107,16 +117,31 @@ public final class RaftClusterExtension
     }
 
     /** One run of a test with one seed. */
-    private record Invocation(long seed) implements TestTemplateInvocationContext {
+    private record Invocation(long seed) implements TestTemplateInvocationContext, TestInstancePreConstructCallback {
         @Override
         public String getDisplayName(int invocationIndex) {
             return "seed " + seed;
         }
 
         @Override
+        public void prepareInvocation(ExtensionContext context) {
+            context.getStore(NAMESPACE).put(SEED, seed);
+        }
+
+        @Override
         public List<Extension> getAdditionalExtensions() {
-            BeforeEachCallback remember = context -> context.getStore(NAMESPACE).put(SEED, seed);
-            return List.of(remember);
+            return List.of(this);
+        }
+
+        @Override
+        public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
+            return ExtensionContextScope.TEST_METHOD;
+        }
+
+        /** JUnit prepares an invocation only after it has made the instance, which may need a cluster already. */
+        @Override
+        public void preConstructTestInstance(TestInstanceFactoryContext factory, ExtensionContext context) {
+            prepareInvocation(context);
         }
     }
 }
