@@ -14,22 +14,143 @@
 
     <properties>
         <module.name>io.github.reactiveraft.spring</module.name>
+        <spring-boot.version>4.2.0</spring-boot.version>
+        <!-- Spring sets these fields of tests. -->
+        <errorprone.options>-XepOpt:NullAway:ExcludedFieldAnnotations=org.springframework.beans.factory.annotation.Autowired</errorprone.options>
     </properties>
+
+    <dependencyManagement>
+        <dependencies>
+            <!-- It wins over the imports of the parent: Reactor and Netty are those that users of Spring Boot get. -->
+            <dependency>
+                <groupId>org.springframework.boot</groupId>
+                <artifactId>spring-boot-dependencies</artifactId>
+                <version>${spring-boot.version}</version>
+                <type>pom</type>
+                <scope>import</scope>
+            </dependency>
+        </dependencies>
+    </dependencyManagement>
 
     <dependencies>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
-            <artifactId>raft-api</artifactId>
+            <artifactId>raft-core</artifactId>
         </dependency>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-transport-rsocket</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-recipes</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-micrometer</artifactId>
+            <exclusions>
+                <exclusion>
+                    <groupId>io.micrometer</groupId>
+                    <artifactId>micrometer-core</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter</artifactId>
+        </dependency>
+
+        <!-- For health, meters and the endpoint. -->
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-actuator</artifactId>
+            <optional>true</optional>
+        </dependency>
+
+        <!-- The compiler warns without the annotations of Actuator's classes. -->
+        <dependency>
+            <groupId>com.fasterxml.jackson.core</groupId>
+            <artifactId>jackson-annotations</artifactId>
+            <scope>provided</scope>
+        </dependency>
+
+        <!-- For @RaftTest. -->
+        <dependency>
+            <groupId>io.github.reactiveraft</groupId>
             <artifactId>raft-test</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-test-autoconfigure</artifactId>
+            <optional>true</optional>
+        </dependency>
+
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-webflux</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>
-            <groupId>ch.qos.logback</groupId>
-            <artifactId>logback-classic</artifactId>
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-benchmarks-probe</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.awaitility</groupId>
+            <artifactId>awaitility</artifactId>
             <scope>test</scope>
         </dependency>
     </dependencies>
+
+    <build>
+        <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <configuration>
+                    <!-- Spring Boot ignores the property of Logback, and warns about it. -->
+                    <systemPropertyVariables combine.self="override">
+                        <logging.config>${maven.multiModuleProjectDirectory}/config/logback-test.xml</logging.config>
+                    </systemPropertyVariables>
+                </configuration>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-compiler-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>default-compile</id>
+                        <configuration>
+                            <annotationProcessorPaths combine.children="append">
+                                <path>
+                                    <groupId>org.springframework.boot</groupId>
+                                    <artifactId>spring-boot-configuration-processor</artifactId>
+                                    <version>${spring-boot.version}</version>
+                                </path>
+                            </annotationProcessorPaths>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>de.thetaphi</groupId>
+                <artifactId>forbiddenapis</artifactId>
+                <executions>
+                    <execution>
+                        <id>main</id>
+                        <configuration>
+                            <excludes>
+                                <!-- Spring makes beans on a thread that may block, and a probe waits in real time. -->
+                                <exclude>io/github/reactiveraft/spring/StartChecks.class</exclude>
+                                <exclude>io/github/reactiveraft/spring/SliceConfiguration.class</exclude>
+                                <exclude>io/github/reactiveraft/spring/HealthConfiguration.class</exclude>
+                            </excludes>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
+    </build>
 </project>

@@ -1,0 +1,104 @@
+package io.github.reactiveraft.spring;
+
+import static io.github.reactiveraft.spring.StartChecks.checked;
+import static io.github.reactiveraft.spring.StartChecks.require;
+import static io.github.reactiveraft.spring.StartChecks.started;
+
+import io.github.reactiveraft.api.Codecs;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.recipes.RecipeMachine;
+import io.github.reactiveraft.recipes.RecipeMessage;
+import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
+import io.github.reactiveraft.transport.rsocket.Tls;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+
+/** Makes the application a client of a cluster in other processes. It starts even if that cluster is down. */
+@Configuration(proxyBeanMethods = false)
+final class ClientConfiguration {
+
+    private final RaftProperties properties;
+    private final ObjectProvider<SslBundles> bundles;
+    private final List<RaftCustomizer> customizers;
+
+    /** A cluster, and the prefix of the properties that describe it. */
+    private record Remote(
+            String prefix,
+            String cluster,
+            List<String> seeds,
+            @Nullable Tls tls,
+            @Nullable String token) {}
+
+    ClientConfiguration(
+            RaftProperties properties, ObjectProvider<SslBundles> bundles, List<RaftCustomizer> customizers) {
+        this.properties = properties;
+        this.bundles = bundles;
+        this.customizers = customizers;
+    }
+
+    @Bean(RaftAutoConfiguration.CLIENT)
+    @ConditionalOnMissingBean(NodeConfiguration.class)
+    RaftClient<?, ?, ?> raftClient(MachineBean machine) {
+        require(
+                !properties.seeds().isEmpty(),
+                "Neither raft.node nor raft.seeds is set",
+                "Set raft.node, raft.members and raft.directory for a node, raft.seeds for a client, or raft.enabled=false");
+        require(
+                properties.members().isEmpty()
+                        && properties.directory() == null
+                        && properties.listen() == null
+                        && !properties.join()
+                        && properties.tokens().isEmpty(),
+                "raft.members, directory, listen, join and tokens are for a node, but raft.node is not set",
+                "Remove them, or set raft.node instead of raft.seeds");
+        return connect(
+                machine.codecs(),
+                new Remote(
+                        "raft",
+                        properties.clusterOf(machine),
+                        properties.seeds(),
+                        tls("raft.ssl.bundle", properties.ssl().bundle()),
+                        properties.token()));
+    }
+
+    @Bean(name = RaftAutoConfiguration.RECIPES_CLIENT, defaultCandidate = false)
+    @Conditional(RecipesCondition.Elsewhere.class)
+    RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> raftRecipesClient() {
+        RaftProperties.RecipeOptions recipes = properties.recipes();
+        Tls tls = recipes.sslBundle() == null
+                ? tls("raft.ssl.bundle", properties.ssl().bundle())
+                : tls("raft.recipes.ssl-bundle", recipes.sslBundle());
+        return connect(
+                new RecipeMachine(),
+                new Remote("raft.recipes", recipes.cluster(), recipes.seeds(), tls, recipes.token()));
+    }
+
+    private @Nullable Tls tls(String property, @Nullable String bundle) {
+        return bundle == null ? null : checked(property, () -> BundleTls.of(bundles.getObject(), bundle));
+    }
+
+    private <C, Q, R> RaftClient<C, Q, R> connect(Codecs<C, Q, R> codecs, Remote remote) {
+        String token = remote.token;
+        require(
+                token == null || remote.tls != null,
+                "Anybody on the way could read " + remote.prefix + ".token",
+                "Set raft.ssl.bundle");
+        var named = checked(remote.prefix + ".cluster", () -> RSocketRaftClient.of(codecs, remote.cluster));
+        var seeded = checked(remote.prefix + ".seeds", () -> named.seeds(remote.seeds.toArray(String[]::new)));
+        var patient = checked("raft.patience", () -> seeded.patience(properties.patience()));
+        var client = token == null ? patient : checked(remote.prefix + ".token", () -> patient.token(token));
+        if (remote.tls != null) {
+            client = client.tls(remote.tls);
+        }
+        for (RaftCustomizer customizer : customizers) {
+            client = customizer.client(client);
+        }
+        return started(client.connect(), "Correct the SSL bundle");
+    }
+}

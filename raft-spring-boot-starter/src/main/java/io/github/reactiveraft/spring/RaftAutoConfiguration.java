@@ -1,0 +1,65 @@
+package io.github.reactiveraft.spring;
+
+import static io.github.reactiveraft.spring.StartChecks.checked;
+import static java.util.Objects.requireNonNull;
+
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.recipes.RecipeMessage;
+import io.github.reactiveraft.recipes.Recipes;
+import java.util.Optional;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
+
+/**
+ * Starts a node if {@code raft.node} is set, and else a remote client.
+ *
+ * <p>The dependencies of the beans order the shutdown. Spring stops the web server before it destroys any bean,
+ * destroys a bean after those that use it, and waits for the {@code Mono} of each {@code close()}.
+ */
+@AutoConfiguration(
+        afterName = "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration")
+@ConditionalOnBooleanProperty(name = "raft.enabled", matchIfMissing = true)
+@EnableConfigurationProperties(RaftProperties.class)
+@Import({
+    MachineBean.class,
+    NodeConfiguration.class,
+    ClientConfiguration.class,
+    HealthConfiguration.class,
+    MetricsConfiguration.class,
+    RaftEndpoint.Registration.class
+})
+public final class RaftAutoConfiguration {
+
+    /** The name of the bean that is the node or the remote client. */
+    static final String CLIENT = "raftClient";
+
+    /** The name of the bean that is the client of another cluster, for the recipes. */
+    static final String RECIPES_CLIENT = "raftRecipesClient";
+
+    RaftAutoConfiguration() {}
+
+    @Bean
+    static BeanFactoryPostProcessor raftTypeArguments() {
+        return beans -> new MachineBean(beans).parameterize(CLIENT, requireNonNull(beans.getType(CLIENT)));
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    @Conditional(RecipesCondition.class)
+    Recipes raftRecipes(
+            RaftProperties properties,
+            @Qualifier(CLIENT) Optional<RaftClient<RecipeMessage, RecipeMessage, RecipeMessage>> own,
+            @Qualifier(RECIPES_CLIENT) Optional<RaftClient<RecipeMessage, RecipeMessage, RecipeMessage>> other) {
+        return checked(
+                "raft.recipes.session-timeout",
+                () -> Recipes.over(
+                        other.orElseGet(own::orElseThrow), properties.recipes().sessionTimeout()));
+    }
+}

@@ -1,0 +1,129 @@
+package io.github.reactiveraft.spring;
+
+import static io.github.reactiveraft.spring.StartChecks.checked;
+import static io.github.reactiveraft.spring.StartChecks.require;
+
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftSettings;
+import io.github.reactiveraft.api.SessionPolicy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * The properties {@code raft.*}. Not public, so that it can get more components.
+ *
+ * @param enabled Whether to start a node or a client.
+ * @param cluster Name of the cluster, the same for all members and clients. It is stored with the data. Defaults to
+ *     "raft", or to "recipes" without a state machine bean.
+ * @param node Name of this node. Leave it out for a remote client.
+ * @param members Founding members as name=host:port, the same on all of them. For a node that joins: itself and some
+ *     members.
+ * @param directory Directory for the log and the snapshots of this node.
+ * @param listen Address to listen on, as host:port. Defaults to the address of this node in raft.members.
+ * @param join Whether the node waits to be added to a running cluster, instead of founding one.
+ * @param readmitEmptyMembers Whether a member that comes back without its data is taken in again.
+ * @param seeds Addresses of members, as host:port. They make the application a remote client.
+ * @param patience How long a command or a read waits for a leader.
+ * @param token Bearer token of a remote client. Needs an SSL bundle.
+ * @param tokens Bearer tokens that this node accepts, by the name of the client. Needs an SSL bundle.
+ */
+@ConfigurationProperties(prefix = "raft", ignoreUnknownFields = false)
+record RaftProperties(
+        @DefaultValue("true") boolean enabled,
+        @Nullable String cluster,
+        @Nullable String node,
+        @DefaultValue List<String> members,
+        @Nullable String directory,
+        @Nullable String listen,
+        boolean join,
+        boolean readmitEmptyMembers,
+        @DefaultValue List<String> seeds,
+        @DefaultValue("10s") Duration patience,
+        @Nullable String token,
+        @DefaultValue Map<String, String> tokens,
+        @DefaultValue Timing timing,
+        @DefaultValue Ssl ssl,
+        @DefaultValue RecipeOptions recipes) {
+
+    /** The default of raft-server, too. */
+    private static final String RECIPES_CLUSTER = "recipes";
+
+    /**
+     * Elections and heartbeats.
+     *
+     * @param heartbeat Longest time in which a leader sends a follower nothing.
+     * @param electionTimeoutMin Shortest time without a leader before a follower stands for election.
+     * @param electionTimeoutMax Longest time without a leader before a follower stands for election.
+     */
+    record Timing(
+            @DefaultValue("100ms") Duration heartbeat,
+            @DefaultValue("500ms") Duration electionTimeoutMin,
+            @DefaultValue("1s") Duration electionTimeoutMax) {}
+
+    /**
+     * TLS.
+     *
+     * @param bundle Name of the SSL bundle for TLS with members and clients.
+     */
+    record Ssl(@Nullable String bundle) {}
+
+    /**
+     * The bean of the recipes.
+     *
+     * @param sessionTimeout How long the locks and leases of this application outlast it, if it is killed or cut off.
+     * @param seeds Addresses of another cluster that runs the recipes, for an application with its own state machine.
+     * @param cluster Name of the cluster at raft.recipes.seeds.
+     * @param sslBundle Name of the SSL bundle for raft.recipes.seeds. Defaults to raft.ssl.bundle.
+     * @param token Bearer token for raft.recipes.seeds.
+     */
+    record RecipeOptions(
+            @DefaultValue("10s") Duration sessionTimeout,
+            @DefaultValue List<String> seeds,
+            @DefaultValue(RECIPES_CLUSTER) String cluster,
+            @Nullable String sslBundle,
+            @Nullable String token) {}
+
+    /** The defaults differ, so that a node refuses its directory if a state machine bean appears or goes missing. */
+    String clusterOf(MachineBean machine) {
+        return Objects.requireNonNullElse(cluster, machine.runsRecipes() ? RECIPES_CLUSTER : "raft");
+    }
+
+    SortedMap<NodeId, String> addresses() {
+        SortedMap<NodeId, String> addresses = new TreeMap<>();
+        for (String member : members) {
+            String[] parts = member.split("=", 2);
+            require(parts.length == 2, "raft.members has '" + member + "'", "Write name=host:port");
+            NodeId id = checked("raft.members", () -> NodeId.of(parts[0]));
+            require(
+                    !addresses.containsKey(id) && !addresses.containsValue(parts[1]),
+                    "raft.members repeats the name or the address of " + member,
+                    "Give each member its own");
+            addresses.put(id, parts[1]);
+        }
+        return addresses;
+    }
+
+    /** Sets what real and simulated nodes have in common. */
+    void tune(RaftSettings.Spec spec) {
+        checked(
+                "raft.timing",
+                () -> spec.timing(timing.heartbeat, timing.electionTimeoutMin, timing.electionTimeoutMax));
+        spec.sessions(checked("raft.patience", () -> SessionPolicy.defaults().withPatience(patience)));
+        if (readmitEmptyMembers) {
+            spec.readmitEmptyMembers();
+        }
+    }
+
+    /** Without the tokens. */
+    @Override
+    public String toString() {
+        return "The properties raft.*";
+    }
+}

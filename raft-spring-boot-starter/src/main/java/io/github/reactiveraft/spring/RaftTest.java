@@ -1,0 +1,55 @@
+package io.github.reactiveraft.spring;
+
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.recipes.Recipes;
+import io.github.reactiveraft.test.RaftCluster;
+import io.github.reactiveraft.test.RaftClusterExtension;
+import io.github.reactiveraft.test.Seeds;
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.test.autoconfigure.OverrideAutoConfiguration;
+import org.springframework.boot.test.context.filter.annotation.TypeExcludeFilters;
+import org.springframework.test.context.BootstrapWith;
+import org.springframework.test.context.junit.jupiter.SpringExtension;
+
+/**
+ * A test slice that runs the application's state machine on a simulated cluster: no ports, no files, virtual time. It
+ * needs raft-test and spring-boot-starter-test.
+ *
+ * <p>Each test gets a new context, with a {@link RaftCluster} that has a leader, a {@link RaftClient} and, as in
+ * production, {@link Recipes}. A {@link RaftNode} is n1, until that crashes. These move no time: wrap what uses them in
+ * {@code cluster.drive(...)}, or it waits for ever. {@link Seeds} repeats a test with several seeds.
+ *
+ * <p>Of the application's components, only the state machine, {@link RaftCustomizer}s and those in {@link #value} are
+ * loaded.
+ */
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@Documented
+@Inherited
+@BootstrapWith(SliceExtension.Bootstrapper.class)
+@ExtendWith({SliceExtension.class, SpringExtension.class, RaftClusterExtension.class})
+@OverrideAutoConfiguration(enabled = false)
+@TypeExcludeFilters(SliceExtension.Components.class)
+@ImportAutoConfiguration(SliceConfiguration.class)
+// Concurrent tests would share a cached context, but a cluster belongs to one thread.
+@ResourceLock("io.github.reactiveraft.spring.RaftTest")
+public @interface RaftTest {
+
+    /** The components under test, and the configuration classes that they need. */
+    Class<?>[] value() default {};
+
+    /** The number of nodes, 1 to 31. */
+    int nodes() default 3;
+
+    /** Properties for the test, as {@code key=value}. */
+    String[] properties() default {};
+}

@@ -1,0 +1,54 @@
+package io.github.reactiveraft.spring;
+
+import static java.util.Objects.requireNonNull;
+
+import io.github.reactiveraft.recipes.Recipes;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.core.annotation.Order;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/** Whether there is a cluster for the recipes. */
+final class RecipesCondition implements Condition {
+
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+        return new MachineBean(requireNonNull(context.getBeanFactory())).runsRecipes()
+                || new Elsewhere().matches(context, metadata);
+    }
+
+    /** Explains the condition to whoever injects the recipes in vain, before Spring Boot gives its general advice. */
+    @Order(0)
+    static final class Analyzer extends AbstractFailureAnalyzer<NoSuchBeanDefinitionException> {
+
+        @Override
+        protected @Nullable FailureAnalysis analyze(Throwable root, NoSuchBeanDefinitionException missing) {
+            if (missing.getBeanType() != Recipes.class || missing.getNumberOfBeansFound() > 0) {
+                return null;
+            }
+            return new FailureAnalysis(
+                    "A bean needs Recipes, but the cluster runs your state machine, or the starter is switched off",
+                    "Beside a state machine of your own, set raft.recipes.seeds to a cluster that runs the recipes",
+                    missing);
+        }
+    }
+
+    /** Whether they are in another cluster. {@code ConditionalOnProperty} does not see a list in YAML. */
+    static final class Elsewhere implements Condition {
+
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return !Binder.get(context.getEnvironment())
+                    .bind("raft.recipes.seeds", Bindable.listOf(String.class))
+                    .orElseGet(List::of)
+                    .isEmpty();
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package io.github.reactiveraft.spring;
+
+import static java.util.Objects.requireNonNull;
+
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.recipes.RecipeMessage;
+import io.github.reactiveraft.recipes.Recipes;
+import io.github.reactiveraft.test.RaftCluster;
+import io.github.reactiveraft.test.RaftClusterExtension;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.test.context.TestContextAnnotationUtils;
+
+/** The beans of {@link RaftTest}. None is closed: they hold nothing real, and closing would wait for virtual time. */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(RaftProperties.class)
+final class SliceConfiguration {
+
+    @Bean
+    static BeanFactoryPostProcessor raftTypeArguments() {
+        return beans -> {
+            MachineBean machine = new MachineBean(beans);
+            machine.makePrototype();
+            machine.parameterize("raftCluster", RaftCluster.class);
+            machine.parameterize("raftClient", RaftClient.class);
+            machine.parameterize("raftNode", RaftNode.class);
+        };
+    }
+
+    @Bean
+    @SuppressWarnings("unchecked") // All machines come from one bean definition, so they have the same types.
+    RaftCluster<?, ?, ?> raftCluster(
+            ConfigurableListableBeanFactory beans, RaftProperties properties, List<RaftCustomizer> customizers) {
+        ExtensionContext test = SliceExtension.currentTest();
+        RaftTest slice = requireNonNull(
+                TestContextAnnotationUtils.findMergedAnnotation(test.getRequiredTestClass(), RaftTest.class));
+        MachineBean bean = new MachineBean(beans);
+        RaftCluster<?, ?, ?> cluster = RaftClusterExtension.clustersOf(test)
+                .simulated(
+                        () -> (StateMachine<Object, Object, Object>) bean.machine(),
+                        spec -> spec.nodes(slice.nodes()).settings(settings -> {
+                            properties.tune(settings);
+                            customizers.forEach(customizer -> customizer.settings(settings));
+                        }));
+        cluster.awaitConverged().block();
+        return cluster;
+    }
+
+    @Bean(destroyMethod = "")
+    RaftClient<?, ?, ?> raftClient(RaftCluster<?, ?, ?> cluster) {
+        return cluster.backgroundClient("application");
+    }
+
+    @Bean(destroyMethod = "")
+    @Fallback
+    RaftNode<?, ?, ?> raftNode(RaftCluster<?, ?, ?> cluster) {
+        return cluster.node(1).raft().orElseThrow();
+    }
+
+    /** Lazy, because only a cluster of the recipes can have it. */
+    @Bean(destroyMethod = "")
+    @Lazy
+    @ConditionalOnMissingBean
+    Recipes raftRecipes(
+            Optional<RaftCluster<RecipeMessage, RecipeMessage, RecipeMessage>> ofRecipes, RaftProperties properties) {
+        var cluster = ofRecipes.orElseThrow(() -> new RaftStartException(
+                "@RaftTest simulates one cluster, and that runs your state machine",
+                "Test what uses Recipes in a configuration without the StateMachine bean",
+                null));
+        return Recipes.over(
+                cluster.backgroundClient("recipes"), properties.recipes().sessionTimeout(), cluster.scheduler());
+    }
+}

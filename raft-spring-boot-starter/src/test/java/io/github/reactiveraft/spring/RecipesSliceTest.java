@@ -1,0 +1,26 @@
+package io.github.reactiveraft.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.test.RaftCluster;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.context.ContextConfiguration;
+import reactor.core.publisher.Mono;
+
+@RaftTest
+@ContextConfiguration(classes = Reports.class)
+class RecipesSliceTest {
+
+    @Test
+    void recipesRunInVirtualTime(@Autowired Reports reports, @Autowired RaftCluster<?, ?, ?> cluster) {
+        Mono<Long> work = Mono.delay(Duration.ofSeconds(15), cluster.scheduler());
+        cluster.crash(cluster.leader());
+
+        cluster.drive(Mono.when(reports.oneAtATime(work), reports.oneAtATime(work)))
+                .block();
+
+        assertThat(cluster.elapsed()).isGreaterThan(Duration.ofSeconds(30));
+    }
+}

@@ -1,0 +1,86 @@
+package io.github.reactiveraft.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.recipes.Recipes;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+@ExtendWith(OutputCaptureExtension.class)
+class StartFailuresTest extends ApplicationFixture {
+
+    record WrongTypes(RaftClient<String, String, Long> client) {}
+
+    record RecipesUser(Recipes recipes) {}
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            other=1                                   | Neither raft.node nor raft.seeds is set
+            NODE raft.node=n9                         | raft.members does not have this node, n9
+            NODE raft.node=a/b                        | raft.node is not valid
+            NODE raft.cluster=a/b                     | raft.cluster is not valid
+            NODE raft.members=ADDRESS                 | Write name=host:port
+            NODE raft.members=n1=127.0.0.1            | raft.members is not valid: '127.0.0.1' has no port
+            NODE raft.members=n1=ADDRESS,n2=ADDRESS   | repeats the name or the address
+            NODE raft.listen=7001                     | raft.listen is not valid
+            NODE raft.directory=                      | raft.directory is not set
+            NODE raft.directory=${test.dir}/${unset}      | raft.directory has an unresolved placeholder
+            NODE raft.seeds=ADDRESS                   | are for a remote client
+            NODE raft.timing.heartbeat=1s             | raft.timing is not valid
+            NODE raft.recipes.session-timeout=0       | raft.recipes.session-timeout is not valid
+            NODE raft.ssl.bundle=missing              | raft.ssl.bundle is not valid
+            NODE raft.ssl.bundel=typo                 | [raft.ssl.bundel] were left unbound
+            NODE raft.tokens.a=s3cret                 | raft.tokens is not valid
+            NODE raft.tokens.a=${A_TOKEN_THAT_IS_UNSET} | raft.tokens.a has an unresolved placeholder
+            NODE raft.tokens.a=s3cret-s3cret-s3cret   | protect nothing without TLS
+            raft.seeds=127.0.0.1                      | raft.seeds is not valid
+            raft.seeds=ADDRESS raft.join=true         | are for a node
+            raft.seeds=ADDRESS raft.token=s3cret      | Anybody on the way could read raft.token
+            """)
+    void wrongPropertiesAreNamed(String properties, String expected, CapturedOutput output) {
+        assertThat(report(output, properties.replace("NODE", node(1, 1)).replace("ADDRESS", address(1))))
+                .contains(expected);
+        assertThat(output.getAll()).doesNotContain("s3cret");
+    }
+
+    @Test
+    void wrongBeansAreNamed(CapturedOutput output) {
+        assertThat(report(output, node(1, 1), Total.class, BeansTest.Factory.class))
+                .contains("[total, machine]");
+        assertThat(report(output, node(1, 1), BeansTest.OnlyCodecs.class)).contains("has only Codecs");
+        assertThat(report(output, node(1, 1), Total.class, RecipesUser.class)).contains("set raft.recipes.seeds");
+        assertThat(report(output, node(1, 1), Total.class, WrongTypes.class)).contains("WrongTypes required a bean");
+        assertThat(report(output, node(1, 1), BeansTest.Factory.class, WrongTypes.class))
+                .contains("WrongTypes required a bean");
+    }
+
+    @Test
+    void aDirectoryIsRefusedWithoutItsMachine(CapturedOutput output) {
+        start(node(1, 1), Total.class).close();
+
+        assertThat(report(output, node(1, 1))).contains("recipes", directory.toString());
+    }
+
+    @Test
+    void aBusyPortIsNamed(CapturedOutput output) {
+        start(node(1, 1));
+
+        assertThat(report(output, node(1, 1) + " raft.directory=${test.dir}/other"))
+                .contains(address(1));
+    }
+
+    private String report(CapturedOutput output, String properties, Class<?>... beans) {
+        int before = output.length();
+        assertThatThrownBy(() -> start(properties + " logging.level.root=error", beans))
+                .isInstanceOf(RuntimeException.class);
+        String report = output.getAll().substring(before);
+        assertThat(report).contains("APPLICATION FAILED TO START").doesNotContain("\tat ");
+        return report;
+    }
+}
