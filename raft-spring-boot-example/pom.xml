@@ -14,22 +14,116 @@
 
     <properties>
         <module.name>io.github.reactiveraft.spring.example</module.name>
+        <release.phase>none</release.phase>
+        <sources.phase>none</sources.phase>
+        <spring-boot.version>4.2.0</spring-boot.version>
+        <!-- Spring sets these fields of tests. -->
+        <errorprone.options>-XepOpt:NullAway:ExcludedFieldAnnotations=org.springframework.beans.factory.annotation.Autowired</errorprone.options>
     </properties>
+
+    <dependencyManagement>
+        <dependencies>
+            <!-- It wins over the imports of the parent: Reactor and Netty are those that users of Spring Boot get. -->
+            <dependency>
+                <groupId>org.springframework.boot</groupId>
+                <artifactId>spring-boot-dependencies</artifactId>
+                <version>${spring-boot.version}</version>
+                <type>pom</type>
+                <scope>import</scope>
+            </dependency>
+        </dependencies>
+    </dependencyManagement>
 
     <dependencies>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
-            <artifactId>raft-api</artifactId>
+            <artifactId>raft-spring-boot-starter</artifactId>
         </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-webflux</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-actuator</artifactId>
+        </dependency>
+
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
             <artifactId>raft-test</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>
-            <groupId>ch.qos.logback</groupId>
-            <artifactId>logback-classic</artifactId>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-test-autoconfigure</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-benchmarks-probe</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.awaitility</groupId>
+            <artifactId>awaitility</artifactId>
             <scope>test</scope>
         </dependency>
     </dependencies>
+
+    <build>
+        <finalName>sequences</finalName>
+        <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <configuration>
+                    <!-- Spring Boot ignores the property of Logback, and warns about it. -->
+                    <systemPropertyVariables combine.self="override">
+                        <logging.config>${maven.multiModuleProjectDirectory}/config/logback-test.xml</logging.config>
+                    </systemPropertyVariables>
+                </configuration>
+            </plugin>
+            <!-- The service in one file: java -jar raft-spring-boot-example/target/sequences.jar -->
+            <plugin>
+                <groupId>org.springframework.boot</groupId>
+                <artifactId>spring-boot-maven-plugin</artifactId>
+                <version>${spring-boot.version}</version>
+                <executions>
+                    <execution>
+                        <goals>
+                            <goal>repackage</goal>
+                        </goals>
+                        <configuration>
+                            <outputDirectory>${project.basedir}/target</outputDirectory>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <!-- The test with real processes needs that jar. -->
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-failsafe-plugin</artifactId>
+                <version>3.6.1</version>
+                <configuration>
+                    <argLine>-Xmx256m ${test.jvm.arguments}</argLine>
+                    <skipITs>${skipTests}</skipITs>
+                    <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+                    <groups>${test.groups}</groups>
+                    <excludedGroups>${test.excluded.groups}</excludedGroups>
+                    <systemPropertyVariables>
+                        <logback.configurationFile>${maven.multiModuleProjectDirectory}/config/logback-test.xml</logback.configurationFile>
+                    </systemPropertyVariables>
+                </configuration>
+                <executions>
+                    <execution>
+                        <goals>
+                            <goal>integration-test</goal>
+                            <goal>verify</goal>
+                        </goals>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
+    </build>
 </project>

@@ -21,8 +21,13 @@ class ReadmeTest {
     private static final Path EXAMPLES = Path.of("java", "io", "github", "reactiveraft", "examples");
     private static final Path MAIN = Path.of("src", "main").resolve(EXAMPLES);
     private static final Path TEST = Path.of("src", "test").resolve(EXAMPLES);
-    private static final List<Path> SOURCES =
-            List.of(MAIN.resolve("readme"), TEST.resolve("readme"), MAIN.resolve("kv"));
+    private static final List<Path> SOURCES = List.of(
+            MAIN.resolve("readme"),
+            TEST.resolve("readme"),
+            MAIN.resolve("kv"),
+            Path.of("../raft-spring-boot-starter/src/test/java/io/github/reactiveraft/spring"),
+            Path.of("../raft-spring-boot-example/src/main/java/io/github/reactiveraft/spring/example"),
+            Path.of("../raft-spring-boot-example/src/test/java/io/github/reactiveraft/spring/example"));
     private static final Pattern SNIPPET =
             Pattern.compile("<!-- snippet: (\\S+)#(\\S+) -->\n```java\n(.*?)```", Pattern.DOTALL);
 

@@ -1,0 +1,8 @@
+# A cluster of one. docs/spring.md shows how to start three.
+raft:
+  node: n1
+  members: n1=127.0.0.1:7001
+  directory: target/sequences/single
+
+server.address: 127.0.0.1
+management.endpoints.web.exposure.include: health, metrics, raft
