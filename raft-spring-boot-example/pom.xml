@@ -107,7 +107,6 @@
                 <version>3.6.1</version>
                 <configuration>
                     <argLine>-Xmx256m ${test.jvm.arguments}</argLine>
-                    <skipITs>${skipTests}</skipITs>
                     <classesDirectory>${project.build.outputDirectory}</classesDirectory>
                     <groups>${test.groups}</groups>
                     <excludedGroups>${test.excluded.groups}</excludedGroups>

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.recipes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -76,6 +77,15 @@ class RecipeMachineTest {
         assertThat(restored.digest()).isEqualTo(machine.digest());
         assertThat(Chunks.join(Flux.from(restored.snapshot())).block())
                 .isEqualTo(Chunks.join(Flux.from(machine.snapshot())).block());
+    }
+
+    @Test
+    void recipesUseOnlyThePublicApi() throws IOException {
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+            assertThat(files.filter(Files::isRegularFile)).isNotEmpty().allSatisfy(file -> assertThat(file)
+                    .content(UTF_8)
+                    .doesNotContainPattern("reactiveraft\\.(?!recipes|api\\.[A-Z])"));
+        }
     }
 
     @Test
