@@ -88,7 +88,7 @@
         <test.excluded.groups>sweep</test.excluded.groups>
         <test.groups/>
         <test.timeout>3 m</test.timeout>
-        <!-- The number of JVMs that run a module's tests. -->
+        <!-- The number of JVMs that run a module's tests. With several, Maven's own JVM finds the tests, so .mvn/jvm.config keeps BlockHound out of it. -->
         <test.forks>1</test.forks>
         <!-- BlockHound changes loaded JDK classes. A leaked Netty buffer is reported with its last uses. -->
         <test.jvm.arguments>-XX:+AllowRedefinitionToAddDeleteMethods -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=${test.leak.uses} -XX:TieredStopAtLevel=${test.jit.level} ${test.jvm.denied} ${test.jvm.options}</test.jvm.arguments>

@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
 import reactor.core.publisher.Flux;
 import reactor.netty.Connection;
 
@@ -103,6 +104,7 @@ class FrameOrderTest {
     private final RandomGeneratorFactory<RandomGenerator> generators = RandomGeneratorFactory.of("L64X128MixRandom");
 
     @Test
+    @EnabledForJreRange(maxVersion = 23, disabledReason = "The reference, from rsocket-java, needs Unsafe")
     void theFramesOfAStreamKeepTheirOrder() {
         for (int seed = 1; seed <= SCRIPTS; seed++) {
             ReferenceConnection expected = new ReferenceConnection();
