@@ -107,6 +107,11 @@ final class LocksCommand implements Callable<Integer> {
         for (String system : systems) {
             for (LockSample sample : measure(system)) {
                 Output.print(spec, sample);
+                if (sample.foreignCpu() > Survey.MAX_FOREIGN_CPU) {
+                    spec.commandLine()
+                            .getErr()
+                            .println(system + ", " + sample.load() + ": other processes disturbed it; measure again");
+                }
                 LockSample compared = first.putIfAbsent(sample.load(), sample);
                 if (compared != null) {
                     ratios.add(compared.over(sample));

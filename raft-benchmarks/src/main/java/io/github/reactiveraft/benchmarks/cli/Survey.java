@@ -15,7 +15,7 @@ import java.util.List;
 final class Survey implements AutoCloseable {
 
     /** If other processes use a larger share of one processor, the sample counts as disturbed. */
-    private static final double MAX_FOREIGN_CPU = 0.15;
+    static final double MAX_FOREIGN_CPU = 0.15;
 
     /** If the disk takes this many times its best time, other machines or processes use it. */
     private static final double SLOW_DISK_FACTOR = 3;
