@@ -21,7 +21,6 @@ class DisturbedClusterTest {
 
     private final FaultCounts faults = new FaultCounts();
 
-    /** Adds up. */
     /** A minute of disturbance, some seconds of peace. */
     private long run(Carriage carriage, long seed) {
         NetworkModel model = NetworkModel.reliable()
