@@ -16,8 +16,8 @@ package io.github.reactiveraft.api;
  *     client can have at most 65,536 commands after its oldest unanswered one
  * @param pendingBytes the most bytes of commands waiting on one node, at least entryBytes, at most 1 GiB, default 32
  *     MiB
- * @param tailBytes how many bytes of the newest entries stay in memory for replication and apply, 64 KiB to 1 GiB,
- *     default 16 MiB
+ * @param tailBytes how many bytes of the newest entries stay in memory at most, until they are replicated and applied,
+ *     64 KiB to 1 GiB, default 16 MiB
  * @param watchBytes how many bytes of the newest changes a node keeps for all its watchers together, 0 to 1 GiB,
  *     default 16 MiB. Each change counts as its encoding plus 64 bytes, and a topic as its length plus 128; those of
  *     the newest command are always kept. A watcher that falls further behind, or comes back later, has to read the

@@ -13,12 +13,15 @@ import reactor.core.publisher.Mono;
 
 /**
  * The log as replication and apply read it: the newest entries from memory, others from disk. Memory holds everything
- * that is not on disk yet, and of the rest as much as the limit allows. On the loop only.
+ * that is not on disk yet, and of the rest what is still needed, as far as the limit allows. On the loop only.
  */
 public final class LogCache {
 
     /** A joined batch takes at most this part of the limit, because batches are dropped as a whole. */
     private static final int JOINED_PART = 4;
+
+    /** Stays in any case: after an election, a peer may lack the last few entries. */
+    private static final int RECENT_BYTES = 128 * 1024;
 
     private final NodeParts parts;
     private final int maxBytes;
@@ -60,7 +63,19 @@ public final class LogCache {
 
     /** Drops the oldest entries until the limit holds, but none that is not on disk yet. */
     public void trim(long durableIndex) {
-        while (byteCount > maxBytes && batches.firstEntry().getValue().lastIndex() <= durableIndex) {
+        dropOldest(maxBytes, durableIndex);
+    }
+
+    /**
+     * Drops most entries up to an index that is applied here, and that all peers have if this node leads. Each garbage
+     * collection would copy them, and take longer for it.
+     */
+    public void release(long unneededIndex) {
+        dropOldest(RECENT_BYTES, unneededIndex);
+    }
+
+    private void dropOldest(long keptBytes, long upToIndex) {
+        while (byteCount > keptBytes && batches.firstEntry().getValue().lastIndex() <= upToIndex) {
             byteCount -= batches.pollFirstEntry().getValue().byteCount();
         }
     }

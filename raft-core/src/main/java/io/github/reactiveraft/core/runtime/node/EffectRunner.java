@@ -101,6 +101,7 @@ final class EffectRunner implements Effect.Handler {
         }
         loop.step(new Persisted(group.get(group.size() - 1).writeId()));
         log.trim(loop.view().durableIndex());
+        log.release(Math.min(applier.lastApplied(), roles.lowestMatch()));
     }
 
     @Override

@@ -239,4 +239,13 @@ public final class RoleFlows {
             pipelines.values().forEach(pipeline -> pipeline.announceCommit(index));
         }
     }
+
+    /** Up to where all peers have this leader's log; a very high index if this node does not lead. */
+    public long lowestMatch() {
+        long lowest = Long.MAX_VALUE;
+        for (ReplicationPipeline pipeline : pipelines.values()) {
+            lowest = Math.min(lowest, pipeline.matchIndex());
+        }
+        return lowest;
+    }
 }

@@ -169,4 +169,18 @@ class LogCacheTest {
                 .isTrue();
         assertThat(tail.fromMemory(101, 10, 10_000).count()).isEqualTo(3);
     }
+
+    @Test
+    void releaseKeepsWhatIsNeededAndTheNewest() {
+        LogCache tail = new LogCache(new Bench().parts(), Integer.MAX_VALUE);
+        for (int first = 1; first < 10_000; first += 100) {
+            tail.append(entries(first, first + 99));
+        }
+
+        tail.release(150);
+        assertThat(List.of(100, 151)).map(tail::hasInMemory).containsExactly(false, true);
+
+        tail.release(10_000);
+        assertThat(List.of(1_000, 9_500)).map(tail::hasInMemory).containsExactly(false, true);
+    }
 }
