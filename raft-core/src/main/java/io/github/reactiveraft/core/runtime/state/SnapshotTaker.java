@@ -28,6 +28,7 @@ import reactor.core.publisher.Sinks;
 public final class SnapshotTaker {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotTaker.class);
+    private static final int SLICE_BYTES = 256 * 1024;
 
     private final NodeParts parts;
     private final Replica<?, ?> replica;
@@ -128,11 +129,21 @@ public final class SnapshotTaker {
                 .flux()
                 .concatMap(ready -> capture.chunks(), 0)
                 .onErrorMap(CaptureException::new)
-                .concatMap(chunk -> parts.runOnIo(() -> writer.write(chunk)), 0)
+                .concatMap(chunk -> inSlices(chunk.duplicate(), writer), 0)
                 .then(parts.runOnIo(writer::finish))
                 .thenReturn(capture.meta())
                 .onErrorResume(SnapshotTaker::isSurvivable, failure -> parts.runOnIo(writer::discard)
                         .then(Mono.error(failure)));
+    }
+
+    /** However large a chunk is, a write of the log waits for one slice only. */
+    private Flux<Void> inSlices(ByteBuffer chunk, SnapshotWriter writer) {
+        return parts.runOnIo(() -> {
+                    int length = Math.min(chunk.remaining(), SLICE_BYTES);
+                    writer.write(chunk.slice(chunk.position(), length));
+                    chunk.position(chunk.position() + length);
+                })
+                .repeat(chunk::hasRemaining);
     }
 
     /** Any other failure is a bug, and stops the node. */

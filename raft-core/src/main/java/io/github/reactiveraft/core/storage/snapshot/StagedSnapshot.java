@@ -14,12 +14,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A snapshot that is being written, under a temporary name. It is synced every few MiB, so that the last sync is short,
- * and writes of the log need not wait for the whole snapshot.
+ * A snapshot that is being written, under a temporary name. It is synced after each MiB, so that the last sync is
+ * short, and writes of the log need not wait for the whole snapshot.
  */
 public final class StagedSnapshot {
 
-    static final long FORCE_BYTES = 8L * 1024 * 1024;
+    static final long FORCE_BYTES = 1024L * 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(StagedSnapshot.class);
 
