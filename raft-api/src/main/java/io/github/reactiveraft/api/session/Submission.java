@@ -2,6 +2,7 @@ package io.github.reactiveraft.api.session;
 
 import io.github.reactiveraft.api.RaftException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -30,7 +31,7 @@ public final class Submission<R> {
 
     // All guarded by this.
     /** Subscribers without the outcome. */
-    private final List<Waiter<R>> waiters = new ArrayList<>(1);
+    private List<Waiter<R>> waiters = new ArrayList<>(1);
 
     private Stage stage = Stage.WAITING;
     private boolean isOver;
@@ -89,10 +90,12 @@ public final class Submission<R> {
             if (cause instanceof RaftException known && known.isDefinitelyNotDone()) {
                 stage = Stage.VOID;
             }
-            told = List.copyOf(waiters);
-            waiters.clear();
+            told = waiters;
+            waiters = Collections.emptyList();
         }
-        told.forEach(Waiter::tell);
+        for (Waiter<R> waiter : told) {
+            waiter.tell();
+        }
     }
 
     private static final class Command<R> extends Mono<R> {

@@ -33,7 +33,11 @@ public record Quorum(Membership membership) {
     }
 
     private static long agreedIndex(SortedSet<NodeId> voters, ToLongFunction<NodeId> reached) {
-        long[] ascending = voters.stream().mapToLong(reached).toArray();
+        long[] ascending = new long[voters.size()];
+        int count = 0;
+        for (NodeId voter : voters) {
+            ascending[count++] = reached.applyAsLong(voter);
+        }
         Arrays.sort(ascending);
         int majority = ascending.length / 2 + 1;
         return ascending[ascending.length - majority];

@@ -24,6 +24,9 @@ final class SessionTable<R> {
     /** The sessions whose results take bytes, in the same order. */
     private final Map<Long, Session<R>> withResults = new LinkedHashMap<>(16, 0.75f, true);
 
+    /** Last in both orders already, if it is known: commands come in batches of one session. */
+    private @Nullable Session<R> newest;
+
     private long replyBytes;
     private long timeout;
     /** No session expires before this time. */
@@ -44,6 +47,7 @@ final class SessionTable<R> {
             endOldest();
         }
         sessions.put(id, new Session<>(id, now));
+        newest = null;
         timeout = Math.max(1, newTimeout);
         nextExpiry = now;
     }
@@ -56,6 +60,7 @@ final class SessionTable<R> {
     }
 
     private void removed(Session<R> session) {
+        newest = null;
         replyBytes -= session.replies().byteCount();
         withResults.remove(session.id());
     }
@@ -84,11 +89,15 @@ final class SessionTable<R> {
     /** Returns an open session and marks it as used now, or null if there is none with this id. */
     @Nullable
     Session<R> touch(long id, long now) {
-        Session<R> session = sessions.get(id);
-        if (session != null) {
-            session.touch(now);
+        Session<R> session = newest;
+        if (session == null || session.id() != id) {
+            session = sessions.get(id);
             // The map is in access order, like the other one.
             withResults.get(id);
+            newest = session;
+        }
+        if (session != null) {
+            session.touch(now);
         }
         return session;
     }
@@ -130,6 +139,7 @@ final class SessionTable<R> {
     /** Restores a session. Call in the order of {@link #oldestFirst}, after {@link #restoreTimeout}. */
     void restore(Session<R> session) {
         sessions.put(session.id(), session);
+        newest = null;
         updateByteCount(session, 0);
         dropOldResults();
         nextExpiry = Long.MIN_VALUE;

@@ -9,13 +9,11 @@ import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.Topics;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.buffer.CompositeByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.rsocket.Payload;
 import io.rsocket.metadata.CompositeMetadata;
-import io.rsocket.metadata.CompositeMetadataCodec;
 import io.rsocket.metadata.RoutingMetadata;
-import io.rsocket.metadata.TaggingMetadataCodec;
 import io.rsocket.metadata.WellKnownMimeType;
 import io.rsocket.util.ByteBufPayload;
 import java.nio.charset.CharacterCodingException;
@@ -54,6 +52,9 @@ record ClientRequest(
 
     private static final String ROUTE_MIME = WellKnownMimeType.MESSAGE_RSOCKET_ROUTING.getString();
 
+    /** Marks a MIME type that is given by its number. */
+    private static final int WELL_KNOWN = 0x80;
+
     /** A char takes up to three bytes in UTF-8. */
     private static final int MAX_TOPIC_BYTES = 3 * Codecs.MAX_TOPIC_LENGTH;
 
@@ -74,8 +75,10 @@ record ClientRequest(
         VERSIONS,
         TOPIC;
 
+        private final String route = name().toLowerCase(Locale.ROOT);
+
         String route() {
-            return name().toLowerCase(Locale.ROOT);
+            return route;
         }
     }
 
@@ -149,15 +152,22 @@ record ClientRequest(
         return ByteBufPayload.create(Batch.encode(items), route(prefix, Operation.BATCH));
     }
 
-    private static CompositeByteBuf route(String prefix, Operation operation) {
-        ByteBufAllocator allocator = ByteBufAllocator.DEFAULT;
-        CompositeByteBuf metadata = allocator.compositeBuffer();
-        CompositeMetadataCodec.encodeAndAddMetadata(
-                metadata,
-                allocator,
-                WellKnownMimeType.MESSAGE_RSOCKET_ROUTING,
-                TaggingMetadataCodec.createTaggingContent(allocator, List.of(prefix + operation.route())));
+    /** Begins composite metadata in one buffer. RSocket's own encoder takes seven for a command. */
+    private static ByteBuf route(String prefix, Operation operation) {
+        int length = prefix.length() + operation.route().length();
+        ByteBuf metadata = ByteBufAllocator.DEFAULT.buffer();
+        metadata.writeByte(WELL_KNOWN | WellKnownMimeType.MESSAGE_RSOCKET_ROUTING.getIdentifier())
+                .writeMedium(1 + length)
+                .writeByte(length);
+        ByteBufUtil.writeAscii(metadata, prefix);
+        ByteBufUtil.writeAscii(metadata, operation.route());
         return metadata;
+    }
+
+    /** Writes the head of an entry, whose content must follow. */
+    private static ByteBuf entry(ByteBuf metadata, String mime, int length) {
+        ByteBufUtil.writeAscii(metadata.writeByte(mime.length() - 1), mime);
+        return metadata.writeMedium(length);
     }
 
     /** Encodes the request. RSocket releases the payload when it is sent, so it can be used only once. */
@@ -166,27 +176,24 @@ record ClientRequest(
     }
 
     Payload payload(String prefix, @Nullable ByteBuf trace) {
-        ByteBufAllocator allocator = ByteBufAllocator.DEFAULT;
-        CompositeByteBuf metadata = route(prefix, operation);
-        Ticket given = ticket;
-        if (given != null) {
-            ByteBuf header =
-                    allocator.buffer(2 * Long.BYTES).writeLong(given.session()).writeLong(given.packed());
-            CompositeMetadataCodec.encodeAndAddMetadata(metadata, allocator, TICKET_MIME, header);
+        ByteBuf metadata = route(prefix, operation);
+        if (ticket != null) {
+            entry(metadata, TICKET_MIME, 2 * Long.BYTES)
+                    .writeLong(ticket.session())
+                    .writeLong(ticket.packed());
         }
         if (index >= 0) {
-            ByteBuf header = allocator.buffer(Long.BYTES).writeLong(index);
-            CompositeMetadataCodec.encodeAndAddMetadata(metadata, allocator, INDEX_MIME, header);
+            entry(metadata, INDEX_MIME, Long.BYTES).writeLong(index);
         }
         if (position != null) {
-            ByteBuf header = Unpooled.wrappedBuffer(position.buffer());
-            CompositeMetadataCodec.encodeAndAddMetadata(metadata, allocator, POSITION_MIME, header);
+            entry(metadata, POSITION_MIME, position.length()).writeBytes(position.buffer());
         }
         if (trace != null) {
-            CompositeMetadataCodec.encodeAndAddMetadata(metadata, allocator, TraceMetadata.MIME, trace);
+            entry(metadata, TraceMetadata.MIME, trace.readableBytes()).writeBytes(trace);
+            trace.release();
         }
         if (withMembers) {
-            CompositeMetadataCodec.encodeAndAddMetadata(metadata, allocator, MEMBERS_MIME, Unpooled.EMPTY_BUFFER);
+            entry(metadata, MEMBERS_MIME, 0);
         }
         return ByteBufPayload.create(Unpooled.wrappedBuffer(data.buffer()), metadata);
     }
@@ -260,7 +267,9 @@ record ClientRequest(
             break;
         }
         for (Operation operation : Operation.values()) {
-            if (route.equals(prefix + operation.route())) {
+            if (route.length() == prefix.length() + operation.route().length()
+                    && route.startsWith(prefix)
+                    && route.endsWith(operation.route())) {
                 return operation;
             }
         }

@@ -149,8 +149,10 @@ final class FrameFieldReader {
     /** The name of a cluster or group. It has no control characters, because it will be logged. */
     String name(String what) {
         String name = text(u8(what), what);
-        if (name.chars().anyMatch(Character::isISOControl)) {
-            throw new MalformedFrameException(what + " has control characters");
+        for (int i = 0; i < name.length(); i++) {
+            if (Character.isISOControl(name.charAt(i))) {
+                throw new MalformedFrameException(what + " has control characters");
+            }
         }
         return name;
     }

@@ -26,6 +26,7 @@ import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,7 @@ public final class ClientFrontend<C, Q, R> {
     private final StatusPublisher publisher;
     private final PayloadCodec payloads;
     private final Admission admission;
+    private final IntFunction<Runnable> admitting = this::admit;
     private final ProposalQueue<R> proposals;
     private final LeaderForwarding forwarding;
     private final Proposal opening;
@@ -192,7 +194,7 @@ public final class ClientFrontend<C, Q, R> {
 
     private Mono<Bytes> propose(@Nullable Ticket ticket, Bytes payload, PayloadCodec limited) {
         Proposal proposal = proposal(ticket, payload);
-        Mono<R> submission = Mono.defer(() -> proposals.submit(proposal, () -> true, admit(proposal.entryBytes())));
+        Mono<R> submission = proposals.submit(proposal, admitting);
         return versions.before(requireDecodable(payload), observer.proposal(submission))
                 .map(result -> limited.encodeDone(resultCodec, result));
     }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
@@ -60,6 +61,12 @@ public final class ProposalQueue<R> {
         return Mono.create(sink -> enqueue(new Pending<>(command, claim, ProposalQueue::result, sink, end)));
     }
 
+    /** @param admit takes the size on subscription; throws, or returns what to call at the end */
+    Mono<R> submit(Proposal command, IntFunction<Runnable> admit) {
+        return Mono.create(sink -> enqueue(
+                new Pending<>(command, () -> true, ProposalQueue::result, sink, admit.apply(command.entryBytes()))));
+    }
+
     /**
      * Proposes an entry that is no command likewise, and returns its index. It counts even if nobody waits any more.
      */
@@ -81,8 +88,10 @@ public final class ProposalQueue<R> {
                 fail(batch, StatusPublisher.ended(closed));
             } else {
                 offered = batch;
-                List<Proposal> proposals =
-                        batch.stream().map(pending -> pending.proposal).toList();
+                List<Proposal> proposals = new ArrayList<>(batch.size());
+                for (Pending<R, ?> pending : batch) {
+                    proposals.add(pending.proposal);
+                }
                 loop.step(new Proposed(proposals, logTime.getAsLong()));
             }
         }

@@ -86,7 +86,8 @@ public final class LogWriter {
             return Flux.empty();
         }
         writing = group;
-        List<LogWrite> writes = group.stream().map(LogWriter::toWrite).toList();
+        List<LogWrite> writes = new ArrayList<>(group.size());
+        group.forEach(write -> writes.add(toWrite(write)));
         return io.untilThereIsRoom(
                         () -> stopwatch.time(() -> {
                             storage.write(writes);

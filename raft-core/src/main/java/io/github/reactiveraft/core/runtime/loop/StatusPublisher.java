@@ -10,9 +10,7 @@ import io.github.reactiveraft.api.RoleChange;
 import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.core.protocol.RaftView;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -181,9 +179,7 @@ public final class StatusPublisher {
                 view.commitIndex(),
                 lastApplied,
                 isDamaged ? StorageHealth.DAMAGED : disk,
-                Stream.of(removal, objection, wrongMembers)
-                        .filter(Objects::nonNull)
-                        .findFirst());
+                Optional.ofNullable(removal != null ? removal : objection != null ? objection : wrongMembers));
     }
 
     /** Fails work when the node ends: its lanes end with it, and with them everything that waits there. */

@@ -8,6 +8,7 @@ import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftPeer;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import java.time.Duration;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +58,10 @@ public final class PeerClient implements RaftPeer {
 
     /** Fails if no answer comes in time; answers on the loop. */
     public Mono<PeerReply> call(RaftRequest request, Duration patience) {
-        return call(request).timeout(patience, parts.loop()).publishOn(parts.loop());
+        // With an error of its own, because Reactor would build the text of one for every call.
+        Mono<PeerReply> late =
+                Mono.error(() -> new TimeoutException("No answer within " + patience.toMillis() + " ms"));
+        return call(request).timeout(patience, late, parts.loop()).publishOn(parts.loop());
     }
 
     /** Empty if no answer comes in time, whatever the reason: that costs time only. Answers on the loop. */

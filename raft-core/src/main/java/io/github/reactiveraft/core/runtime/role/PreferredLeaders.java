@@ -37,6 +37,7 @@ final class PreferredLeaders {
     Flux<Event> handovers() {
         return leadership
                 .changes()
+                .distinctUntilChanged(RaftView::memberships)
                 .map(this::isOtherPreferred)
                 .distinctUntilChanged()
                 .onBackpressureLatest()

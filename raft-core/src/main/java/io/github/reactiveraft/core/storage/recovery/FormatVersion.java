@@ -23,13 +23,22 @@ final class FormatVersion {
 
     /** Raises the version, durably, if these writes are the first that need it. Call before any of them is written. */
     void prepare(List<LogWrite> writes) throws IOException {
-        if (identity.isChanged() || writes.stream().noneMatch(FormatVersion::changesMembers)) {
+        if (identity.isChanged() || !changeMembers(writes)) {
             return;
         }
         IdentityFile changed = identity.changed();
         changed.create(disk);
         disk.forceDirectory("");
         identity = changed;
+    }
+
+    private static boolean changeMembers(List<LogWrite> writes) {
+        for (LogWrite write : writes) {
+            if (changesMembers(write)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean changesMembers(LogWrite write) {
