@@ -52,7 +52,7 @@ class StagedSnapshotTest {
         for (int mib = 0; mib < 17; mib++) {
             writer.write(state.buffer());
         }
-        assertThat(disk.forceCount() - before).isEqualTo(2);
+        assertThat(disk.forceCount() - before).isEqualTo(17);
         writer.finish();
         storage().write(List.of(adopt(META, META.lastIncluded(), false)));
 
@@ -65,7 +65,7 @@ class StagedSnapshotTest {
         while (receiver.offset() < reader.byteCount()) {
             receiver.write(reader.image(receiver.offset(), MIB));
         }
-        assertThat(other.forceCount() - beforeReceiving).isEqualTo(2);
+        assertThat(other.forceCount() - beforeReceiving).isEqualTo(17);
     }
 
     @Test
