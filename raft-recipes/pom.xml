@@ -14,6 +14,7 @@
 
     <properties>
         <module.name>io.github.reactiveraft.recipes</module.name>
+        <test.forks>2</test.forks>
         <bucket4j.version>8.19.0</bucket4j.version>
         <shedlock.version>7.10.1</shedlock.version>
         <shedlock-contract.version>6.6.1</shedlock-contract.version>

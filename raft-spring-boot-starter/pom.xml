@@ -14,6 +14,7 @@
 
     <properties>
         <module.name>io.github.reactiveraft.spring</module.name>
+        <test.forks>2</test.forks>
         <spring-boot.version>4.2.0</spring-boot.version>
         <!-- Spring sets these fields of tests. -->
         <errorprone.options>-XepOpt:NullAway:ExcludedFieldAnnotations=org.springframework.beans.factory.annotation.Autowired</errorprone.options>
