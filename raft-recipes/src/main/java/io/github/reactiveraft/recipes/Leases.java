@@ -162,7 +162,9 @@ final class Leases {
     }
 
     private static <T> Mono<T> requireLive(Lease lease) {
-        return Mono.defer(() -> lease.session().isLive() ? Mono.empty() : Mono.error(new SessionLost()));
+        return Mono.defer(() -> lease.session().isLive()
+                ? Mono.empty()
+                : Mono.error(lease.session().lastingFailure().orElseGet(SessionLost::new)));
     }
 
     /** The notes of a name's holders. */

@@ -119,7 +119,7 @@ final class RecipeClient {
     }
 
     /** Whether the node or client under the recipes is gone. */
-    static boolean hasEnded(Throwable failure) {
+    private static boolean hasEnded(Throwable failure) {
         return failure instanceof RaftException.Closed || failure instanceof RaftException.Fatal;
     }
 }

@@ -8,9 +8,11 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
@@ -38,6 +40,7 @@ final class Session {
     private final Map<Long, Lease> leases = new LinkedHashMap<>();
 
     private long lastClaim;
+    private volatile @Nullable Throwable lastingFailure;
 
     private Session(RecipeClient client, SessionRules.Id id, Duration timeout, SessionDeadline deadline) {
         this.client = client;
@@ -55,8 +58,7 @@ final class Session {
     }
 
     void start() {
-        upkeep.add(
-                Flux.merge(lapse(), renewals(), grants()).subscribe(never -> {}, failure -> lose(failure.toString())));
+        upkeep.add(Flux.merge(lapse(), renewals(), grants()).subscribe(never -> {}, this::failed));
     }
 
     SessionRules.Id id() {
@@ -65,6 +67,16 @@ final class Session {
 
     boolean isLive() {
         return !deadline.remaining().isZero();
+    }
+
+    /** What has ended it, if a new session would fare no better: a missing right, for example. */
+    Optional<Throwable> lastingFailure() {
+        return Optional.ofNullable(lastingFailure);
+    }
+
+    private void failed(Throwable failure) {
+        lastingFailure = failure;
+        lose(failure.toString());
     }
 
     private Mono<Void> lapse() {

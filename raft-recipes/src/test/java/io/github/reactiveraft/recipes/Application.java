@@ -23,6 +23,7 @@ final class Application implements RaftClient<RecipeMessage, RecipeMessage, Reci
     final PausableScheduler watches;
     final Recipes recipes;
     boolean isOverloaded;
+    boolean mayRead = true;
 
     private final RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client;
 
@@ -74,6 +75,11 @@ final class Application implements RaftClient<RecipeMessage, RecipeMessage, Reci
 
     @Override
     public Flux<Change<RecipeMessage>> watch(String topic, WatchPosition position) {
+        if (!mayRead) {
+            return Flux.<Change<RecipeMessage>>error(
+                            new RaftException.Denied(RaftException.Denied.Reason.FORBIDDEN, "May not read"))
+                    .publishOn(answers);
+        }
         return client.watch(topic, position)
                 .publishOn(watches)
                 .publishOn(answers)

@@ -201,4 +201,11 @@ class SessionTest extends RecipesFixture {
 
         assertThat(done).extracting(Delivery::attempt).containsExactly(1L);
     }
+
+    @Test
+    void aClientWithoutTheRightToWatchIsToldSo() {
+        first.mayRead = false;
+
+        verify(first.recipes.lock("x").acquire().takeUntilOther(after(SECOND))).verifyError(RaftException.Denied.class);
+    }
 }
