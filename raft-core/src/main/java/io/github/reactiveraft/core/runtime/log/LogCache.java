@@ -20,7 +20,7 @@ public final class LogCache {
     /** A joined batch takes at most this part of the limit, because batches are dropped as a whole. */
     private static final int JOINED_PART = 4;
 
-    /** Stays in any case: after an election, a peer may lack the last few entries. */
+    /** Up to so many bytes stay even so: after an election, a peer may lack the last few entries. */
     private static final int RECENT_BYTES = 128 * 1024;
 
     private final NodeParts parts;

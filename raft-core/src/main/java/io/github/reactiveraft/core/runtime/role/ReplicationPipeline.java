@@ -32,7 +32,7 @@ import reactor.core.publisher.SynchronousSink;
 /**
  * Replicates to one peer during one leadership, as a stream. A request is built only when the window has room for it,
  * from what the log holds by then. Heartbeats do not wait for the window: they are sent when the peer was sent nothing
- * for an interval, and for every round of reads.
+ * for an interval, for every round of reads, and to {@link #announceCommit}.
  */
 final class ReplicationPipeline {
 

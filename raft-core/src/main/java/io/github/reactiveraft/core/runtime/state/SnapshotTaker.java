@@ -22,8 +22,7 @@ import reactor.core.publisher.Sinks;
 
 /**
  * Takes snapshots of this node's state as a stream (§7), one at a time: captured on the loop between two commands, when
- * the policy says so, and written on the io lane chunk by chunk, between the log's writes. To be called on the loop
- * only.
+ * the policy says so, and written on the io lane in slices, between the log's writes. To be called on the loop only.
  */
 public final class SnapshotTaker {
 

@@ -88,6 +88,15 @@ class SnapshotTakerTest extends TakerFixture {
     }
 
     @Test
+    void aLargeChunkIsWrittenInSlices() {
+        captured = () -> Flux.just(ByteBuffer.allocate(1024 * 1024 + 1));
+
+        applies(1, 3);
+
+        assertThat(snapshots.calls("write")).hasSize(6).endsWith("write 262144", "write 1");
+    }
+
+    @Test
     void onlyOneIsTakenAtATime() {
         taker.applied(slice(1, 3));
 

@@ -92,6 +92,10 @@ final class CounterPage implements AutoCloseable {
         return browser.findElement(By.id("members")).getText();
     }
 
+    String diagnosis() {
+        return browser.findElement(By.id("cluster-note")).getText();
+    }
+
     /** Presses the button of a node, whatever it is for now. */
     void press(String node) {
         browser.findElement(By.cssSelector("#node-" + node + " button")).click();

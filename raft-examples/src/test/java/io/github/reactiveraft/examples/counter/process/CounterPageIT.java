@@ -38,6 +38,7 @@ class CounterPageIT {
             page.await("an add without the first leader", shown -> shown.value().equals("2"));
             assertThat(page.members()).isEqualTo("Members · missing: " + first.id());
             assertThat(page.cards()).extracting(Card::vote).containsOnly("votes");
+            page.await("a diagnosis", shown -> !shown.diagnosis().isEmpty());
             page.screenshot(SCREENSHOTS.resolve("counter-stopped.png"));
 
             page.press(first.id());
