@@ -66,6 +66,10 @@ final class RealCluster implements AutoCloseable {
         }
     }
 
+    void moveTo(String name, String address) {
+        addresses.put(name, address);
+    }
+
     RaftNode<Long, String, Long> start(String name) {
         return start(name, RSocketRaftTransport.listening(address(name)), spec -> spec.members("n1", "n2", "n3"));
     }
@@ -139,7 +143,7 @@ final class RealCluster implements AutoCloseable {
         disks.remove(name);
     }
 
-    private String address(String name) {
+    String address(String name) {
         String address = addresses.get(name);
         if (address == null) {
             throw new IllegalArgumentException("No member " + name);

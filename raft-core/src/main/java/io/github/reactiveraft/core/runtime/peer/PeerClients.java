@@ -1,6 +1,7 @@
 package io.github.reactiveraft.core.runtime.peer;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.model.Member;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.PeerReply;
@@ -101,10 +102,19 @@ public final class PeerClients {
         if (address.isEmpty()) {
             return;
         }
-        if (told.containsKey(node) || (told.size() < Membership.MAX_MEMBERS && !address.equals(address(node)))) {
+        if (told.containsKey(node) || (told.size() < Membership.MAX_MEMBERS && isNews(node, address))) {
             told.put(node, new Told(from, address));
         }
         locateIfUsable(node, address);
+    }
+
+    /** Also if only the log has another one: the node may be back at the address that the settings have. */
+    private boolean isNews(NodeId node, String address) {
+        Member member = views.get().membership().members().get(node);
+        return !address.equals(address(node))
+                || (member != null
+                        && !member.address().isEmpty()
+                        && !member.address().equals(address));
     }
 
     /**
