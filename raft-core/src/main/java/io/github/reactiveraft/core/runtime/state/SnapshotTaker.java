@@ -82,10 +82,14 @@ public final class SnapshotTaker {
     }
 
     private void capture(Applier.Slice slice) {
+        Membership members = memberships.apply(slice.last().index());
+        // The founders are not in the log, so a node that joins knows no members before the first change.
+        if (members.equals(Membership.NONE)) {
+            return;
+        }
         isTaking = true;
         resetCounts();
-        SnapshotMeta meta = new SnapshotMeta(
-                slice.last(), slice.timestamp(), memberships.apply(slice.last().index()));
+        SnapshotMeta meta = new SnapshotMeta(slice.last(), slice.timestamp(), members);
         captures.emitNext(new Capture(meta, Flux.from(replica.snapshot())), FAIL_FAST);
     }
 

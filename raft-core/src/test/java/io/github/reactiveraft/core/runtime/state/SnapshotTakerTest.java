@@ -97,6 +97,17 @@ class SnapshotTakerTest extends TakerFixture {
     }
 
     @Test
+    void aNodeThatJoinsTakesNoneBeforeTheLogNamesMembers() {
+        membersKnownFrom = 11;
+
+        applies(1, 10);
+        taker.takeAt(10);
+        applies(11, 11);
+
+        assertThat(snapshots.calls("create")).containsExactly("create 7/11");
+    }
+
+    @Test
     void onlyOneIsTakenAtATime() {
         taker.applied(slice(1, 3));
 

@@ -7,6 +7,7 @@ import static io.github.reactiveraft.core.runtime.Words.entries;
 
 import io.github.reactiveraft.api.SnapshotPolicy;
 import io.github.reactiveraft.api.model.EntryBatch;
+import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.core.protocol.Event.SnapshotTaken;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.Adder;
@@ -29,6 +30,7 @@ class TakerFixture {
     final List<SnapshotTaken> taken = new ArrayList<>();
     final List<Throwable> failures = new ArrayList<>();
     long lowestOffer = Long.MAX_VALUE;
+    long membersKnownFrom;
     Supplier<@Nullable Publisher<ByteBuffer>> captured = () -> chunks(3);
     int capturedCount;
     SnapshotTaker taker = taker(new SnapshotPolicy(3, Long.MAX_VALUE, 0));
@@ -39,7 +41,10 @@ class TakerFixture {
         }
         bench.policy = policy;
         taker = new SnapshotTaker(
-                bench.parts(), new Replica<>(new Captured()), index -> Words.members(N1, N2, N3), () -> lowestOffer);
+                bench.parts(),
+                new Replica<>(new Captured()),
+                index -> index < membersKnownFrom ? Membership.NONE : Words.members(N1, N2, N3),
+                () -> lowestOffer);
         taker.taken().subscribe(taken::add, failures::add);
         return taker;
     }
