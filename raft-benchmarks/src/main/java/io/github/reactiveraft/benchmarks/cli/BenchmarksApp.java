@@ -23,7 +23,8 @@ import picocli.CommandLine.ScopeType;
             MicroCommand.class,
             RestartCommand.class,
             SnapshotCommand.class,
-            SoakCommand.class
+            SoakCommand.class,
+            TailCommand.class
         })
 public final class BenchmarksApp {
 

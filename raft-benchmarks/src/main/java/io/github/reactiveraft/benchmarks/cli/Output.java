@@ -2,6 +2,7 @@ package io.github.reactiveraft.benchmarks.cli;
 
 import io.github.reactiveraft.benchmarks.results.JsonLines;
 import java.io.PrintWriter;
+import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -15,9 +16,14 @@ final class Output {
 
     /** Prints a result and flushes it. */
     static void print(CommandSpec command, Record line) {
+        print(command, line, () -> JsonLines.block(line));
+    }
+
+    /** Likewise, for a result with its own text. */
+    static void print(CommandSpec command, Record line, Supplier<String> text) {
         PrintWriter out = command.commandLine().getOut();
         boolean isJson = command.root().userObject() instanceof BenchmarksApp app && app.isJson();
-        out.println(isJson ? JsonLines.line(line) : JsonLines.block(line));
+        out.println(isJson ? JsonLines.line(line) : text.get());
         out.flush();
     }
 

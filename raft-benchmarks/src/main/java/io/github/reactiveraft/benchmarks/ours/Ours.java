@@ -10,6 +10,10 @@ import io.github.reactiveraft.benchmarks.system.ClientSpec;
 import io.github.reactiveraft.benchmarks.system.MeasuredSystem;
 import io.github.reactiveraft.benchmarks.system.MemberSpec;
 import io.github.reactiveraft.benchmarks.system.RunningMember;
+import io.github.reactiveraft.benchmarks.trace.Trace;
+import io.github.reactiveraft.benchmarks.trace.TracedCaller;
+import io.github.reactiveraft.benchmarks.trace.TracedSteps;
+import io.github.reactiveraft.benchmarks.trace.TracedStorage;
 import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.MemoryStorage;
@@ -17,6 +21,7 @@ import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import io.github.reactiveraft.transport.rsocket.Tls;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -52,13 +57,13 @@ public class Ours implements MeasuredSystem {
         RSocketRaftTransport transport =
                 tls(name(member.number())).map(plain::tls).orElse(plain);
         BallastCounter machine = new BallastCounter(Boolean.getBoolean(CHANGES), member.ballast());
-        RaftNode<byte[], Long, Long> node = Objects.requireNonNull(RaftServer.of(machine, settings(member))
-                .transport(transport)
-                .storage(
-                        member.isDurable()
-                                ? RaftStorage.on(new CountingDisk(Disk.in(member.directory()), forces))
-                                        .log()
-                                : new MemoryStorage())
+        RaftServer<byte[], Long, Long> server =
+                RaftServer.of(machine, settings(member)).transport(transport);
+        Disk disk = new CountingDisk(Disk.in(member.directory()), forces);
+        RaftNode<byte[], Long, Long> node = Objects.requireNonNull(trace(name(member.number()))
+                .map(trace -> server.storage(new TracedStorage(disk, trace)).observe(new TracedSteps(trace)))
+                .orElseGet(() ->
+                        server.storage(member.isDurable() ? RaftStorage.on(disk).log() : new MemoryStorage()))
                 .start()
                 .block());
         return new OursMember(node, machine, transport, forces);
@@ -67,6 +72,11 @@ public class Ours implements MeasuredSystem {
     /** The files of a member or client, if connections are secured. */
     Optional<Tls> tls(String owner) {
         return Optional.empty();
+    }
+
+    private static Optional<Trace> trace(String owner) {
+        return Optional.ofNullable(System.getProperty(Trace.DIRECTORY))
+                .map(directory -> new Trace(Path.of(directory, owner)));
     }
 
     static RaftSettings settings(MemberSpec member) {
@@ -115,7 +125,10 @@ public class Ours implements MeasuredSystem {
                 .pending(Math.max(client.inFlight(), usual.pendingCount()), usual.pendingBytes());
         RSocketRaftClient<byte[], Long, Long> described =
                 tls("admin").map(plain::tls).orElse(plain);
-        return new ReactiveCaller(connect(described), () -> connect(described.readsFromFollowers()));
+        Caller caller = new ReactiveCaller(connect(described), () -> connect(described.readsFromFollowers()));
+        return trace("client")
+                .<Caller>map(trace -> new TracedCaller(caller, trace))
+                .orElse(caller);
     }
 
     private static RaftClient<byte[], Long, Long> connect(RSocketRaftClient<byte[], Long, Long> described) {
