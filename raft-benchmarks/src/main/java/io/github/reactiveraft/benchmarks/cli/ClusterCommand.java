@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "cluster",
         sortOptions = false,
-        description = "Measures one system, and prints what it measured at each point.")
+        description = "Measures one system, or several in turns, and prints what it measured at each point.")
 final class ClusterCommand implements Callable<Integer> {
 
     @Spec
@@ -52,8 +52,13 @@ final class ClusterCommand implements Callable<Integer> {
                             + " the largest number under way.")
     private long rate;
 
-    @Mixin
-    private SystemOption system = new SystemOption();
+    @Option(
+            names = "--system",
+            split = ",",
+            defaultValue = "ours",
+            paramLabel = "NAME",
+            description = SystemOption.CHOICES)
+    private List<String> systems = List.of();
 
     @Mixin
     private MeasuringOptions measuring = new MeasuringOptions();
@@ -64,6 +69,7 @@ final class ClusterCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         measuring.check(spec);
+        systems.forEach(system -> SystemOption.available(spec, system));
         require(rate >= 0, "--open-loop takes 1 and more");
         require(Point.MODES.containsAll(modes), "--mode takes " + Point.MODES + ", but is " + modes);
         require(payloads.stream().allMatch(payload -> payload >= Long.BYTES), "--payload takes 8 and more");
@@ -78,28 +84,26 @@ final class ClusterCommand implements Callable<Integer> {
         return isDurableDone && isMemoryDone ? 0 : Output.FAILED;
     }
 
-    /** Measures modes that can share a cluster; returns false if no call succeeded at some point. */
+    /**
+     * Measures modes that can share a cluster; returns false if a system failed, or no call succeeded at some point.
+     */
     private boolean measure(boolean isDurable, List<String> measuredModes, Progress progress) {
         if (measuredModes.isEmpty()) {
             return true;
         }
-        boolean isAllDone = true;
+        List<Sample> samples = new ArrayList<>();
         int inFlight = concurrencies.stream().mapToInt(Integer::intValue).max().orElse(1);
-        try (Survey survey =
-                new Survey(cluster.spec(system.available(spec), isDurable, inFlight, Duration.ZERO), progress)) {
+        try (Alternation all = new Alternation(
+                systems, system -> cluster.spec(system, isDurable, inFlight, Duration.ZERO), progress)) {
             for (String mode : measuredModes) {
-                survey.warmUp(points(mode), measuring.warmUp());
-                for (int i = 0; i < measuring.repeat(); i++) {
-                    for (Point point : points(mode)) {
-                        Sample sample = survey.measure(point, measuring.time());
-                        progress.clear();
-                        Output.print(spec, sample);
-                        isAllDone &= sample.opsPerSecond() > 0;
-                    }
-                }
+                all.measure(points(mode), measuring, sample -> {
+                    progress.clear();
+                    Output.print(spec, sample);
+                    samples.add(sample);
+                });
             }
+            return all.systems().containsAll(systems) && samples.stream().allMatch(sample -> sample.opsPerSecond() > 0);
         }
-        return isAllDone;
     }
 
     private List<Point> points(String mode) {

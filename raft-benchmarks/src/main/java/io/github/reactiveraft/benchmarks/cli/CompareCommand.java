@@ -1,18 +1,17 @@
 package io.github.reactiveraft.benchmarks.cli;
 
 import io.github.reactiveraft.benchmarks.cluster.ClassPaths;
-import io.github.reactiveraft.benchmarks.cluster.ClusterSpec;
 import io.github.reactiveraft.benchmarks.results.JsonLines;
 import io.github.reactiveraft.benchmarks.results.Origin;
 import io.github.reactiveraft.benchmarks.results.Report;
 import io.github.reactiveraft.benchmarks.results.Sample;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -28,7 +27,7 @@ import picocli.CommandLine.Spec;
         name = "compare",
         sortOptions = false,
         description = {
-            "Measures one system after the other, and writes docs/benchmarks.md with plots.",
+            "Measures the systems in turns, and writes docs/benchmarks.md with plots.",
             "Keeps all samples: a system that was measured completely is not measured again."
         })
 final class CompareCommand implements Callable<Integer> {
@@ -91,53 +90,40 @@ final class CompareCommand implements Callable<Integer> {
                     .distinct()
                     .toList();
         }
-        boolean isAllMeasured = true;
-        for (String system : isReportOnly ? List.<String>of() : systems) {
-            isAllMeasured &= compare(system, progress);
-        }
+        boolean isAllMeasured = isReportOnly || compare(progress);
         report(progress);
         return isAllMeasured ? 0 : Output.FAILED;
     }
 
-    private boolean compare(String system, Progress progress) throws IOException {
-        if (!ClassPaths.isThere(system)) {
-            progress.note(SystemOption.missing(system) + "; left out");
-            return true;
-        }
-        Grid grid = new Grid(isKeyOnly, ClassPaths.isOwn(system));
-        if (isComplete(samples(system), grid)) {
-            progress.note(system + " was measured before; delete " + samplesOf(system) + " to do it again");
-            return true;
-        }
-        Files.deleteIfExists(samplesOf(system));
-        Files.deleteIfExists(originOf(system));
-        try {
-            for (List<Point> shared : grid.clusters()) {
-                measure(system, shared, progress);
+    private boolean compare(Progress progress) throws IOException {
+        Grid grid = new Grid(isKeyOnly);
+        List<String> due = new ArrayList<>();
+        for (String system : new LinkedHashSet<>(systems)) {
+            if (!ClassPaths.isThere(system)) {
+                progress.note(SystemOption.missing(system) + "; left out");
+            } else if (isComplete(samples(system), grid)) {
+                progress.note(system + " was measured before; delete " + samplesOf(system) + " to do it again");
+            } else {
+                Files.deleteIfExists(samplesOf(system));
+                Files.deleteIfExists(originOf(system));
+                due.add(system);
             }
-            JsonLines.append(originOf(system), Machine.origin(system));
-            return true;
-        } catch (IllegalStateException | UncheckedIOException failure) {
-            progress.note(system + " failed: " + failure.getMessage());
-            return false;
         }
+        List<String> working = due;
+        for (List<Point> points : grid.clusters()) {
+            try (Alternation all = new Alternation(
+                    working, system -> cluster.spec(system, true, Grid.MOST_IN_FLIGHT, Duration.ZERO), progress)) {
+                all.measure(points, measuring, sample -> JsonLines.append(samplesOf(sample.system()), sample));
+                working = all.systems();
+            }
+        }
+        working.forEach(system -> JsonLines.append(originOf(system), Machine.origin(system)));
+        return working.equals(due);
     }
 
     private boolean isComplete(List<Sample> samples, Grid grid) {
         return grid.points().stream()
                 .allMatch(point -> samples.stream().filter(point::isOf).count() >= measuring.repeat());
-    }
-
-    private void measure(String system, List<Point> points, Progress progress) {
-        ClusterSpec described = cluster.spec(system, true, Grid.MOST_IN_FLIGHT, Duration.ZERO);
-        try (Survey survey = new Survey(described, progress)) {
-            survey.warmUp(points, measuring.warmUp());
-            for (int i = 0; i < measuring.repeat(); i++) {
-                for (Point point : points) {
-                    JsonLines.append(samplesOf(system), survey.measure(point, measuring.time()));
-                }
-            }
-        }
     }
 
     private void report(Progress progress) throws IOException {

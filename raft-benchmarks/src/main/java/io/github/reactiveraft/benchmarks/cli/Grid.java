@@ -7,9 +7,8 @@ import java.util.stream.Stream;
  * The points at which a system is measured.
  *
  * @param isKeyOnly only the most telling points
- * @param isOwn whether it is our system or a limit for it: these are compared at one more point
  */
-record Grid(boolean isKeyOnly, boolean isOwn) {
+record Grid(boolean isKeyOnly) {
 
     static final int MOST_IN_FLIGHT = 1024;
 
@@ -28,7 +27,7 @@ record Grid(boolean isKeyOnly, boolean isOwn) {
         return List.of(
                 Stream.of(
                                 points(Point.DURABLE, SMALL, usual),
-                                points(Point.DURABLE, MIDDLE, isKeyOnly && isOwn ? KEY_OF_MIDDLE : usual),
+                                points(Point.DURABLE, MIDDLE, isKeyOnly ? KEY_OF_MIDDLE : usual),
                                 points(Point.DURABLE, LARGE, isKeyOnly ? FEW : ALL))
                         .flatMap(List::stream)
                         .toList(),

@@ -10,15 +10,12 @@ import picocli.CommandLine.ParameterException;
 final class SystemOption {
 
     /** Systems without elections and recovery, whose members cannot be restarted. */
+    static final String CHOICES = "ours, ours-tls, ours-metrics, released; limit or limit-batched, which are only"
+            + " the network and the disk without a protocol; or a rival that was built (default: ${DEFAULT-VALUE}).";
+
     private static final Set<String> LIMITS = Set.of("limit", "limit-batched");
 
-    @Option(
-            names = "--system",
-            defaultValue = "ours",
-            paramLabel = "NAME",
-            description = "ours, ours-tls, ours-metrics, released; limit or limit-batched, which are only"
-                    + " the network and the disk without a protocol;"
-                    + " or a rival that was built (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--system", defaultValue = "ours", paramLabel = "NAME", description = CHOICES)
     private String name = "";
 
     /** The system's name; throws if it was not built. */
@@ -26,7 +23,7 @@ final class SystemOption {
         return available(command, name);
     }
 
-    private static String available(CommandSpec command, String system) {
+    static String available(CommandSpec command, String system) {
         if (!ClassPaths.isThere(system)) {
             throw new ParameterException(command.commandLine(), missing(system));
         }

@@ -63,7 +63,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Starts a cluster and waits until it has executed a command. Only one may run at a time.
+     * Starts a cluster and waits until it has executed a command.
      *
      * @throws IllegalStateException if that fails; everything is cleaned up then
      */
@@ -94,7 +94,7 @@ public final class Cluster implements AutoCloseable {
             cluster.awaitFirst();
             return cluster;
         } catch (IllegalStateException failure) {
-            CleanupHook.cleanUp();
+            CleanupHook.cleanUp(directory);
             throw failure;
         }
     }

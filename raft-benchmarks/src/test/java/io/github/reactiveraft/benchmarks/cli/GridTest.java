@@ -11,14 +11,11 @@ class GridTest {
 
     @Test
     void theKeyGridIsPartOfTheWholeOne() {
-        assertThat(new Grid(true, false).points()).hasSize(9).contains(new Point("read", 16, 1024, 0));
-        assertThat(new Grid(true, true).points())
-                .containsAll(new Grid(true, false).points())
-                .hasSize(10);
-        assertThat(new Grid(false, false).points())
-                .containsAll(new Grid(true, true).points())
+        assertThat(new Grid(true).points()).hasSize(10).contains(new Point("read", 16, 1024, 0));
+        assertThat(new Grid(false).points())
+                .containsAll(new Grid(true).points())
                 .hasSize(20);
-        assertThat(new Grid(true, false).clusters()).hasSize(2);
+        assertThat(new Grid(true).clusters()).hasSize(2);
     }
 
     @Test

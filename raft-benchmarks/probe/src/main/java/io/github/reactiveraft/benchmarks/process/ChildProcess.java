@@ -55,7 +55,7 @@ public final class ChildProcess implements AutoCloseable {
                     .redirectError(Redirect.appendTo(err.toFile()))
                     .start();
             ChildProcess started = new ChildProcess(process, directory.resolve("out.txt"), err);
-            CleanupHook.add(started);
+            CleanupHook.add(started, directory);
             return started;
         } catch (IOException refused) {
             throw new UncheckedIOException("Cannot start " + command, refused);

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 /** Kills the remaining child processes and deletes the remaining directories when this process ends. */
 public final class CleanupHook {
 
-    private static final Set<ChildProcess> PROCESSES = ConcurrentHashMap.newKeySet();
+    private static final Map<ChildProcess, Path> PROCESSES = new ConcurrentHashMap<>();
     private static final Set<Path> DIRECTORIES = ConcurrentHashMap.newKeySet();
 
     static {
@@ -22,8 +23,8 @@ public final class CleanupHook {
 
     private CleanupHook() {}
 
-    static void add(ChildProcess process) {
-        PROCESSES.add(process);
+    static void add(ChildProcess process, Path directory) {
+        PROCESSES.put(process, directory);
     }
 
     static void remove(ChildProcess process) {
@@ -37,9 +38,19 @@ public final class CleanupHook {
 
     /** Cleans up now, and waits until that is done. */
     public static void cleanUp() {
-        PROCESSES.forEach(ChildProcess::kill);
-        PROCESSES.forEach(ChildProcess::close);
+        PROCESSES.keySet().forEach(ChildProcess::kill);
+        PROCESSES.keySet().forEach(ChildProcess::close);
         DIRECTORIES.forEach(CleanupHook::delete);
+    }
+
+    /** Kills only the processes within a directory, and deletes it. */
+    public static void cleanUp(Path directory) {
+        PROCESSES.forEach((process, own) -> {
+            if (own.startsWith(directory)) {
+                process.close();
+            }
+        });
+        delete(directory);
     }
 
     /** Deletes a directory now. */
