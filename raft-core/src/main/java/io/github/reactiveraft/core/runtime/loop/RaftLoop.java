@@ -8,6 +8,7 @@ import io.github.reactiveraft.core.protocol.RaftCore;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.StepObserver;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -45,11 +46,13 @@ public final class RaftLoop {
     private final AtomicInteger workInProgress = new AtomicInteger();
     private final Disposable.Composite subscriptions = Disposables.composite();
     private final Sinks.Many<RaftView> changes = Sinks.many().multicast().directBestEffort();
+    private final Sinks.Many<RaftView> milestones = Sinks.many().multicast().directBestEffort();
     private volatile RaftView view;
     private RaftView publishedView;
 
     private volatile boolean isClosed;
     private boolean isStepping;
+    private boolean isMilestoneDue;
     private Consumer<Throwable> failure = cause -> LOG.error("Failed before the start", cause);
     private Effect.@Nullable Handler effects;
 
@@ -80,6 +83,14 @@ public final class RaftLoop {
         return Flux.defer(() -> changes.asFlux().startWith(view)).onBackpressureLatest();
     }
 
+    /**
+     * Like {@link #views}, but only when role, leader or members change, or the latest membership is committed.
+     * Ordinary commands and reads cost its subscribers nothing.
+     */
+    public Flux<RaftView> milestones() {
+        return Flux.defer(() -> milestones.asFlux().startWith(view)).onBackpressureLatest();
+    }
+
     /** Queues a task; from any thread. */
     public void execute(Runnable task) {
         mailbox.add(task);
@@ -101,8 +112,10 @@ public final class RaftLoop {
         }
         isStepping = true;
         try {
+            RaftView before = view;
             List<Effect> caused = core.step(event);
             view = core.view();
+            isMilestoneDue |= isMilestone(before, view);
             observer.onStep(event, caused, view);
             for (Effect effect : caused) {
                 effect.dispatch(handler);
@@ -174,10 +187,22 @@ public final class RaftLoop {
             publishedView = view;
             try {
                 changes.emitNext(publishedView, FAIL_FAST);
+                if (isMilestoneDue) {
+                    isMilestoneDue = false;
+                    milestones.emitNext(publishedView, FAIL_FAST);
+                }
             } catch (RuntimeException | Error bug) {
                 failure.accept(bug);
             }
         }
+    }
+
+    private static boolean isMilestone(RaftView before, RaftView after) {
+        long membersAt = after.memberships().index();
+        return before.role() != after.role()
+                || !Objects.equals(before.leader(), after.leader())
+                || !Objects.equals(before.memberships(), after.memberships())
+                || (before.commitIndex() < membersAt && after.commitIndex() >= membersAt);
     }
 
     private void run(Runnable task) {

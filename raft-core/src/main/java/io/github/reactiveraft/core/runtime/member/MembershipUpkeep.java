@@ -49,7 +49,7 @@ final class MembershipUpkeep {
      */
     private Flux<RaftView> moves() {
         Duration interval = parts.timing().electionTimeoutMax().multipliedBy(MOVE_TIMEOUTS);
-        return loop.views()
+        return loop.milestones()
                 .map(view -> view.role() == Role.LEADER)
                 .distinctUntilChanged()
                 .switchMap(isLeading -> isLeading

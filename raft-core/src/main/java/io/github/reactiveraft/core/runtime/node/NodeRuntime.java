@@ -126,7 +126,7 @@ public final class NodeRuntime<C, Q, R> {
         snapshots = new SnapshotCatalog(parts, snapshot);
         applier = new Applier<>(parts, log, replica, snapshots, digests, this::publish);
         identityChecks = new IdentityChecks(parts, loop, log, recovered, publisher, peers);
-        roles = new RoleFlows(parts, peers, loop::view, loop.views(), log, snapshots, disk);
+        roles = new RoleFlows(parts, peers, loop::view, loop.views(), loop.milestones(), log, snapshots, disk);
         taker = new SnapshotTaker(
                 parts, replica, index -> loop.view().memberships().at(index), roles::lowestOffer);
         fetcher = new SnapshotFetcher(parts);
@@ -194,7 +194,7 @@ public final class NodeRuntime<C, Q, R> {
                 .filter(node ->
                         !node.equals(parts.self()) && !loop.view().membership().hasMember(node))
                 .map(node -> new PeerClient(parts, node, verdict -> {}));
-        return Flux.merge(strangers, peers.arrivals(loop.views()));
+        return Flux.merge(strangers, peers.arrivals(loop.milestones()));
     }
 
     /** Starts the transport, then the node. If the transport cannot start, this fails and nothing runs. */
@@ -228,7 +228,7 @@ public final class NodeRuntime<C, Q, R> {
         applier.timeWith(meters.stopwatch(NodeMetrics.Listener::applied));
         loop.follow(writer.durable(), effects::durable);
         loop.follow(loop.views(), publisher::stepped);
-        loop.follow(loop.views().distinctUntilChanged(RaftView::memberships), this::locate);
+        loop.follow(loop.milestones().distinctUntilChanged(RaftView::memberships), this::locate);
         loop.follow(disk.changes(), publisher::disk);
         loop.follow(frontend.reads().waiters().checks(loop, publisher), checked -> {});
         SnapshotMeta snapshot = recovered.snapshot();

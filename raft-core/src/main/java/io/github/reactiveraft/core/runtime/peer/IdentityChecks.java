@@ -76,7 +76,7 @@ public final class IdentityChecks {
         if (!then.hasMember(peer)) {
             return Mono.never();
         }
-        return loop.views()
+        return loop.milestones()
                 .map(RaftView::membership)
                 .filter(now -> !now.hasMember(peer) || now.dataOf(peer) != then.dataOf(peer))
                 .next()

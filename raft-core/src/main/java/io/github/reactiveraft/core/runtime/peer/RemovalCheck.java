@@ -69,7 +69,7 @@ public final class RemovalCheck {
 
     /** Keeps the status of the node up to date. */
     public Flux<RaftView> reports() {
-        return loop.views().doOnNext(view -> report());
+        return loop.milestones().doOnNext(view -> report());
     }
 
     private void report() {

@@ -14,12 +14,14 @@ import reactor.core.publisher.Flux;
  * @param epoch identifies the leadership
  * @param views supplies the core's view after the latest step
  * @param changes emits the current view, then each changed one
+ * @param milestones likewise, but not for ordinary commands and reads
  * @param otherData told of senders that are not the member that was known under their name
  */
 record LeaderContext(
         long epoch,
         Supplier<RaftView> views,
         Flux<RaftView> changes,
+        Flux<RaftView> milestones,
         LogCache log,
         SnapshotCatalog snapshots,
         QuorumCheck quorumCheck,

@@ -32,7 +32,7 @@ final class MembershipChange {
 
     Flux<Event> steps() {
         return leadership
-                .changes()
+                .milestones()
                 .map(MembershipChange::isUnderWay)
                 .distinctUntilChanged()
                 .onBackpressureLatest()

@@ -36,7 +36,7 @@ final class PreferredLeaders {
 
     Flux<Event> handovers() {
         return leadership
-                .changes()
+                .milestones()
                 .distinctUntilChanged(RaftView::memberships)
                 .map(this::isOtherPreferred)
                 .distinctUntilChanged()

@@ -41,6 +41,7 @@ public final class RoleFlows {
     private final PeerClients peers;
     private final Supplier<RaftView> views;
     private final Flux<RaftView> changes;
+    private final Flux<RaftView> milestones;
     private final LogCache log;
     private final SnapshotCatalog snapshots;
     private final DiskHealth disk;
@@ -59,6 +60,7 @@ public final class RoleFlows {
             PeerClients peers,
             Supplier<RaftView> views,
             Flux<RaftView> changes,
+            Flux<RaftView> milestones,
             LogCache log,
             SnapshotCatalog snapshots,
             DiskHealth disk) {
@@ -67,6 +69,7 @@ public final class RoleFlows {
         this.peers = peers;
         this.views = views;
         this.changes = changes;
+        this.milestones = milestones;
         this.log = log;
         this.snapshots = snapshots;
         this.voteRound = new VoteRound(parts, peers::voters);
@@ -191,9 +194,16 @@ public final class RoleFlows {
     private Flux<Event> leader(RaftView view) {
         QuorumCheck quorumCheck = new QuorumCheck(parts, views);
         LeaderContext leadership = new LeaderContext(
-                view.epoch(), views, changes, log, snapshots, quorumCheck, from -> otherData.emitNext(from, FAIL_FAST));
+                view.epoch(),
+                views,
+                changes,
+                milestones,
+                log,
+                snapshots,
+                quorumCheck,
+                from -> otherData.emitNext(from, FAIL_FAST));
         MembershipChange change = new MembershipChange(parts, leadership, this::isReady);
-        return peers.arrivals(changes)
+        return peers.arrivals(milestones)
                 .flatMap(peer -> replicate(peer, leadership), Membership.MAX_MEMBERS)
                 .mergeWith(change.steps()
                         .mergeWith(new PreferredLeaders(parts, leadership, this::isReady).handovers())
@@ -209,14 +219,12 @@ public final class RoleFlows {
             ReplicationPipeline pipeline = new ReplicationPipeline(parts, peer, leadership);
             pipelines.put(peer.id(), pipeline);
             long data = leadership.view().membership().dataOf(peer.id());
-            Mono<RaftView> removed = leadership
-                    .changes()
+            Mono<RaftView> removed = milestones
                     .filter(view -> !view.membership().hasMember(peer.id())
                             && view.commitIndex() >= view.memberships().index())
                     .next()
                     .delayElement(parts.timing().electionTimeoutMin(), parts.loop());
-            Mono<RaftView> replaced = leadership
-                    .changes()
+            Mono<RaftView> replaced = milestones
                     .filter(view -> view.membership().hasMember(peer.id())
                             && view.membership().dataOf(peer.id()) != data)
                     .next();

@@ -75,13 +75,8 @@ class LowestOfferTest {
         bench.storage.having(snapshot(10), Images.state(100));
         tail.append(entries(11, 20));
         NodeParts parts = bench.parts();
+        Flux<RaftView> changes = Flux.defer(() -> Flux.just(view)).concatWith(Flux.never());
         return new RoleFlows(
-                parts,
-                bench.clients(() -> view),
-                () -> view,
-                Flux.defer(() -> Flux.just(view)).concatWith(Flux.never()),
-                tail,
-                shelf,
-                new DiskHealth(parts));
+                parts, bench.clients(() -> view), () -> view, changes, changes, tail, shelf, new DiskHealth(parts));
     }
 }

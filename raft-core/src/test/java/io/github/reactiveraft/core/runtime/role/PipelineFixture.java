@@ -57,7 +57,7 @@ class PipelineFixture {
     LeaderContext leadership(LogCache log) {
         QuorumCheck quorumCheck = new QuorumCheck(bench.parts(), () -> view);
         Flux<RaftView> changes = Flux.defer(() -> views.asFlux().startWith(view));
-        return new LeaderContext(4, () -> view, changes, log, shelf, quorumCheck, other -> {});
+        return new LeaderContext(4, () -> view, changes, changes, log, shelf, quorumCheck, other -> {});
     }
 
     /** Follows a pipeline with batches of so many entries. */

@@ -269,11 +269,13 @@ class RoleFlowsTest {
     private RoleFlows roles() {
         tail.append(entries(1, 5));
         NodeParts parts = bench.parts();
+        Flux<RaftView> changes = Flux.defer(() -> views.asFlux().startWith(view));
         return new RoleFlows(
                 parts,
                 bench.clients(() -> view),
                 () -> view,
-                Flux.defer(() -> views.asFlux().startWith(view)),
+                changes,
+                changes,
                 tail,
                 new SnapshotCatalog(parts, null),
                 disk);
