@@ -1,7 +1,6 @@
 package io.github.reactiveraft.api;
 
 import java.util.Objects;
-import java.util.regex.Pattern;
 
 /**
  * The name of a cluster member. It stays the same when the member's network address changes.
@@ -10,7 +9,7 @@ import java.util.regex.Pattern;
  */
 public record NodeId(String value) implements Comparable<NodeId> {
 
-    private static final Pattern ALLOWED = Pattern.compile("[A-Za-z0-9_.-]{1,64}");
+    private static final int MAX_LENGTH = 64;
 
     /**
      * Checks the name.
@@ -19,7 +18,7 @@ public record NodeId(String value) implements Comparable<NodeId> {
      */
     public NodeId {
         Objects.requireNonNull(value, "value");
-        if (!ALLOWED.matcher(value).matches()) {
+        if (!isAllowed(value)) {
             throw new IllegalArgumentException(
                     "A node id takes 1 to 64 characters out of A-Z a-z 0-9 _ . - but was '" + value + "'");
         }
@@ -38,5 +37,17 @@ public record NodeId(String value) implements Comparable<NodeId> {
     @Override
     public String toString() {
         return value;
+    }
+
+    /** Without a pattern, because each message between members has names. */
+    private static boolean isAllowed(String value) {
+        for (int i = 0; i < value.length(); i++) {
+            char c = value.charAt(i);
+            boolean isLetter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+            if (!isLetter && (c < '0' || c > '9') && c != '_' && c != '.' && c != '-') {
+                return false;
+            }
+        }
+        return !value.isEmpty() && value.length() <= MAX_LENGTH;
     }
 }

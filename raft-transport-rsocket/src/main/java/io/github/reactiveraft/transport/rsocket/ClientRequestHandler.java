@@ -24,6 +24,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -74,14 +75,25 @@ final class ClientRequestHandler implements RSocket {
 
     @Override
     public Mono<Payload> requestResponse(Payload payload) {
-        return answer(payload, request -> Flux.from(single(request)))
-                .singleOrEmpty()
+        return answer(
+                        payload,
+                        Mono::<Reply>error,
+                        (request, trace) -> TraceMetadata.within(
+                                trace,
+                                Mono.using(() -> reserve(cost(request)), reserved -> single(request), this::release)))
+                .onErrorMap(failure -> ClientErrors.encode(asRaftException(failure)))
                 .map(Reply::payload);
     }
 
     @Override
     public Flux<Payload> requestStream(Payload payload) {
-        return answer(payload, this::stream).map(Reply::payload);
+        return answer(
+                        payload,
+                        Flux::<Reply>error,
+                        (request, trace) ->
+                                Flux.using(() -> reserve(cost(request)), reserved -> stream(request), this::release))
+                .onErrorMap(failure -> ClientErrors.encode(asRaftException(failure)))
+                .map(Reply::payload);
     }
 
     /** Encoded as the last step before RSocket takes the payload: one that waited would leak if the client cancels. */
@@ -89,7 +101,8 @@ final class ClientRequestHandler implements RSocket {
         Payload payload();
     }
 
-    private Flux<Reply> answer(Payload payload, Function<ClientRequest, Flux<Reply>> operation) {
+    private <P> P answer(
+            Payload payload, Function<Throwable, P> refusal, BiFunction<ClientRequest, Context, P> operation) {
         ClientRequest request;
         Context trace;
         try {
@@ -98,13 +111,11 @@ final class ClientRequestHandler implements RSocket {
                     ? TraceMetadata.find(payload.sliceMetadata())
                     : Context.empty();
         } catch (RaftException.Rejected refused) {
-            return Flux.error(ClientErrors.encode(refused));
+            return refusal.apply(refused);
         } finally {
             payload.release();
         }
-        return Flux.using(() -> reserve(cost(request)), reserved -> operation.apply(request), this::release)
-                .contextWrite(trace)
-                .onErrorMap(failure -> ClientErrors.encode(asRaftException(failure)));
+        return operation.apply(request, trace);
     }
 
     /** For a question about the members, the node has to ask others. */

@@ -7,7 +7,8 @@ import io.netty.buffer.CompositeByteBuf;
 
 /**
  * The allocator that RSocket uses for a connection. Its composite buffers, in which RSocket collects fragments, never
- * merge them: Netty's own would copy all that has been received after every sixteenth fragment.
+ * merge them: Netty's own would copy all that has been received after every sixteenth fragment. Only their components
+ * are watched for leaks: each sample costs a stack trace, and each frame is a composite.
  */
 final class CompositeAllocator extends AbstractByteBufAllocator {
 
@@ -21,12 +22,12 @@ final class CompositeAllocator extends AbstractByteBufAllocator {
 
     @Override
     public CompositeByteBuf compositeHeapBuffer(int maxComponents) {
-        return toLeakAwareBuffer(new CompositeByteBuf(buffers, false, Integer.MAX_VALUE));
+        return new CompositeByteBuf(buffers, false, Integer.MAX_VALUE);
     }
 
     @Override
     public CompositeByteBuf compositeDirectBuffer(int maxComponents) {
-        return toLeakAwareBuffer(new CompositeByteBuf(buffers, true, Integer.MAX_VALUE));
+        return new CompositeByteBuf(buffers, true, Integer.MAX_VALUE);
     }
 
     @Override

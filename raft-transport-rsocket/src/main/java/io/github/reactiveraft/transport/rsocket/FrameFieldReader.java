@@ -8,8 +8,8 @@ import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.Ticket;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -238,13 +238,13 @@ final class FrameFieldReader {
 
     private String text(int length, String what) {
         require(length, what);
-        ByteBuffer bytes = in.nioBuffer(in.readerIndex(), length);
-        in.skipBytes(length);
-        try {
-            return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
-        } catch (CharacterCodingException e) {
+        byte[] bytes = copy(length);
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        // Invalid bytes become this character, but so does its own encoding.
+        if (text.indexOf('\uFFFD') >= 0 && !Arrays.equals(bytes, text.getBytes(StandardCharsets.UTF_8))) {
             throw new MalformedFrameException(Refused.Reason.MALFORMED, what + " is not valid UTF-8", null);
         }
+        return text;
     }
 
     private void require(int length, String what) {

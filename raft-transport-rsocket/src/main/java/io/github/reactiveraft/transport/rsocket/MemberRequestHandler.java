@@ -116,7 +116,7 @@ final class MemberRequestHandler implements RSocket {
         Context trace = TraceMetadata.decode(payload.sliceMetadata());
         Received received = receive(payload);
         return received instanceof Received.Request request
-                ? handle(request.from(), request.request()).contextWrite(trace)
+                ? TraceMetadata.within(trace, handle(request.from(), request.request()))
                 : refuse((Received.Refusal) received);
     }
 

@@ -6,6 +6,7 @@ import io.netty.buffer.Unpooled;
 import io.rsocket.metadata.CompositeMetadata;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
@@ -40,5 +41,10 @@ final class TraceMetadata {
             }
         }
         return Context.empty();
+    }
+
+    /** Passes a trace to some work; costs nothing if it is empty. */
+    static <T> Mono<T> within(Context trace, Mono<T> work) {
+        return trace.isEmpty() ? work : work.contextWrite(trace);
     }
 }
