@@ -449,6 +449,8 @@
                     <compilerArgs>
                         <arg>-Xlint:${lint}</arg>
                         <arg>-Xdoclint:all,-missing</arg>
+                        <!-- Otherwise each "+" generates code at its first use, which may be during a fail-over. -->
+                        <arg>-XDstringConcat=inline</arg>
                         <arg>-XDcompilePolicy=simple</arg>
                         <arg>--should-stop=ifError=FLOW</arg>
                         <arg>${errorprone}</arg>
