@@ -16,15 +16,14 @@ import org.jspecify.annotations.Nullable;
 /** Disturbs a cluster under a steady load, and measures the commands that are due meanwhile. */
 final class Disturbances {
 
-    static final String TITLE = "Latency at 5,000 commands of 256 B in a second, and its ratio to calm";
+    static final String TITLE = "Latency at %,d commands of 256 B in a second, and its ratio to calm";
     static final String CERTIFICATE = "certificate";
     /** In the order in which they run. The learner stays, so it is the last one without TLS. */
     static final String ALL = "catch-up,snapshot-taken,snapshot-sent,metrics,learner," + CERTIFICATE;
 
-    private static final Point LOAD = new Point(Point.DURABLE, 256, Grid.MOST_IN_FLIGHT, 5_000);
     /** The entries that a suspended follower misses; many more than a log keeps before a snapshot. */
     private static final long MISSED = 50_000;
-    /** A member has caught up if it lacks no more entries than are due in 20 ms. */
+    /** A member has caught up if it lacks no more entries than are due in 20 ms at the usual rate. */
     private static final long NEAR = 100;
     /** A higher median shows a backlog, which would flatter all ratios. */
     private static final double MAX_CALM_MICROS = 100_000;
@@ -55,9 +54,9 @@ final class Disturbances {
     }
 
     /** Starts the load, and measures it undisturbed. To be called first. */
-    void calm(String name, Duration warmUp) {
+    void calm(String name, long rate, Duration warmUp) {
         progress.now(name + ": warming up for " + warmUp.toSeconds() + " s");
-        cluster.beginLoad(LOAD.load(Duration.ZERO, Duration.ZERO));
+        cluster.beginLoad(new Point(Point.DURABLE, 256, Grid.MOST_IN_FLIGHT, rate).load(Duration.ZERO, Duration.ZERO));
         Pause.of(warmUp);
         Disturbance result = during(name, () -> Pause.of(time));
         results.accept(result);

@@ -65,6 +65,13 @@ final class GrowthCommand implements Callable<Integer> {
     private int mib;
 
     @Option(
+            names = "--rate",
+            defaultValue = "5000",
+            paramLabel = "COUNT",
+            description = "Commands in a second in the series 'disturbances' (default: ${DEFAULT-VALUE}).")
+    private int rate;
+
+    @Option(
             names = "--seconds",
             defaultValue = "4",
             paramLabel = "COUNT",
@@ -123,7 +130,10 @@ final class GrowthCommand implements Callable<Integer> {
         plain.retainAll(disturbances);
         boolean hasTls = plain.remove(Disturbances.CERTIFICATE);
         ClusterSpec secured = disturbed("ours-tls");
-        Output.require(spec, mib > 0 && secured.memberCount() >= 3, "--mib takes 1 and more, --members 3 and more");
+        Output.require(
+                spec,
+                mib > 0 && rate >= 500 && secured.memberCount() >= 3,
+                "--mib takes 1 and more, --rate 500 and more, --members 3 and more");
         Output.require(
                 spec,
                 !hasTls || Certificates.directory(secured).isPresent(),
@@ -142,7 +152,9 @@ final class GrowthCommand implements Callable<Integer> {
                 calm("calm-tls", running, progress, results).certificate(certificates);
             }
         }
-        docs.writeChart("growth-disturbances.svg", Disturbance.chart(Disturbances.TITLE, results));
+        docs.writeChart(
+                "growth-disturbances.svg",
+                Disturbance.chart(String.format(Locale.ROOT, Disturbances.TITLE, rate), results));
     }
 
     private ClusterSpec disturbed(String system) {
@@ -155,7 +167,7 @@ final class GrowthCommand implements Callable<Integer> {
             Output.print(spec, result);
             results.add(result);
         });
-        measured.calm(name, Duration.ofSeconds(warmUp));
+        measured.calm(name, rate, Duration.ofSeconds(warmUp));
         return measured;
     }
 
