@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class SpareSegments implements Closeable {
 
     /** A file grows in this many pieces, unless they would be too small. */
-    private static final int PIECES = 64;
+    private static final int PIECES = 256;
 
     private static final int MIN_PIECE_BYTES = 4096;
 

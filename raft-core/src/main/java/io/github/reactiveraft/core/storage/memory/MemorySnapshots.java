@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.spi.SnapshotWriter;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
 import io.github.reactiveraft.core.storage.file.AtomicFile;
+import io.github.reactiveraft.core.storage.file.BackgroundWork;
 import io.github.reactiveraft.core.storage.file.OwnerStamp;
 import io.github.reactiveraft.core.storage.file.StorageErrors;
 import io.github.reactiveraft.core.storage.log.AppendChecks;
@@ -34,7 +35,11 @@ public final class MemorySnapshots implements SnapshotStorage {
                 }
             }
             SnapshotFiles found = new SnapshotFiles(
-                    disk, owner, FoundSnapshots.in(disk, disk.list(""), owner).sound(), () -> {});
+                    disk,
+                    new BackgroundWork(disk),
+                    owner,
+                    FoundSnapshots.in(disk, disk.list(""), owner).sound(),
+                    () -> {});
             found.retire();
             snapshots = found;
         } catch (IOException e) {

@@ -51,7 +51,7 @@ final class OpenLog {
         appender.markSynced();
         this.reader = new LogReader(files.lastSegment(), entryBytes);
         this.snapshots = new SnapshotFiles(
-                disk, files.identity().owner(), files.snapshots().sound(), appender::freeRetired);
+                disk, background, files.identity().owner(), files.snapshots().sound(), appender::freeRetired);
         snapshots.retire();
         files.state().begin(identity.newIncarnation());
     }

@@ -8,6 +8,7 @@ import io.github.reactiveraft.api.spi.SnapshotWriter;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.file.AtomicFile;
+import io.github.reactiveraft.core.storage.file.BackgroundWork;
 import io.github.reactiveraft.core.storage.file.HardStateFile;
 import io.github.reactiveraft.core.storage.file.IdentityFile;
 import io.github.reactiveraft.core.storage.file.OwnerStamp;
@@ -88,7 +89,7 @@ public final class RestoredDirectory {
 
     private static void writeSnapshot(Disk disk, OwnerStamp owner, SnapshotMeta meta, Content content)
             throws IOException {
-        SnapshotFiles snapshots = new SnapshotFiles(disk, owner, new TreeMap<>(), () -> {});
+        SnapshotFiles snapshots = new SnapshotFiles(disk, new BackgroundWork(disk), owner, new TreeMap<>(), () -> {});
         SnapshotWriter writer = snapshots.create(meta);
         try {
             content.writeTo(writer);

@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.spi.SnapshotWriter;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.DiskFile;
 import io.github.reactiveraft.core.storage.DiskFullException;
+import io.github.reactiveraft.core.storage.file.BackgroundWork;
 import io.github.reactiveraft.core.storage.file.OwnerStamp;
 import io.github.reactiveraft.core.storage.file.StorageErrors;
 import java.io.IOException;
@@ -32,6 +33,7 @@ public final class SnapshotFiles implements SnapshotStorage {
     private static final int KEPT_COUNT = 2;
 
     private final Disk disk;
+    private final BackgroundWork background;
     private final OwnerStamp owner;
     private final Runnable onFull;
     private final NavigableMap<EntryId, SnapshotFile> adopted;
@@ -40,8 +42,14 @@ public final class SnapshotFiles implements SnapshotStorage {
     private @Nullable StagedSnapshotReceiver received;
 
     /** @param onFull runs if the disk has no room for a snapshot */
-    public SnapshotFiles(Disk disk, OwnerStamp owner, NavigableMap<EntryId, SnapshotFile> adopted, Runnable onFull) {
+    public SnapshotFiles(
+            Disk disk,
+            BackgroundWork background,
+            OwnerStamp owner,
+            NavigableMap<EntryId, SnapshotFile> adopted,
+            Runnable onFull) {
         this.disk = disk;
+        this.background = background;
         this.owner = owner;
         this.adopted = new TreeMap<>(adopted);
         this.onFull = onFull;
@@ -151,15 +159,26 @@ public final class SnapshotFiles implements SnapshotStorage {
         }
     }
 
-    /** Deletes adopted snapshots that are neither among the newest two nor being read. */
-    public void retire() throws IOException {
+    /**
+     * Deletes adopted snapshots that are neither among the newest two nor being read; in the background, because that
+     * takes long for large files.
+     */
+    public void retire() {
         List<EntryId> ids = new ArrayList<>(adopted.keySet());
         for (EntryId id : ids.subList(0, Math.max(0, ids.size() - KEPT_COUNT))) {
             SnapshotFile snapshot = adopted.get(id);
             if (snapshot != null && !snapshot.isRead()) {
-                disk.delete(snapshot.name());
+                background.run(() -> delete(snapshot.name()));
                 adopted.remove(id);
             }
+        }
+    }
+
+    private void delete(String name) {
+        try {
+            disk.delete(name);
+        } catch (IOException e) {
+            LOG.warn("{} could not be deleted; the next start deletes it", disk.locate(name), e);
         }
     }
 
@@ -180,11 +199,7 @@ public final class SnapshotFiles implements SnapshotStorage {
     private void onClosed(SnapshotFileReader reader) {
         reader.snapshot().onClosed();
         if (readers.remove(reader)) {
-            try {
-                retire();
-            } catch (IOException e) {
-                LOG.warn("An old snapshot could not be deleted; the next start deletes it", e);
-            }
+            retire();
         }
     }
 
