@@ -75,6 +75,8 @@ public record SlowestHundredth(
                     .toArray();
             usual.put(stage, sorted.length == 0 ? 0 : sorted[sorted.length / 2]);
         }
+        // Commands wait for the leader's sync only if it is slow, so its own median says nothing.
+        usual.put(Stage.SYNC_ON_LEADER, usual.getOrDefault(Stage.SYNC_ON_FOLLOWER, 0L));
         Comparator<Map.Entry<Stage, Long>> byExcess =
                 Comparator.comparingLong(part -> part.getValue() - usual.getOrDefault(part.getKey(), 0L));
         List<Stage> worst = slow.stream()

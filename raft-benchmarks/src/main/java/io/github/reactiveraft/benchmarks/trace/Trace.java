@@ -47,6 +47,7 @@ public final class Trace {
     }
 
     /** From any thread. */
+    @SuppressWarnings("EnumOrdinal") // The same build reads the file.
     public void mark(Kind kind, long value) {
         int slot = 2 * Math.floorMod(markCount.getAndIncrement(), MAX_MARKS);
         ring.put(slot + 1, value * KINDS.length + kind.ordinal()).put(slot, System.nanoTime());
