@@ -186,11 +186,12 @@ public final class RaftLoop {
         if (!view.equals(publishedView)) {
             publishedView = view;
             try {
-                changes.emitNext(publishedView, FAIL_FAST);
+                // First, so that a pipeline that ends with this view sends nothing more.
                 if (isMilestoneDue) {
                     isMilestoneDue = false;
                     milestones.emitNext(publishedView, FAIL_FAST);
                 }
+                changes.emitNext(publishedView, FAIL_FAST);
             } catch (RuntimeException | Error bug) {
                 failure.accept(bug);
             }

@@ -115,6 +115,19 @@ class RaftLoopTest {
     }
 
     @Test
+    void rolesAreMilestonesButCommandsAreNot() {
+        lab.lead();
+        List<Role> roles = new ArrayList<>();
+        lab.loop.milestones().subscribe(view -> roles.add(view.role()));
+
+        lab.happens(new Event.Proposed(List.of(Words.command(1)), 0));
+        assertThat(roles).containsExactly(Role.LEADER);
+
+        lab.follow();
+        assertThat(roles).endsWith(Role.FOLLOWER);
+    }
+
+    @Test
     void eventsThatAViewBringsAboutAreNotForgotten() {
         List<Long> epochs = new ArrayList<>();
         lab.loop.views().subscribe(view -> {
