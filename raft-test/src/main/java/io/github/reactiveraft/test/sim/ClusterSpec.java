@@ -110,7 +110,8 @@ public final class ClusterSpec {
     }
 
     /**
-     * Up to nine members stand for election in the order of their numbers. By default, the seed decides who is first.
+     * Up to nine members stand for election in the order of their numbers; or in turns after a leader that was punctual
+     * for long, or whose connection closes. By default, the seed decides who is first.
      */
     public ClusterSpec electionsInOrder() {
         this.hasElectionOrder = true;

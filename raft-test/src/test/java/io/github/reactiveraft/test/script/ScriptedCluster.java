@@ -53,6 +53,7 @@ final class ScriptedCluster {
             new Command("move NODE", node -> move(node.get(0))),
             new Command("recover NODE", node -> recover(node.get(0))),
             new Command("isolate NODE", node -> isolate(node.get(0))),
+            new Command("cut NODE NODE", nodes -> cut(NodeId.of(nodes.get(0)), NodeId.of(nodes.get(1)))),
             new Command("wait", none -> waitLong()),
             new Command("heal", none -> heal()),
             new Command("crash NODE", node -> crash(node.get(0))),
@@ -185,6 +186,11 @@ final class ScriptedCluster {
 
     private void isolate(String node) {
         cluster.disconnect(number(node));
+    }
+
+    private void cut(NodeId one, NodeId other) {
+        cluster.network().link(one, other, false);
+        cluster.network().link(other, one, false);
     }
 
     private void waitLong() {

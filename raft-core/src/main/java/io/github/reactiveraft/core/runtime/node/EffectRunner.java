@@ -158,7 +158,7 @@ final class EffectRunner implements Effect.Handler {
 
     @Override
     public void restartElectionTimer(Effect.RestartElectionTimer effect) {
-        roles.electionTimer().restart();
+        roles.electionTimer().contact();
     }
 
     @Override

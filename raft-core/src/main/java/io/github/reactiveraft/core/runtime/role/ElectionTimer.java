@@ -5,16 +5,19 @@ import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.ContactLapsed;
 import io.github.reactiveraft.core.protocol.Event.ElectionTimeout;
+import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.loop.StallDetector;
 import java.time.Duration;
+import java.util.function.Supplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 /**
  * The election timer as a stream: emits {@link ContactLapsed} after the minimum timeout without contact,
- * {@link ElectionTimeout} after a random longer one (§5.2), and so on.
+ * {@link ElectionTimeout} after a random longer one (§5.2), and so on. {@link LeaderPunctuality} moves that one within
+ * its range.
  *
  * <p>A contact only stores the time. The running delay compares it at its end, and waits for the rest: so a contact
  * costs one clock reading, not a cancelled and a new timer. If this node itself stalled ({@link StallDetector}), the
@@ -30,18 +33,31 @@ public final class ElectionTimer {
 
     private final NodeParts parts;
     private final StallDetector stalls;
+    private final Supplier<RaftView> views;
+    private final LeaderPunctuality punctuality;
     private final Sinks.Many<Integer> earlyTurns = Sinks.many().multicast().directBestEffort();
     private long lastContact;
     private int pardons;
 
-    ElectionTimer(NodeParts parts) {
+    ElectionTimer(NodeParts parts, Supplier<RaftView> views) {
+        this.views = views;
+        this.punctuality = new LeaderPunctuality(parts.timing());
         this.parts = parts;
         this.stalls = new StallDetector(parts);
         this.lastContact = parts.time().nanos();
     }
 
-    /** A leader was heard, a vote was given, or a new role begins. */
-    public void restart() {
+    /** A leader was heard, or a vote was given. */
+    public void contact() {
+        restart();
+        RaftView view = views.get();
+        if (view.leader() != null) {
+            punctuality.heard(view.term(), lastContact);
+        }
+    }
+
+    /** The silence begins anew. */
+    void restart() {
         lastContact = parts.time().nanos();
         pardons = 0;
     }
@@ -68,7 +84,11 @@ public final class ElectionTimer {
      * delay, in which a leader that is alive may be heard again.
      */
     Flux<Event> follower(long epoch) {
-        Flux<Event> silences = Flux.defer(() -> lapse(epoch).concatWith(timeout(epoch, draw())))
+        Flux<Event> silences = Flux.defer(() -> {
+                    Duration drawn = draw();
+                    return lapse(epoch)
+                            .concatWith(Mono.defer(() -> timeout(epoch, punctuality.timeout(drawn, views.get()))));
+                })
                 .repeat();
         return earlyTurns
                 .asFlux()

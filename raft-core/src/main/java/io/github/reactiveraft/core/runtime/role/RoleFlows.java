@@ -18,7 +18,6 @@ import io.github.reactiveraft.core.runtime.log.LogCache;
 import io.github.reactiveraft.core.runtime.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
 import io.github.reactiveraft.core.runtime.state.SnapshotCatalog;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -73,7 +72,7 @@ public final class RoleFlows {
         this.log = log;
         this.snapshots = snapshots;
         this.voteRound = new VoteRound(parts, peers::voters);
-        this.electionTimer = new ElectionTimer(parts);
+        this.electionTimer = new ElectionTimer(parts, views);
     }
 
     /** What the roles, one after the other, report to the core. */
@@ -103,15 +102,8 @@ public final class RoleFlows {
         if (from.node().equals(view.leader())
                 && view.hasMet(from)
                 && view.membership().hasVoter(parts.self())) {
-            electionTimer.expireEarly(turnAfter(from.node(), view));
+            electionTimer.expireEarly(LeaderPunctuality.turnAfter(from.node(), view));
         }
-    }
-
-    /** How many stand first, in the order of names after the leader's. If two stood at once, neither might win. */
-    private int turnAfter(NodeId leader, RaftView view) {
-        List<NodeId> voters = List.copyOf(view.membership().voters());
-        int own = voters.indexOf(parts.self());
-        return Math.floorMod(own - voters.indexOf(leader) - 1, voters.size());
     }
 
     /** Asks a member to take over; on the loop only. */
@@ -119,7 +111,7 @@ public final class RoleFlows {
         handovers.emitNext(effect, FAIL_FAST);
     }
 
-    /** The last index of the oldest snapshot offered to a peer, or a very high one if none is; on the loop only. */
+    /** The index behind which the log must stay for peers that catch up, or a very high one; on the loop only. */
     public long lowestOffer() {
         return pipelines.values().stream()
                 .mapToLong(ReplicationPipeline::offeredIndex)

@@ -4,10 +4,13 @@ import static io.github.reactiveraft.core.runtime.Words.MAX;
 import static io.github.reactiveraft.core.runtime.Words.MIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.ContactLapsed;
 import io.github.reactiveraft.core.protocol.Event.ElectionTimeout;
+import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.Bench;
+import io.github.reactiveraft.core.runtime.Words;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -22,6 +25,7 @@ import reactor.test.StepVerifier;
 class ElectionTimerTest {
 
     private final Bench bench = new Bench();
+    private RaftView view = Words.view(Role.FOLLOWER, Words.N3, 1);
 
     @Test
     @DisplayName("§5.2: election timeouts are drawn at random from an interval")
@@ -207,8 +211,43 @@ class ElectionTimerTest {
         assertThat(bench.loop.runCount()).isEqualTo(before);
     }
 
+    @Test
+    void followersOfAPunctualLeaderStandEarlyAndInTurns() {
+        assertThat(timeoutAfter(100, 5_000)).isEqualTo(550);
+        view = Words.view(Role.FOLLOWER, Words.N2, 1);
+        assertThat(timeoutAfter(100, 5_000)).isEqualTo(775);
+    }
+
+    @Test
+    void newLeaderIsNotPunctualYet() {
+        assertThat(timeoutAfter(100, 4_000)).isEqualTo(800);
+    }
+
+    @Test
+    void leaderThatWasLateGetsMoreTimeForTenMinutes() {
+        assertThat(timeoutAfter(300, 5_000)).isEqualTo(550);
+        assertThat(timeoutAfter(301, 599_000)).isEqualTo(850);
+        assertThat(timeoutAfter(301, 600_000)).isEqualTo(550);
+    }
+
+    /** The leader leaves one gap, sends heartbeats for a time, and falls silent; all in milliseconds. */
+    private long timeoutAfter(long gap, long punctual) {
+        drawing(Duration.ofMillis(800));
+        ElectionTimer timer = timer();
+        List<Long> timeouts = new ArrayList<>();
+        timer.follower(1).ofType(ElectionTimeout.class).next().subscribe(timeout -> timeouts.add(bench.time.nanos()));
+        timer.contact();
+        for (long passed = 0; passed <= punctual; passed += 100) {
+            bench.passMillis(passed == 0 ? gap : 100);
+            timer.contact();
+        }
+        long lastContact = bench.time.nanos();
+        bench.pass(MAX);
+        return Math.round((timeouts.get(0) - lastContact) / 1e6);
+    }
+
     private ElectionTimer timer() {
-        return new ElectionTimer(bench.parts());
+        return new ElectionTimer(bench.parts(), () -> view);
     }
 
     private void drawing(Duration wait) {
