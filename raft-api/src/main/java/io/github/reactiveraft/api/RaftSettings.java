@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  *     {@link RaftNode#members}
  * @param readmitsEmptyMembers whether a member that comes back without its data is replaced as itself, see
  *     {@link Spec#readmitEmptyMembers}
+ * @param backgroundBytesPerSecond how fast snapshots are written and sent, and members catch up, while commands come
+ *     in; twice the commands' own bytes are added. From 8 MiB, default 32 MiB, {@link Long#MAX_VALUE} for no limit.
+ *     Raise it if that work takes too long, lower it if it delays commands
  */
 public record RaftSettings(
         String cluster,
@@ -47,9 +50,12 @@ public record RaftSettings(
         boolean forwarding,
         int digestEntryCount,
         boolean isJoining,
-        boolean readmitsEmptyMembers) {
+        boolean readmitsEmptyMembers,
+        long backgroundBytesPerSecond) {
 
     private static final int MAX_MEMBER_COUNT = 31;
+    private static final long MIN_BACKGROUND_BYTES = 8L * 1024 * 1024;
+    private static final long USUAL_BACKGROUND_BYTES = 32L * 1024 * 1024;
     private static final int MAX_DIGEST_ENTRY_COUNT = 1_000_000_000;
 
     /**
@@ -80,6 +86,40 @@ public record RaftSettings(
             throw new IllegalArgumentException("digestEntryCount takes 0, for no digests, to " + MAX_DIGEST_ENTRY_COUNT
                     + ", but is " + digestEntryCount);
         }
+        if (backgroundBytesPerSecond < MIN_BACKGROUND_BYTES) {
+            throw new IllegalArgumentException("backgroundBytesPerSecond takes " + MIN_BACKGROUND_BYTES
+                    + " (8 MiB) or more, but is " + backgroundBytesPerSecond);
+        }
+    }
+
+    /** With the default for {@link #backgroundBytesPerSecond}. */
+    public RaftSettings(
+            String cluster,
+            String group,
+            NodeId node,
+            SortedSet<NodeId> members,
+            RaftTiming timing,
+            RaftLimits limits,
+            SnapshotPolicy snapshots,
+            SessionPolicy sessions,
+            boolean forwarding,
+            int digestEntryCount,
+            boolean isJoining,
+            boolean readmitsEmptyMembers) {
+        this(
+                cluster,
+                group,
+                node,
+                members,
+                timing,
+                limits,
+                snapshots,
+                sessions,
+                forwarding,
+                digestEntryCount,
+                isJoining,
+                readmitsEmptyMembers,
+                USUAL_BACKGROUND_BYTES);
     }
 
     /** Settings of a founding member. */
@@ -131,6 +171,7 @@ public record RaftSettings(
         private int digestEntryCount = 10_000;
         private boolean isJoining;
         private boolean readmitsEmptyMembers;
+        private long backgroundBytesPerSecond = USUAL_BACKGROUND_BYTES;
 
         private Spec() {}
 
@@ -225,6 +266,12 @@ public record RaftSettings(
             return this;
         }
 
+        /** Sets {@link RaftSettings#backgroundBytesPerSecond}. */
+        public Spec backgroundBytesPerSecond(long bytes) {
+            this.backgroundBytesPerSecond = bytes;
+            return this;
+        }
+
         private RaftSettings build() {
             RaftTiming fullTiming = diskStall == null ? timing : timing.withDiskStall(diskStall);
             return new RaftSettings(
@@ -239,7 +286,8 @@ public record RaftSettings(
                     forwarding,
                     digestEntryCount,
                     isJoining,
-                    readmitsEmptyMembers);
+                    readmitsEmptyMembers,
+                    backgroundBytesPerSecond);
         }
     }
 }

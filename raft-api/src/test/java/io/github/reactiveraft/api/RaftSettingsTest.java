@@ -144,6 +144,15 @@ class RaftSettingsTest {
     }
 
     @Test
+    void backgroundWorkHasALeastRate() {
+        assertThat(settings(spec -> spec.backgroundBytesPerSecond(8 << 20)).backgroundBytesPerSecond())
+                .isEqualTo(8 << 20);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> settings(spec -> spec.backgroundBytesPerSecond(32)))
+                .withMessage("backgroundBytesPerSecond takes 8388608 (8 MiB) or more, but is 32");
+    }
+
+    @Test
     void diskStallIsAtLeastAnElectionTimeout() {
         assertThat(RaftTiming.defaults().diskStall()).isEqualTo(Duration.ofSeconds(3));
         assertThat(settings(spec -> spec.timing(Duration.ofSeconds(1), Duration.ofSeconds(5), Duration.ofSeconds(10)))

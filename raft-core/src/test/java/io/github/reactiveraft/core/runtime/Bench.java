@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.api.spi.RequestHandler;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.log.LogCache;
+import io.github.reactiveraft.core.runtime.loop.Throttle;
 import io.github.reactiveraft.core.runtime.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
 import io.github.reactiveraft.core.runtime.peer.RequestSize;
@@ -35,6 +36,7 @@ public final class Bench {
     public RaftLimits limits = RaftLimits.defaults();
     public SnapshotPolicy policy = SnapshotPolicy.defaults();
     public int digestEntryCount;
+    public long appliedBytes;
     public RandomGenerator random = new SplittableRandom(42);
     public StepObserver observer = StepObserver.NONE;
     private Duration stoodStill = Duration.ZERO;
@@ -135,5 +137,10 @@ public final class Bench {
         public Mono<Void> stop() {
             return Mono.empty();
         }
+    }
+
+    /** A throttle that sees {@link #appliedBytes}. */
+    public Throttle throttle() {
+        return new Throttle(parts(), () -> appliedBytes);
     }
 }

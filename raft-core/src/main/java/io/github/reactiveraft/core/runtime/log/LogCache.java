@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.SnapshotAdoption;
 import io.github.reactiveraft.core.protocol.Effect.Persist;
 import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.loop.Throttle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ public final class LogCache {
     private final int maxBytes;
     private final NavigableMap<Long, EntryBatch> batches = new TreeMap<>();
     private long byteCount;
+    private volatile long appliedBytes;
 
     public LogCache(NodeParts parts, int maxBytes) {
         this.parts = parts;
@@ -78,6 +80,17 @@ public final class LogCache {
         while (byteCount > keptBytes && batches.firstEntry().getValue().lastIndex() <= upToIndex) {
             byteCount -= batches.pollFirstEntry().getValue().byteCount();
         }
+    }
+
+    /** The state machine has applied entries of this size. */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Only the loop writes.
+    public void applied(long bytes) {
+        appliedBytes += bytes;
+    }
+
+    /** A new throttle for work that competes with this log; it may be used on either lane. */
+    public Throttle throttle() {
+        return new Throttle(parts, () -> appliedBytes);
     }
 
     /** Whether an index is in memory; others must be read {@link #fromDisk}. */

@@ -123,12 +123,12 @@ public final class NodeRuntime<C, Q, R> {
                 self, changes, loop::execute, frontend.reads().caughtUp(), machine::topicOf, parts.loop());
         Replica<C, R> replica = new Replica<>(machine);
         digests = new StateDigests<>(parts, replica, machine.resultCodec());
-        snapshots = new SnapshotCatalog(parts, snapshot);
+        snapshots = new SnapshotCatalog(parts, snapshot, log.throttle());
         applier = new Applier<>(parts, log, replica, snapshots, digests, this::publish);
         identityChecks = new IdentityChecks(parts, loop, log, recovered, publisher, peers);
         roles = new RoleFlows(parts, peers, loop::view, loop.views(), loop.milestones(), log, snapshots, disk);
         taker = new SnapshotTaker(
-                parts, replica, index -> loop.view().memberships().at(index), roles::lowestOffer);
+                parts, replica, index -> loop.view().memberships().at(index), roles::lowestOffer, log.throttle());
         fetcher = new SnapshotFetcher(parts);
         members = new MemberParts(parts, loop, peers, roles, publisher, replica, frontend, recovered);
         survey = new ClusterSurvey(parts, peers::members, loop::view, publisher);

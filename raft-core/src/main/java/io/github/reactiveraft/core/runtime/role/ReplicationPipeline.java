@@ -18,6 +18,7 @@ import io.github.reactiveraft.core.protocol.Event.AppendAnswered;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.loop.DrainLoop;
+import io.github.reactiveraft.core.runtime.loop.Throttle;
 import io.github.reactiveraft.core.runtime.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.peer.RequestSize;
 import io.github.reactiveraft.core.runtime.role.ReplicationCursor.Cut;
@@ -46,8 +47,12 @@ final class ReplicationPipeline {
     private final RequestSize size;
     private final ReplicationCursor cursor;
     private final SnapshotOffer offer;
+    private final Throttle throttle;
     private final DrainLoop drain = new DrainLoop();
     private long lastSent;
+
+    /** What the throttle asks for before the next entries. */
+    private Duration pause = Duration.ZERO;
 
     private final Sinks.Many<Long> commitNotices = Sinks.many().multicast().directBestEffort();
 
@@ -72,6 +77,7 @@ final class ReplicationPipeline {
         this.size = new RequestSize(limits.batchBytes(), limits.windowCount(), parts.timing(), parts.time());
         this.cursor = new ReplicationCursor(limits, size, leadership.log(), leadership.view());
         this.offer = new SnapshotOffer(leadership.snapshots());
+        this.throttle = leadership.log().throttle();
         this.lastSent = parts.time().nanos();
         this.latestLastIndex = leadership.view().log().lastIndex();
         this.previousLastIndex = latestLastIndex;
@@ -116,24 +122,48 @@ final class ReplicationPipeline {
     /** The requests that can be sent now, built one by one as the window asks for them. */
     private Flux<Cut> cuts() {
         return Flux.generate(sink -> {
-            Cut cut = isStaleCopy ? null : cursor.next(leadership.view());
+            Cut cut = isStaleCopy || !pause.isZero() ? null : cursor.next(leadership.view());
             if (cut == null) {
+                wakeIfHeldUp();
                 sink.complete();
             } else {
+                pause = isCatchingUp(cut) ? throttle.spend(cut.byteCount()) : Duration.ZERO;
                 sink.next(cut);
             }
         });
     }
 
-    /** Likewise, but first reads the next entries from disk if they are not in memory any more. */
+    /** Only a full window has to wait for an answer: a pause or a read goes on in the next round. */
+    private void wakeIfHeldUp() {
+        if (!isStaleCopy && cursor.isDue(leadership.view())) {
+            drain.wake();
+        }
+    }
+
+    /** Whether a majority has these entries already, so that no command waits for them. */
+    private static boolean isCatchingUp(Cut cut) {
+        return cut.request().verifiedIndex() < cut.request().commitIndex();
+    }
+
+    /** Like {@link #cuts}, but first pauses if it must, and reads entries from disk that are not in memory any more. */
     private Flux<Cut> due() {
-        return Flux.defer(() -> cursor.mustLoad(leadership.view())
-                ? leadership
-                        .log()
-                        .fromDisk(cursor.nextIndex(), parts.limits().windowBytes())
-                        .doOnNext(cursor::loaded)
-                        .thenMany(cuts())
-                : cuts());
+        if (!pause.isZero()) {
+            return Mono.delay(pause, parts.loop()).flatMapMany(waited -> {
+                pause = Duration.ZERO;
+                return due();
+            });
+        }
+        if (!cursor.mustLoad(leadership.view())) {
+            return cuts();
+        }
+        // Writes of the log wait for this read, so it is large only if small ones do not keep up.
+        RaftLimits limits = parts.limits();
+        int byteCount = (int) Math.min(limits.windowBytes(), Math.max(limits.batchBytes(), throttle.credit()));
+        return leadership
+                .log()
+                .fromDisk(cursor.nextIndex(), byteCount)
+                .doOnNext(cursor::loaded)
+                .thenMany(cuts());
     }
 
     private Mono<Event> append(Cut cut) {
@@ -255,9 +285,12 @@ final class ReplicationPipeline {
         return cursor.matchIndex() >= previousLastIndex;
     }
 
-    /** The last index of the snapshot offered to the peer, or a very high one if none is; on the loop only. */
+    /**
+     * The log must stay behind this index: for a peer that is offered a snapshot, or that would be further without the
+     * throttle. Else very high. On the loop only.
+     */
     long offeredIndex() {
-        return offer.lastIndex();
+        return Math.min(offer.lastIndex(), throttle.isLimiting() ? cursor.matchIndex() : Long.MAX_VALUE);
     }
 
     /** Answers on the loop. Empty if no answer came in time, whatever the reason: that costs time only. */

@@ -160,6 +160,7 @@ public final class Applier<C, R> {
                 && hasMore()
                 && log.hasInMemory(lastApplied + 1)
                 && parts.time().nanos() < deadline);
+        log.applied(byteCount);
         return new Slice(applied.lastId(), applied.timestamp(lastApplied), count, byteCount);
     }
 

@@ -13,6 +13,7 @@ import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.IoLane;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.StorageFailures;
+import io.github.reactiveraft.core.runtime.loop.Throttle;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -35,14 +36,17 @@ public final class SnapshotCatalog {
 
     private final NodeParts parts;
     private final SnapshotVerifier verifier;
+    private final Throttle throttle;
     private final AtomicInteger waitingCount = new AtomicInteger();
     private @Nullable SnapshotMeta newest;
     /** Whether a failure was logged since a snapshot was last opened; on the io lane only. */
     private boolean hasWarned;
 
-    public SnapshotCatalog(NodeParts parts, @Nullable SnapshotMeta newest) {
+    /** @param throttle for the pieces of all peers together */
+    public SnapshotCatalog(NodeParts parts, @Nullable SnapshotMeta newest, Throttle throttle) {
         this.parts = parts;
         this.newest = newest;
+        this.throttle = throttle;
         this.verifier =
                 new SnapshotVerifier(Math.max(1, parts.settings().members().size() - 1), this::readThrough);
     }
@@ -149,14 +153,20 @@ public final class SnapshotCatalog {
                 return Mono.just(new Refused(Refused.Reason.OVERLOADED, MAX_WAITING + " pieces are asked for"));
             }
             return parts.onIo(() -> {
-                try {
-                    return read(request);
-                } finally {
-                    // This runs even if the request was cancelled.
-                    waitingCount.decrementAndGet();
-                }
-            });
+                        try {
+                            return read(request);
+                        } finally {
+                            // This runs even if the request was cancelled.
+                            waitingCount.decrementAndGet();
+                        }
+                    })
+                    .flatMap(this::paced);
         });
+    }
+
+    private Mono<RaftResponse> paced(RaftResponse response) {
+        int byteCount = response instanceof SnapshotPiece piece ? piece.bytes().length() : 0;
+        return throttle.pauseAfter(byteCount).thenReturn(response);
     }
 
     private RaftResponse read(FetchSnapshot request) {

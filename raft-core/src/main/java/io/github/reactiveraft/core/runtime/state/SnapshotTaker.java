@@ -10,6 +10,7 @@ import io.github.reactiveraft.core.protocol.Event.SnapshotTaken;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.StorageFailures;
+import io.github.reactiveraft.core.runtime.loop.Throttle;
 import java.nio.ByteBuffer;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
@@ -33,6 +34,7 @@ public final class SnapshotTaker {
     private final Replica<?, ?> replica;
     private final LongFunction<Membership> memberships;
     private final LongSupplier lowestOffer;
+    private final Throttle throttle;
     private final Sinks.Many<Capture> captures = Sinks.many().unicast().onBackpressureBuffer();
     private long entryCount;
     private long byteCount;
@@ -41,13 +43,18 @@ public final class SnapshotTaker {
     private long failureCount;
     private String lastFailure = "";
 
-    /** @param lowestOffer the last index of the oldest snapshot that is offered to a peer, or a very high one */
+    /** @param lowestOffer the index behind which the log must stay for peers that catch up, or a very high one */
     public SnapshotTaker(
-            NodeParts parts, Replica<?, ?> replica, LongFunction<Membership> memberships, LongSupplier lowestOffer) {
+            NodeParts parts,
+            Replica<?, ?> replica,
+            LongFunction<Membership> memberships,
+            LongSupplier lowestOffer,
+            Throttle throttle) {
         this.parts = parts;
         this.replica = replica;
         this.memberships = memberships;
         this.lowestOffer = lowestOffer;
+        this.throttle = throttle;
     }
 
     /** These commands were applied last; none if a snapshot was restored. No other is applied before this returns. */
@@ -141,11 +148,13 @@ public final class SnapshotTaker {
 
     /** However large a chunk is, a write of the log waits for one slice only. */
     private Flux<Void> inSlices(ByteBuffer chunk, SnapshotWriter writer) {
-        return parts.runOnIo(() -> {
+        return parts.onIo(() -> {
                     int length = Math.min(chunk.remaining(), SLICE_BYTES);
                     writer.write(chunk.slice(chunk.position(), length));
                     chunk.position(chunk.position() + length);
+                    return length;
                 })
+                .flatMap(throttle::pauseAfter)
                 .repeat(chunk::hasRemaining);
     }
 

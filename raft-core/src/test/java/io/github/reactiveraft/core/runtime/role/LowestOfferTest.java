@@ -26,7 +26,7 @@ class LowestOfferTest {
 
     private final Bench bench = new Bench();
     private final LogCache tail = new LogCache(bench.parts(), 1024 * 1024);
-    private final SnapshotCatalog shelf = new SnapshotCatalog(bench.parts(), snapshot(10));
+    private final SnapshotCatalog shelf = new SnapshotCatalog(bench.parts(), snapshot(10), bench.throttle());
     private RaftView view = leaderBehind(10, 20);
     private final RoleFlows roles = roles();
     private final Disposable following = roles.events().subscribe();

@@ -36,7 +36,7 @@ class PipelineFixture {
     SnapshotCatalog shelf = shelfWith(null);
 
     SnapshotCatalog shelfWith(@Nullable SnapshotMeta newest) {
-        return new SnapshotCatalog(bench.parts(), newest);
+        return new SnapshotCatalog(bench.parts(), newest, bench.throttle());
     }
 
     void log(long first, long last) {

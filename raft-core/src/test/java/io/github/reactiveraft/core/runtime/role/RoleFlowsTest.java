@@ -277,7 +277,7 @@ class RoleFlowsTest {
                 changes,
                 changes,
                 tail,
-                new SnapshotCatalog(parts, null),
+                new SnapshotCatalog(parts, null, bench.throttle()),
                 disk);
     }
 

@@ -31,7 +31,8 @@ class ApplierFixture {
         NodeParts parts = bench.parts();
         Replica<Long, Long> replica = new Replica<>(machine);
         digests = new StateDigests<>(parts, replica, Codec.int64());
-        return new Applier<>(parts, tail, replica, new SnapshotCatalog(parts, null), digests, this::hear);
+        return new Applier<>(
+                parts, tail, replica, new SnapshotCatalog(parts, null, bench.throttle()), digests, this::hear);
     }
 
     private void hear(Applied<Long> applied, long index) {

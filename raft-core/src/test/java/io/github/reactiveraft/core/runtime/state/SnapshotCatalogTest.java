@@ -66,6 +66,20 @@ class SnapshotCatalogTest {
     }
 
     @Test
+    void piecesPauseWhileCommandsAreApplied() {
+        for (int i = 0; i < 100; i++) {
+            bench.appliedBytes++;
+            ask(0, 1024);
+            bench.io.runAll();
+        }
+        assertThat(answers).as("what a millisecond allows").hasSize(33);
+
+        bench.passMillis(4);
+        bench.io.runAll();
+        assertThat(answers).hasSize(100);
+    }
+
+    @Test
     void whatIsNotThereIsGone() {
         ask(image.length() + 1, 100);
         shelf.piece(new FetchSnapshot(new EntryId(7, 4), 0, 100)).subscribe(answers::add, failures::add);
@@ -129,7 +143,7 @@ class SnapshotCatalogTest {
 
     private SnapshotCatalog shelf() {
         bench.limits = RaftLimits.defaults().withBatch(100, 1024);
-        return new SnapshotCatalog(bench.parts(), snapshot(5));
+        return new SnapshotCatalog(bench.parts(), snapshot(5), bench.throttle());
     }
 
     private void ask(long offset, int maxBytes) {

@@ -97,6 +97,21 @@ class SnapshotTakerTest extends TakerFixture {
     }
 
     @Test
+    void slicesPauseWhileCommandsAreApplied() {
+        captured = () ->
+                Flux.range(0, 4).map(any -> ByteBuffer.allocate(256 * 1024)).doOnNext(chunk -> bench.appliedBytes++);
+
+        applies(1, 3);
+        for (int slices = 1; slices <= 4; slices++) {
+            assertThat(snapshots.calls("write 262144")).hasSize(slices);
+            bench.passMillis(8);
+            bench.io.runAll();
+        }
+
+        assertThat(taken).hasSize(1);
+    }
+
+    @Test
     void aNodeThatJoinsTakesNoneBeforeTheLogNamesMembers() {
         membersKnownFrom = 11;
 

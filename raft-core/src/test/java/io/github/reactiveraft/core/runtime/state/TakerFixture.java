@@ -44,7 +44,8 @@ class TakerFixture {
                 bench.parts(),
                 new Replica<>(new Captured()),
                 index -> index < membersKnownFrom ? Membership.NONE : Words.members(N1, N2, N3),
-                () -> lowestOffer);
+                () -> lowestOffer,
+                bench.throttle());
         taker.taken().subscribe(taken::add, failures::add);
         return taker;
     }

@@ -1,0 +1,73 @@
+package io.github.reactiveraft.core.runtime.role;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.EntryBatch;
+import io.github.reactiveraft.api.model.Proposal;
+import io.github.reactiveraft.core.runtime.Words;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A peer that lacks 20 entries of 256 KiB, and answers at once. */
+class ThrottledCatchUpTest extends PipelineFixture {
+    private static final int LAST = 21;
+
+    private int answeredCount;
+
+    @Test
+    void committedEntriesAreSentSlowlyAndTheLogIsKeptMeanwhile() {
+        ReplicationPipeline pipeline = behind(LAST);
+
+        run(40, 100);
+        assertThat(pipeline.matchIndex()).isBetween(8L, 13L);
+        assertThat(pipeline.offeredIndex()).isEqualTo(pipeline.matchIndex());
+
+        run(100, 100);
+        assertThat(pipeline.matchIndex()).isEqualTo(LAST);
+        run(1_000, 100);
+        assertThat(pipeline.offeredIndex()).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void entriesThatCommandsWaitForAreNotSlowed() {
+        ReplicationPipeline pipeline = behind(1);
+
+        run(1, 100);
+
+        assertThat(pipeline.matchIndex()).isEqualTo(LAST);
+    }
+
+    @Test
+    void leaderThatAppliesNothingSendsAtFullSpeed() {
+        ReplicationPipeline pipeline = behind(LAST);
+
+        run(1, 0);
+
+        assertThat(pipeline.matchIndex()).isEqualTo(LAST);
+    }
+
+    private ReplicationPipeline behind(long commitIndex) {
+        log(1, 1);
+        ReplicationPipeline pipeline = agreedAt(1, 1);
+        answeredCount = peer.calls().size();
+        for (int index = 2; index <= LAST; index++) {
+            tail.append(EntryBatch.encode(index, 7, 1_000, List.of(Proposal.command(Bytes.of(new byte[256 * 1024])))));
+        }
+        view = Words.view(Role.LEADER, Words.N1, LAST, commitIndex);
+        changed();
+        return pipeline;
+    }
+
+    private void run(int millis, int appliedBytesInEach) {
+        for (int i = 0; i < millis; i++) {
+            tail.applied(appliedBytesInEach);
+            bench.passMillis(1);
+            while (answeredCount < peer.calls().size()) {
+                peer.calls().get(answeredCount++).accept();
+            }
+        }
+        assertThat(failures).isEmpty();
+    }
+}
