@@ -4,6 +4,7 @@ import io.github.reactiveraft.benchmarks.process.ChildProcess;
 import io.github.reactiveraft.benchmarks.process.LinuxMetrics;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The resources used so far, or between two times; processor times in nanoseconds.
@@ -11,7 +12,7 @@ import java.util.List;
  * @param nanos the time of the reading, or the time between two
  * @param serverNanos processor time of the members
  * @param clientNanos processor time of the client
- * @param foreignNanos processor time of all other processes, without the kernel
+ * @param foreignNanos processor time of all processes outside the benchmark, without the kernel
  * @param writtenBytes bytes that the members wrote to disk
  * @param loopbackBytes bytes sent over the loopback interface
  * @param forceCount how often the members forced files to disk; negative if unknown
@@ -33,16 +34,18 @@ public record Reading(
         long server =
                 servers.stream().mapToLong(each -> each.cpuTime().toNanos()).sum();
         long clients = client.cpuTime().toNanos();
-        long own = ProcessHandle.current()
-                .info()
-                .totalCpuDuration()
-                .orElse(Duration.ZERO)
-                .toNanos();
+        // With the clusters that wait for their turn.
+        long own = Stream.concat(
+                        Stream.of(ProcessHandle.current()),
+                        ProcessHandle.current().descendants())
+                .mapToLong(each ->
+                        each.info().totalCpuDuration().orElse(Duration.ZERO).toNanos())
+                .sum();
         return new Reading(
                 nanos,
                 server,
                 clients,
-                busy - server - clients - own - LinuxMetrics.kernelNanos(),
+                busy - own - LinuxMetrics.kernelNanos(),
                 servers.stream().mapToLong(ChildProcess::writtenBytes).sum(),
                 LinuxMetrics.loopbackBytes(),
                 forceCount,
