@@ -38,6 +38,8 @@ public record SlowestHundredth(
     public record Activity(String name, double allPercent, double slowPercent) {}
 
     /**
+     * Finds the slowest commands, and what they waited for.
+     *
      * @param traces those of the client and of three members
      * @throws IllegalStateException if they have fewer than 100 commands
      */
