@@ -50,6 +50,11 @@ public final class MembershipSteps {
         return new Membership(now.voters(), all);
     }
 
+    /** From a joint membership back to its old voters, on the way to this target. */
+    public static Membership back(Membership joint, @Nullable Membership target) {
+        return new Membership(joint.outgoing(), NOBODY, joint.members(), target);
+    }
+
     /** The wanted voters, without those that vote with other data now: these must stop first. */
     private static SortedSet<NodeId> votersWithTheirData(Membership now, Membership target) {
         SortedSet<NodeId> voters = new TreeSet<>(target.voters());

@@ -175,7 +175,7 @@ final class MembershipProposer {
             wanted = withData(wanted, data);
         }
         Membership next = now.isJoint() && !now.voters().equals(wanted.voters())
-                ? new Membership(now.outgoing(), Collections.emptySortedSet(), now.members(), wanted)
+                ? MembershipSteps.back(now, wanted)
                 : now.towards(wanted);
         boolean isThere = now.equals(MembershipSteps.next(now.towards(wanted), node -> false));
         if (!isThere && !next.equals(now)) {

@@ -1,7 +1,11 @@
 package io.github.reactiveraft.core.runtime.role;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.core.protocol.Event;
+import io.github.reactiveraft.core.protocol.Event.MembershipProposed;
 import io.github.reactiveraft.core.protocol.Event.QuorumLost;
+import io.github.reactiveraft.core.protocol.MembershipSteps;
 import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.NodeParts;
@@ -9,12 +13,15 @@ import io.github.reactiveraft.core.runtime.loop.StallDetector;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import reactor.core.publisher.Mono;
+import reactor.core.publisher.Flux;
 
 /**
  * Check-quorum as a stream: reports a leader that got no answer from a majority for an election timeout. The core then
  * steps down (thesis §6.2), so that its clients look for the real leader. If this node itself stalled
  * ({@link StallDetector}), the peers get as much time again, a few times.
+ *
+ * <p>If only the new voters of a joint membership are missing, the leader first goes back to the old ones (ADR 0024).
+ * Nobody could be elected after it, and so nobody could cancel the change.
  */
 final class QuorumCheck {
 
@@ -24,6 +31,7 @@ final class QuorumCheck {
     private final SortedMap<NodeId, Long> heard = new TreeMap<>();
     private long excusedUntil;
     private int pardons;
+    private boolean hasGoneBack;
 
     QuorumCheck(NodeParts parts, Supplier<RaftView> views) {
         this.parts = parts;
@@ -37,17 +45,30 @@ final class QuorumCheck {
     }
 
     /** Watches one leadership; at its start, all members count as heard. */
-    Mono<QuorumLost> watch(RaftView view) {
-        return Mono.defer(() -> {
+    Flux<Event> watch(RaftView view) {
+        return Flux.defer(() -> {
             view.membership().voters().forEach(this::heard);
             excusedUntil = parts.time().nanos();
             return stalls.delay(parts.timing().electionTimeoutMin().dividedBy(2))
                     .repeat()
                     .doOnNext(stalled -> excuse(stalled, isReached()))
                     .filter(stalled -> !isReached() && parts.time().nanos() - excusedUntil >= 0)
-                    .next()
-                    .map(stalled -> new QuorumLost(view.epoch()));
+                    .map(stalled -> withoutMajority(view.epoch()))
+                    .takeUntil(QuorumLost.class::isInstance);
         });
+    }
+
+    /** The way back is tried once, because the core may refuse it. */
+    private Event withoutMajority(long epoch) {
+        Membership now = views.get().membership();
+        if (now.isJoint() && !hasGoneBack) {
+            Membership before = MembershipSteps.back(now, now.target());
+            if (new Quorum(before).isReached(this::isFresh)) {
+                hasGoneBack = true;
+                return new MembershipProposed(epoch, before);
+            }
+        }
+        return new QuorumLost(epoch);
     }
 
     private boolean isReached() {
@@ -69,6 +90,7 @@ final class QuorumCheck {
     private void excuse(boolean hasStalled, boolean isReached) {
         if (isReached) {
             pardons = 0;
+            hasGoneBack = false;
         } else if (hasStalled && pardons < StallDetector.PARDONS) {
             pardons++;
             excusedUntil =

@@ -10,6 +10,9 @@ import static io.github.reactiveraft.core.runtime.Words.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.core.protocol.Event;
+import io.github.reactiveraft.core.protocol.Event.MembershipProposed;
 import io.github.reactiveraft.core.protocol.Event.QuorumLost;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.protocol.ViewBuilder;
@@ -29,7 +32,7 @@ class QuorumCheckTest {
     private final Bench bench = new Bench();
     private RaftView view = leader(1);
     private final QuorumCheck watch = new QuorumCheck(bench.parts(), () -> view);
-    private final List<QuorumLost> lost = new ArrayList<>();
+    private final List<Event> lost = new ArrayList<>();
 
     @Test
     void silenceOfAllFromTheStartEndsTheLeadershipOnce() {
@@ -61,7 +64,7 @@ class QuorumCheckTest {
         watch.heard(N2);
 
         bench.passMillis(999);
-        List<QuorumLost> whileFresh = List.copyOf(lost);
+        List<Event> whileFresh = List.copyOf(lost);
         bench.passMillis(252);
 
         assertThat(whileFresh).isEmpty();
@@ -75,7 +78,7 @@ class QuorumCheckTest {
 
         bench.standStill(5_000);
         bench.passMillis(1_149);
-        List<QuorumLost> excused = List.copyOf(lost);
+        List<Event> excused = List.copyOf(lost);
         bench.passMillis(1);
 
         assertThat(excused).isEmpty();
@@ -108,6 +111,23 @@ class QuorumCheckTest {
         }
 
         assertThat(lost).isEmpty();
+        watching.dispose();
+    }
+
+    @Test
+    void withoutTheNewVotersItTriesTheWayBackOnce() {
+        Membership old = view.membership();
+        Membership target = Words.members(N1, N2);
+        Membership joint = new Membership(target.voters(), old.voters(), old.members(), target);
+        view = ViewBuilder.from(view).membership(joint).build();
+        Disposable watching = watch.watch(view).subscribe(lost::add);
+
+        for (int i = 0; i < 40; i++) {
+            bench.pass(HEARTBEAT);
+            watch.heard(N3);
+        }
+
+        assertThat(lost).containsExactly(new MembershipProposed(4, old.towards(target)), new QuorumLost(4));
         watching.dispose();
     }
 
