@@ -167,6 +167,39 @@ class MembersTest {
         add(2, 3);
     }
 
+    /** The new voters have no majority without it, so a leader that stepped down would have no successor. */
+    @Test
+    void changeIsCancelledThoughTheNewMemberDiesAsItGetsItsVote() {
+        add(1, 1);
+        ClusterNode<Long, String, Long> leader = cluster.leader();
+        change(leader, now(leader).withLearner("n4"));
+        cluster.pause(cluster.node(4));
+        StepVerifier.create(leader.members(Members.of(leader.id().value(), "n4"))
+                        .filter(step -> step.kind() == Kind.PROMOTED)
+                        .take(1))
+                .expectNextCount(1)
+                .verifyComplete();
+        cluster.advance(Duration.ofSeconds(5));
+
+        add(2, 3);
+        assertThat(change(leader, Members.of("n1", "n2", "n3"))).containsExactly("n4 was removed");
+    }
+
+    @Test
+    void changeIsReplacedByOneThatOnlyPrefersAnotherLeader() {
+        add(1, 1);
+        Members four = Members.of("n1", "n2", "n3", "n4");
+        cluster.slowLink(cluster.leader(), cluster.node(4), Duration.ofMillis(400));
+        RaftNode<Long, String, Long> node = cluster.leader().raft().orElseThrow();
+
+        StepVerifier.create(cluster.drive(node.members(four.ledBy("n2"))
+                        .concatMap(step -> step.kind() == Kind.ADDED ? node.members(four.ledBy("n3")) : Flux.empty())
+                        .then()))
+                .verifyErrorSatisfies(failure -> assertThat(failure)
+                        .isInstanceOf(RaftException.Unavailable.class)
+                        .hasMessageContaining("led by [n3]"));
+    }
+
     @Test
     void nextLeaderGoesOnWithTheChange() {
         add(1, 1);

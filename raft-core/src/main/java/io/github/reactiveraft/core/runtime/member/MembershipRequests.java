@@ -114,9 +114,11 @@ public final class MembershipRequests {
     }
 
     private static Iterable<MemberStep> steps(MembershipReport before, MembershipReport now, Members wanted) {
-        if (now.isDone() && !now.members().hasSameNames(wanted)) {
-            throw new RaftException.Unavailable(
-                    "Another change has replaced this one: the members are " + now.members());
+        Members members = now.members();
+        // Addresses do not count, because the leader changes them by itself.
+        if (now.isDone()
+                && !(members.hasSameNames(wanted) && members.preferred().equals(wanted.preferred()))) {
+            throw new RaftException.Unavailable("Another change has replaced this one: the members are " + members);
         }
         return now.since(before);
     }
