@@ -52,7 +52,7 @@ final class BackupCommand extends ClusterCommand {
                         path,
                         schedule.interval,
                         schedule.keepCount,
-                        failure -> tell("No backup this time: " + failure.getMessage()));
+                        failure -> report(failure, "No backup this time: " + failure.getMessage()));
         for (Backup backup : saved.toIterable()) {
             BackupLine.print(backup, this);
         }

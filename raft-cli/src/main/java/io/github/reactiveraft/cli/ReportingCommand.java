@@ -53,12 +53,16 @@ abstract class ReportingCommand implements Callable<Integer> {
     }
 
     private int failed(RuntimeException failure, int exitCode) {
-        String message = String.valueOf(failure.getMessage());
+        report(failure, String.valueOf(failure.getMessage()));
+        return exitCode;
+    }
+
+    /** Tells people, and with {@code --json} also programs. */
+    final void report(Throwable failure, String message) {
         if (isJsonWanted) {
             print(new Failure(failure.getClass().getSimpleName(), message), message);
         }
         tell(message);
-        return exitCode;
     }
 
     final void print(Object json, String text) {
