@@ -9,6 +9,7 @@ import io.github.reactiveraft.test.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -21,7 +22,7 @@ class SessionTest extends RecipesFixture {
 
     @Seeds(3)
     void aKilledHoldersLockPassesOnWithinItsTimeout() {
-        run(second.recipes.lock("other").acquire().then(after(Duration.ofMillis(300 * cluster.seed()))));
+        run(second.recipes.lock("other").acquire().then(after(Duration.ofMillis(300 * cluster.seed() % 1_009))));
         await(first.recipes.lock("x").acquire());
 
         first.threads.pause();
@@ -38,6 +39,29 @@ class SessionTest extends RecipesFixture {
         cluster.crash(cluster.leader());
 
         assertThat(timeOf(second.recipes.lock("x").acquire())).isBetween(TIMEOUT.minusMillis(200), PROMISED);
+    }
+
+    @Tag("sweep")
+    @Seeds(300)
+    void inTimeWhateverTheSeed() {
+        if (cluster.seed() % 2 == 0) {
+            aKilledHoldersLockPassesOnWithinItsTimeout();
+        } else {
+            alsoIfTheHolderRanInTheLeadersProcess();
+        }
+    }
+
+    /** A new leader cannot know how long ago the last renewal was, because its clock is another one. */
+    @Seeds(3)
+    void aLaterChangeOfTheLeaderAddsAtMostThreeQuartersOfTheTimeout() {
+        await(first.recipes.lock("x").acquire());
+        first.threads.pause();
+        cluster.advance(TIMEOUT.dividedBy(2));
+
+        cluster.crash(cluster.leader());
+        await(cluster.awaitLeader());
+
+        assertThat(timeOf(second.recipes.lock("x").acquire())).isLessThan(PROMISED.minus(TIMEOUT.dividedBy(4)));
     }
 
     /** Each start gives a node another wrong wall clock, so the log's time jumps. */
