@@ -90,6 +90,11 @@ class RestoredClusterTest {
     }
 
     private void start(String history, String name, String... members) {
+        start(history, settings(name, members), members);
+    }
+
+    private void start(String history, RaftSettings settings, String... members) {
+        String name = settings.node().value();
         RSocketRaftTransport transport = RSocketRaftTransport.listening(address(name));
         for (String peer : members) {
             transport = peer.equals(name) ? transport : transport.peer(peer, address(peer));
@@ -98,7 +103,7 @@ class RestoredClusterTest {
         ledgers.put(name, ledger);
         nodes.put(
                 name,
-                await(RaftServer.of(ledger, settings(name, members))
+                await(RaftServer.of(ledger, settings)
                         .transport(transport)
                         .storage(RaftStorage.in(root.resolve(history + name))
                                 .with(new StorageSettings(1 << 18))
@@ -188,6 +193,22 @@ class RestoredClusterTest {
         await(client.submit(-2L));
         assertThat(await(client.watch(token.index() + 1).next()).value()).isEqualTo(-2);
         assertThat(await(client.read("", ReadMode.local(token)))).isGreaterThanOrEqualTo(saved.size());
+    }
+
+    /** The deployment files start every node so, once the cluster is founded. */
+    @Test
+    void restoredMembersMayBeSetToJoin() {
+        startAll("old", "n1");
+        write(1);
+        Backup backup = await(Backups.save(node("n1").backup(), root.resolve("backup"), NONE));
+        stopAll();
+
+        restore(backup, "new", THREE);
+        for (String name : THREE) {
+            start("new", settings(name), THREE);
+        }
+
+        assertThat(entries("n3", write(2).index())).containsExactly(1L, 2L);
     }
 
     @Test

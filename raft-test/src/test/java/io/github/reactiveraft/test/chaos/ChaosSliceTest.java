@@ -31,6 +31,11 @@ class ChaosSliceTest {
         assertThat(enabled).containsExactly(Fault.values());
     }
 
+    @Test
+    void releasesMixSomewhere() {
+        assertThat(seeds().mapToObj(seed -> ChaosPlan.of(seed, DURATION))).anyMatch(ChaosPlan::mixesReleases);
+    }
+
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void nothingIsViolatedAndNothingInDoubt(long seed) {

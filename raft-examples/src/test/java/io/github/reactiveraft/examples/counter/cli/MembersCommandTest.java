@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.api.MemberStatus;
 import io.github.reactiveraft.api.MemberStep;
 import io.github.reactiveraft.api.MemberStep.Kind;
+import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.examples.counter.FakeNode;
@@ -56,6 +57,15 @@ class MembersCommandTest {
                         "n1  voter    leader     h1:7001",
                         "n3  learner  no answer  h3:7003",
                         "n1 leads, and nothing is wrong"));
+    }
+
+    @Test
+    void changeUnderWayIsShown() {
+        node.members(new MemberStatus(node.id(), "h1:7001", Optional.of(node.status())));
+        node.stepWith(Flux.never());
+        node.members(Members.of("n1", "n3").withLearner("n2")).subscribe();
+
+        assertThat(members().out()).contains("changing to n1, n3, learners n2: 0 % copied");
     }
 
     @Test

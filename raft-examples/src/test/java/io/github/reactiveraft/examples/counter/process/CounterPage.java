@@ -92,6 +92,11 @@ final class CounterPage implements AutoCloseable {
         return browser.findElement(By.id("members")).getText();
     }
 
+    /** The change of the members that is under way; empty if none is shown. */
+    String change() {
+        return browser.findElement(By.id("change-text")).getText();
+    }
+
     String diagnosis() {
         return browser.findElement(By.id("cluster-note")).getText();
     }

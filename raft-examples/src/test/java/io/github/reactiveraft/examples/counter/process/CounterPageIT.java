@@ -2,12 +2,20 @@ package io.github.reactiveraft.examples.counter.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.MemberStatus;
+import io.github.reactiveraft.api.MemberStep;
+import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.examples.counter.FakeNode;
+import io.github.reactiveraft.examples.counter.http.CounterDoor;
 import io.github.reactiveraft.examples.counter.process.CounterPage.Card;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import reactor.core.publisher.Sinks;
 
 /** The page of a demo that runs, in a real browser. */
 @Tag("process")
@@ -53,6 +61,26 @@ class CounterPageIT {
             page.screenshot(SCREENSHOTS.resolve("counter.png"));
             assertThat(page.errors()).isEmpty();
             assertThat(demo.process().errLines()).isEmpty();
+        }
+    }
+
+    @Test
+    void aChangeOfTheMembersIsShownWhileItLasts() throws IOException {
+        FakeNode node = new FakeNode();
+        Sinks.Empty<MemberStep> steps = Sinks.empty();
+        node.members(new MemberStatus(node.id(), "h1:7001", Optional.of(node.status())));
+        node.stepWith(steps.asMono().flux());
+        node.members(Members.of("n1", "n3")).subscribe();
+        CounterDoor.Open door = Objects.requireNonNull(
+                CounterDoor.listening("127.0.0.1", 0).open(node).block());
+        try (CounterPage page = CounterPage.open(door.address().getPort())) {
+            page.await("the change", shown -> shown.change().endsWith("changed to n1, n3: 0 % copied"));
+
+            steps.emitEmpty(Sinks.EmitFailureHandler.FAIL_FAST);
+
+            page.await("its end", shown -> shown.change().isEmpty());
+        } finally {
+            door.close().then(node.close()).block();
         }
     }
 }

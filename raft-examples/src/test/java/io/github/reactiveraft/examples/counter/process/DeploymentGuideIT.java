@@ -26,8 +26,8 @@ class DeploymentGuideIT {
     /** What the page says beside its commands. */
     private static final String CLAIMS = """
     curl -sS -X PUT 'http://127.0.0.1:8081/cluster/members?set=n1'
-    curl -fsS http://127.0.0.1:8081/metrics | grep -e ^raft_tls -e ^raft_denials
     raft snapshot --tls n2 --seeds 127.0.0.1:7001 || echo "no admin: $?"
+    curl -fsS http://127.0.0.1:8081/metrics | grep -e ^raft_tls -e ^raft_denials
     """;
 
     @Test
@@ -70,7 +70,9 @@ class DeploymentGuideIT {
                             "administrators only",
                             "no admin: 4")
                     .containsPattern("raft_tls_expiry\\{.*} [1-9]")
-                    .contains("raft_tls_reload_failed{", "raft_denials_total{");
+                    .containsPattern("raft_denials_total\\{.*forbidden.*} [1-9]")
+                    .containsPattern("raft_tls_plain_connections\\{.*} 0")
+                    .contains("raft_tls_reload_failed{");
         }
     }
 }
