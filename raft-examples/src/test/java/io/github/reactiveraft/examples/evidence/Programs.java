@@ -2,6 +2,7 @@ package io.github.reactiveraft.examples.evidence;
 
 import io.github.reactiveraft.benchmarks.process.ChildProcess;
 import io.github.reactiveraft.examples.process.CounterJar;
+import io.github.reactiveraft.examples.process.QuickStart;
 import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.net.URISyntaxException;
@@ -21,13 +22,16 @@ final class Programs {
 
     /** Starts one with the framework from a jar of the counter, perhaps of another release. */
     static ChildProcess start(Path directory, String jar, List<String> arguments) {
-        // These classes come first, then the one file with nearly all that they need, last what only tests have.
+        // The one file with nearly all that is needed comes first, then these classes, last what only tests have.
         String classPath =
-                String.join(File.pathSeparator, testClasses().toString(), jar, System.getProperty("java.class.path"));
+                String.join(File.pathSeparator, jar, testClasses().toString(), System.getProperty("java.class.path"));
         // The short runs of a build do without the optimizing compiler, and so do their processes.
         List<String> command =
                 new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.removeIf(option -> !option.startsWith("-XX:TieredStopAtLevel"));
+        if (!command.isEmpty() && jar.equals(CounterJar.PATH)) {
+            command.addAll(QuickStart.OPTIONS);
+        }
         command.addAll(List.of("-cp", classPath, EvidenceApp.class.getName()));
         command.addAll(arguments);
         return ChildProcess.start(directory, ChildProcess.java("256m", command));

@@ -11,14 +11,11 @@ public final class CounterJar {
     /** Where it is. */
     public static final String PATH = System.getProperty("counter.jar", "raft-examples/target/counter.jar");
 
-    /** These processes live for seconds, most of which they would spend on compiling what they hardly run. */
-    private static final List<String> QUICK_START = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
-
     private CounterJar() {}
 
     /** Runs it in a process with little memory; what it says is added to files in the directory. */
     public static ChildProcess start(Path directory, List<String> arguments) {
-        List<String> command = new ArrayList<>(QUICK_START);
+        List<String> command = new ArrayList<>(QuickStart.OPTIONS);
         command.addAll(List.of("-jar", PATH));
         command.addAll(arguments);
         return ChildProcess.start(directory, ChildProcess.java("256m", command));
