@@ -1,5 +1,6 @@
 package io.github.reactiveraft.examples.evidence;
 
+import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.examples.process.CounterJar;
 import java.nio.file.Files;
@@ -13,7 +14,7 @@ import picocli.CommandLine.Option;
         name = "upgrade",
         sortOptions = false,
         description =
-                "Upgrades two of three members from the first release, takes them back, and upgrades all, under load. A new command is refused until then, and no other one fails.")
+                "Upgrades two of three members from the first release, takes them back, and upgrades all, under load. A new command is refused until then, and no other one fails. Then the members change.")
 final class UpgradeCommand extends EvidenceCommand {
 
     private static final int CALLER_COUNT = 16;
@@ -72,6 +73,15 @@ final class UpgradeCommand extends EvidenceCommand {
         if (answer.get(0).count() != 1) {
             throw new IllegalStateException("A refused command was executed: " + answer);
         }
+        load.awaitMore();
+        change(Members.of("n1", "n2").withLearner("n3"), load);
+        change(Members.of("n1", "n2", "n3"), load);
+    }
+
+    /** The directories were made by the first release. */
+    private void change(Members wanted, RemoteLoad load) {
+        load.client().members(wanted).blockLast(MaintenanceRun.LIMIT);
+        tell("     members " + wanted);
         load.awaitMore();
     }
 
