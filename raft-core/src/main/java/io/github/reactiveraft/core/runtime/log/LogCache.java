@@ -28,6 +28,7 @@ public final class LogCache {
     private final int maxBytes;
     private final NavigableMap<Long, EntryBatch> batches = new TreeMap<>();
     private long byteCount;
+    private long appliedCount;
     private volatile long appliedBytes;
 
     public LogCache(NodeParts parts, int maxBytes) {
@@ -82,15 +83,21 @@ public final class LogCache {
         }
     }
 
-    /** The state machine has applied entries of this size. */
+    /** The state machine has applied so many entries, of this size together. */
     @SuppressWarnings("NonAtomicVolatileUpdate") // Only the loop writes.
-    public void applied(long bytes) {
+    public void applied(int count, long bytes) {
+        appliedCount += count;
         appliedBytes += bytes;
     }
 
     /** A new throttle for work that competes with this log; it may be used on either lane. */
     public Throttle throttle() {
         return new Throttle(parts, () -> appliedBytes);
+    }
+
+    /** A new throttle for a peer that catches up with this log. */
+    public CatchUpThrottle catchUpThrottle() {
+        return new CatchUpThrottle(parts, () -> appliedCount, () -> appliedBytes);
     }
 
     /** Whether an index is in memory; others must be read {@link #fromDisk}. */

@@ -69,12 +69,12 @@ public final class ReplicationCursor {
 
     /** The next request of the window; null if none is due, or if its entries must be loaded first. */
     @Nullable
-    Cut next(RaftView view) {
+    Cut next(RaftView view, int maxCount) {
         EntryBatch available = isDue(view) ? available(view) : null;
         if (available == null) {
             return null;
         }
-        int count = isProbing ? 1 : limits.batchEntryCount();
+        int count = isProbing ? 1 : Math.min(maxCount, limits.batchEntryCount());
         AppendEntries request = AppendRequests.cut(view, nextIndex, available, count, size.bytes());
         inFlightCount++;
         inFlightBytes += request.entries().byteCount();

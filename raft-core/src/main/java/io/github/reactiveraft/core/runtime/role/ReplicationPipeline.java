@@ -17,8 +17,8 @@ import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.AppendAnswered;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.log.CatchUpThrottle;
 import io.github.reactiveraft.core.runtime.loop.DrainLoop;
-import io.github.reactiveraft.core.runtime.loop.Throttle;
 import io.github.reactiveraft.core.runtime.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.peer.RequestSize;
 import io.github.reactiveraft.core.runtime.role.ReplicationCursor.Cut;
@@ -47,7 +47,7 @@ final class ReplicationPipeline {
     private final RequestSize size;
     private final ReplicationCursor cursor;
     private final SnapshotOffer offer;
-    private final Throttle throttle;
+    private final CatchUpThrottle throttle;
     private final DrainLoop drain = new DrainLoop();
     private long lastSent;
 
@@ -77,7 +77,7 @@ final class ReplicationPipeline {
         this.size = new RequestSize(limits.batchBytes(), limits.windowCount(), parts.timing(), parts.time());
         this.cursor = new ReplicationCursor(limits, size, leadership.log(), leadership.view());
         this.offer = new SnapshotOffer(leadership.snapshots());
-        this.throttle = leadership.log().throttle();
+        this.throttle = leadership.log().catchUpThrottle();
         this.lastSent = parts.time().nanos();
         this.latestLastIndex = leadership.view().log().lastIndex();
         this.previousLastIndex = latestLastIndex;
@@ -90,7 +90,7 @@ final class ReplicationPipeline {
         Flux<Event> heartbeats = Flux.merge(
                         heartbeatsDue(), readRounds(), commitNotices.asFlux().onBackpressureLatest())
                 .flatMap(due -> heartbeat(), HEARTBEATS_IN_FLIGHT);
-        Mono<Event> wakes = leadership.changes().doOnNext(view -> wake()).then(Mono.empty());
+        Flux<Event> wakes = leadership.changes().handle((view, nothing) -> wake());
         return Flux.merge(appends, heartbeats, wakes).doFinally(signal -> offer.end());
     }
 
@@ -122,12 +122,12 @@ final class ReplicationPipeline {
     /** The requests that can be sent now, built one by one as the window asks for them. */
     private Flux<Cut> cuts() {
         return Flux.generate(sink -> {
-            Cut cut = isStaleCopy || !pause.isZero() ? null : cursor.next(leadership.view());
+            Cut cut = isStaleCopy || !pause.isZero() ? null : cursor.next(leadership.view(), throttle.maxCount());
             if (cut == null) {
                 wakeIfHeldUp();
                 sink.complete();
             } else {
-                pause = isCatchingUp(cut) ? throttle.spend(cut.byteCount()) : Duration.ZERO;
+                pause = isCatchingUp(cut) ? throttle.spend(cut.request().entries()) : Duration.ZERO;
                 sink.next(cut);
             }
         });

@@ -160,7 +160,7 @@ public final class Applier<C, R> {
                 && hasMore()
                 && log.hasInMemory(lastApplied + 1)
                 && parts.time().nanos() < deadline);
-        log.applied(byteCount);
+        log.applied(count, byteCount);
         return new Slice(applied.lastId(), applied.timestamp(lastApplied), count, byteCount);
     }
 

@@ -22,12 +22,12 @@ abstract class CursorFixture {
     }
 
     final Cut next(ReplicationCursor cursor) {
-        return Objects.requireNonNull(cursor.next(view), "nothing to send");
+        return Objects.requireNonNull(cursor.next(view, Integer.MAX_VALUE), "nothing to send");
     }
 
     final List<Cut> drainCuts(ReplicationCursor cursor) {
         List<Cut> cuts = new ArrayList<>();
-        for (Cut cut = cursor.next(view); cut != null; cut = cursor.next(view)) {
+        for (Cut cut = cursor.next(view, Integer.MAX_VALUE); cut != null; cut = cursor.next(view, Integer.MAX_VALUE)) {
             cuts.add(cut);
         }
         return cuts;

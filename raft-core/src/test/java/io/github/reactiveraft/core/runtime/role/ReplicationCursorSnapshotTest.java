@@ -38,7 +38,7 @@ class ReplicationCursorSnapshotTest extends CursorFixture {
         reject(cursor, next(cursor), 9);
 
         assertThat(cursor.needsSnapshot(view)).isTrue();
-        assertThat(cursor.next(view)).isNull();
+        assertThat(cursor.next(view, Integer.MAX_VALUE)).isNull();
         assertThat(cursor.mustLoad(view)).isFalse();
     }
 
@@ -62,7 +62,7 @@ class ReplicationCursorSnapshotTest extends CursorFixture {
 
         cursor.installed(10, 10);
         Cut probe = next(cursor);
-        boolean isOne = cursor.next(view) == null;
+        boolean isOne = cursor.next(view, Integer.MAX_VALUE) == null;
         accept(cursor, probe);
 
         assertThat(cursor.needsSnapshot(view)).isFalse();
@@ -98,7 +98,9 @@ class ReplicationCursorSnapshotTest extends CursorFixture {
         cursor.installed(10, 10);
 
         assertThat(window).hasSize(4);
-        assertThat(cursor.next(view)).as("the window is still full").isNull();
+        assertThat(cursor.next(view, Integer.MAX_VALUE))
+                .as("the window is still full")
+                .isNull();
         assertThat(cursor.nextIndex()).isEqualTo(20);
     }
 
@@ -117,7 +119,7 @@ class ReplicationCursorSnapshotTest extends CursorFixture {
         cursor.resume();
 
         assertThat(cursor.needsSnapshot(view)).isTrue();
-        assertThat(cursor.next(view)).isNull();
+        assertThat(cursor.next(view, Integer.MAX_VALUE)).isNull();
     }
 
     @Test

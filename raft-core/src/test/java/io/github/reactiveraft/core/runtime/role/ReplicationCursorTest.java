@@ -32,7 +32,7 @@ class ReplicationCursorTest extends CursorFixture {
         Cut probe = next(cursor);
 
         assertThat(range(probe)).isEqualTo("20..20");
-        assertThat(cursor.next(view)).isNull();
+        assertThat(cursor.next(view, Integer.MAX_VALUE)).isNull();
     }
 
     @Test
@@ -50,7 +50,7 @@ class ReplicationCursorTest extends CursorFixture {
         ReplicationCursor cursor = agreed(leader(200), 5);
 
         int bytes = 0;
-        for (Cut cut = cursor.next(view); cut != null; cut = cursor.next(view)) {
+        for (Cut cut = cursor.next(view, Integer.MAX_VALUE); cut != null; cut = cursor.next(view, Integer.MAX_VALUE)) {
             bytes += cut.byteCount();
         }
 
@@ -65,13 +65,13 @@ class ReplicationCursorTest extends CursorFixture {
         accept(cursor, window.get(2));
 
         assertThat(range(next(cursor))).isEqualTo("10..10");
-        assertThat(cursor.next(view)).isNull();
+        assertThat(cursor.next(view, Integer.MAX_VALUE)).isNull();
     }
 
     @Test
     void requestIsCutFromTheLogOfThatMoment() {
         ReplicationCursor cursor = agreedAt(10, 20);
-        assertThat(cursor.next(view)).isNull();
+        assertThat(cursor.next(view, Integer.MAX_VALUE)).isNull();
 
         tail.append(entries(21, 24));
         view = leader(24);
@@ -86,7 +86,7 @@ class ReplicationCursorTest extends CursorFixture {
         reject(cursor, next(cursor), 9);
 
         assertThat(range(next(cursor))).isEqualTo("10..10");
-        assertThat(cursor.next(view)).isNull();
+        assertThat(cursor.next(view, Integer.MAX_VALUE)).isNull();
     }
 
     @Test
@@ -101,7 +101,9 @@ class ReplicationCursorTest extends CursorFixture {
 
         assertThat(range(probe)).isEqualTo("7..7");
         assertThat(cursor.nextIndex()).isEqualTo(7);
-        assertThat(cursor.next(view)).as("the probe is still under way").isNull();
+        assertThat(cursor.next(view, Integer.MAX_VALUE))
+                .as("the probe is still under way")
+                .isNull();
     }
 
     @Test
@@ -115,7 +117,7 @@ class ReplicationCursorTest extends CursorFixture {
         cursor.failed(window.get(3));
 
         assertThat(cursor.nextIndex()).isEqualTo(7);
-        assertThat(cursor.next(view)).isNull();
+        assertThat(cursor.next(view, Integer.MAX_VALUE)).isNull();
         accept(cursor, probe);
         assertThat(drain(cursor)).containsExactly("8..8", "9..9", "10..10", "11..11");
     }
@@ -146,7 +148,9 @@ class ReplicationCursorTest extends CursorFixture {
     @Test
     void heartbeatFindsOutThatAPeerLostWhatItHad() {
         ReplicationCursor cursor = agreedAt(3, 20);
-        assertThat(cursor.next(view)).as("nothing more to send").isNull();
+        assertThat(cursor.next(view, Integer.MAX_VALUE))
+                .as("nothing more to send")
+                .isNull();
 
         boolean isLost = cursor.heartbeatRejected(cursor.heartbeat(view), new AppendRejected(7, 9, 0, 10), view);
 
@@ -189,7 +193,9 @@ class ReplicationCursorTest extends CursorFixture {
 
         assertThat(isLost).isFalse();
         assertThat(range(probe)).isEqualTo("10..10");
-        assertThat(cursor.next(view)).as("the second probe is still under way").isNull();
+        assertThat(cursor.next(view, Integer.MAX_VALUE))
+                .as("the second probe is still under way")
+                .isNull();
     }
 
     @Test
@@ -214,12 +220,12 @@ class ReplicationCursorTest extends CursorFixture {
         accept(cursor, window.get(0));
 
         cursor.failed(window.get(1));
-        Cut paused = cursor.next(view);
+        Cut paused = cursor.next(view, Integer.MAX_VALUE);
         cursor.resume();
 
         assertThat(paused).isNull();
         assertThat(range(next(cursor))).isEqualTo("9..9");
-        assertThat(cursor.next(view)).isNull();
+        assertThat(cursor.next(view, Integer.MAX_VALUE)).isNull();
     }
 
     @Test
@@ -241,7 +247,7 @@ class ReplicationCursorTest extends CursorFixture {
         reject(far, next(far), 9);
 
         boolean mustLoad = far.mustLoad(view);
-        Cut before = far.next(view);
+        Cut before = far.next(view, Integer.MAX_VALUE);
         far.loaded(entries(10, 12));
 
         assertThat(mustLoad).isTrue();
@@ -272,7 +278,9 @@ class ReplicationCursorTest extends CursorFixture {
 
         AppendEntries heartbeat = cursor.heartbeat(view).request();
 
-        assertThat(cursor.next(view)).as("nothing more to send").isNull();
+        assertThat(cursor.next(view, Integer.MAX_VALUE))
+                .as("nothing more to send")
+                .isNull();
         assertThat(heartbeat.previous().index()).isEqualTo(20);
     }
 
@@ -285,7 +293,7 @@ class ReplicationCursorTest extends CursorFixture {
         accept(cursor, first);
 
         assertThat(range(first)).isEqualTo("1..1");
-        assertThat(cursor.next(view)).isNull();
+        assertThat(cursor.next(view, Integer.MAX_VALUE)).isNull();
         assertThat(cursor.heartbeat(view).request().previous().index()).isEqualTo(1);
     }
 
@@ -295,7 +303,7 @@ class ReplicationCursorTest extends CursorFixture {
         ReplicationCursor cursor = cursor(2);
         List<Cut> inFlight = new ArrayList<>();
         for (int step = 0; step < 20_000; step++) {
-            Cut cut = cursor.next(view);
+            Cut cut = cursor.next(view, Integer.MAX_VALUE);
             if (cut != null) {
                 inFlight.add(cut);
                 assertThat(inFlight.stream().filter(one -> one.generation() == cut.generation()))

@@ -7,12 +7,14 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.core.runtime.Words;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A peer that lacks 20 entries of 256 KiB, and answers at once. */
+/** A peer that lacks entries, mostly 20 of 256 KiB, and answers at once. */
 class ThrottledCatchUpTest extends PipelineFixture {
     private static final int LAST = 21;
+    private static final int MANY = 30_000;
 
     private int answeredCount;
 
@@ -20,13 +22,13 @@ class ThrottledCatchUpTest extends PipelineFixture {
     void committedEntriesAreSentSlowlyAndTheLogIsKeptMeanwhile() {
         ReplicationPipeline pipeline = behind(LAST);
 
-        run(40, 100);
+        run(40, 1);
         assertThat(pipeline.matchIndex()).isBetween(8L, 13L);
         assertThat(pipeline.offeredIndex()).isEqualTo(pipeline.matchIndex());
 
-        run(100, 100);
+        run(100, 1);
         assertThat(pipeline.matchIndex()).isEqualTo(LAST);
-        run(1_000, 100);
+        run(1_000, 1);
         assertThat(pipeline.offeredIndex()).isEqualTo(Long.MAX_VALUE);
     }
 
@@ -34,7 +36,7 @@ class ThrottledCatchUpTest extends PipelineFixture {
     void entriesThatCommandsWaitForAreNotSlowed() {
         ReplicationPipeline pipeline = behind(1);
 
-        run(1, 100);
+        run(1, 1);
 
         assertThat(pipeline.matchIndex()).isEqualTo(LAST);
     }
@@ -46,6 +48,40 @@ class ThrottledCatchUpTest extends PipelineFixture {
         run(1, 0);
 
         assertThat(pipeline.matchIndex()).isEqualTo(LAST);
+    }
+
+    /** By their bytes, all would be sent at once, and keep leader and peer busy for long. */
+    @Test
+    void smallEntriesAreSentSlowlyInSmallRequests() {
+        ReplicationPipeline pipeline = behindBySmallEntries();
+
+        run(100, 1);
+        int before = peer.appends().size();
+        long matchBefore = pipeline.matchIndex();
+        run(500, 1);
+
+        long sent = pipeline.matchIndex() - matchBefore;
+        assertThat(sent).isBetween(5_000L, 7_000L);
+        assertThat(sent / (peer.appends().size() - before)).isBetween(100L, 130L);
+    }
+
+    @Test
+    void smallEntriesAreSentFasterThanCommandsCome() {
+        ReplicationPipeline pipeline = behindBySmallEntries();
+
+        run(100, 100);
+
+        assertThat(pipeline.matchIndex()).as("after 10,000 commands").isGreaterThan(15_000);
+    }
+
+    private ReplicationPipeline behindBySmallEntries() {
+        log(1, 1);
+        ReplicationPipeline pipeline = agreedAt(1_000, 1);
+        answeredCount = peer.calls().size();
+        tail.append(EntryBatch.encode(2, 7, 1_000, Collections.nCopies(MANY - 1, Proposal.command(Bytes.empty()))));
+        view = Words.view(Role.LEADER, Words.N1, MANY, MANY);
+        changed();
+        return pipeline;
     }
 
     private ReplicationPipeline behind(long commitIndex) {
@@ -60,9 +96,9 @@ class ThrottledCatchUpTest extends PipelineFixture {
         return pipeline;
     }
 
-    private void run(int millis, int appliedBytesInEach) {
+    private void run(int millis, int commandsInEach) {
         for (int i = 0; i < millis; i++) {
-            tail.applied(appliedBytesInEach);
+            tail.applied(commandsInEach, 100L * commandsInEach);
             bench.passMillis(1);
             while (answeredCount < peer.calls().size()) {
                 peer.calls().get(answeredCount++).accept();
