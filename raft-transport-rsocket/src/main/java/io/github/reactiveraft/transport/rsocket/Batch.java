@@ -5,7 +5,6 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.transport.rsocket.ClientRequest.Operation;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +57,7 @@ final class Batch {
     /** Encodes items that are {@link #isBatchable batchable}. */
     static ByteBuf encode(List<ClientRequest> items) {
         int length = items.stream().mapToInt(Batch::encodedBytes).sum();
-        ByteBuf out = ByteBufAllocator.DEFAULT.buffer(length);
+        ByteBuf out = WireFormat.BUFFERS.buffer(length);
         for (ClientRequest item : items) {
             Ticket ticket = item.ticket();
             if (ticket == null) {
@@ -126,7 +125,7 @@ final class Batch {
 
     /** Encodes the outcomes, in the order of the items. */
     static ByteBuf encodeAnswers(Answer[] answers) {
-        ByteBuf out = ByteBufAllocator.DEFAULT.buffer();
+        ByteBuf out = WireFormat.BUFFERS.buffer();
         for (Answer answer : answers) {
             boolean isFirst = out.writerIndex() == 0;
             if (answer instanceof Answer.Done done

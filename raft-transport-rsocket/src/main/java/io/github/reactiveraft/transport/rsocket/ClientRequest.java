@@ -8,7 +8,6 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.Topics;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.rsocket.Payload;
@@ -155,7 +154,7 @@ record ClientRequest(
     /** Begins composite metadata in one buffer. RSocket's own encoder takes seven for a command. */
     private static ByteBuf route(String prefix, Operation operation) {
         int length = prefix.length() + operation.route().length();
-        ByteBuf metadata = ByteBufAllocator.DEFAULT.buffer();
+        ByteBuf metadata = WireFormat.BUFFERS.buffer();
         metadata.writeByte(WELL_KNOWN | WellKnownMimeType.MESSAGE_RSOCKET_ROUTING.getIdentifier())
                 .writeMedium(1 + length)
                 .writeByte(length);

@@ -40,6 +40,7 @@ record Connector(
                         .runOn(loops.resources())
                         .resolver(names)
                         .remoteAddress(endpoint::address)
+                        .option(ChannelOption.ALLOCATOR, WireFormat.BUFFERS)
                         .option(ChannelOption.TCP_NODELAY, true))
                 .doOnChannelInit((observer, channel, remote) -> channels.add(channel));
         FrameClientTransport transport =

@@ -1,7 +1,6 @@
 package io.github.reactiveraft.transport.rsocket;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import io.rsocket.frame.CancelFrameCodec;
 import io.rsocket.frame.FrameHeaderCodec;
 import java.util.ArrayDeque;
@@ -118,7 +117,7 @@ final class FrameQueue {
             return 0;
         }
         long bytes = release(stream.frames);
-        ByteBuf frame = CancelFrameCodec.encode(ByteBufAllocator.DEFAULT, id);
+        ByteBuf frame = CancelFrameCodec.encode(WireFormat.BUFFERS, id);
         add(frame);
         return bytes - frame.readableBytes();
     }

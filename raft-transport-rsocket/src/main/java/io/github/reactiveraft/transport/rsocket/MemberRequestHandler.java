@@ -14,7 +14,6 @@ import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.RequestHandler;
 import io.github.reactiveraft.transport.rsocket.RaftFrames.Received;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import io.rsocket.frame.FrameHeaderCodec;
@@ -83,7 +82,7 @@ final class MemberRequestHandler implements RSocket {
 
     private void refuse(int stream) {
         ByteBuf answer =
-                ResponseCodec.encode(ByteBufAllocator.DEFAULT, local.self(), outOfMemory(Forwarded.Outcome.OVERLOADED));
+                ResponseCodec.encode(WireFormat.BUFFERS, local.self(), outOfMemory(Forwarded.Outcome.OVERLOADED));
         connection.sendFrame(
                 stream,
                 PayloadFrameCodec.encodeNextCompleteReleasingPayload(
@@ -109,7 +108,7 @@ final class MemberRequestHandler implements RSocket {
     public Mono<Payload> requestResponse(Payload payload) {
         return answer(payload)
                 .map(response ->
-                        ByteBufPayload.create(ResponseCodec.encode(ByteBufAllocator.DEFAULT, local.self(), response)));
+                        ByteBufPayload.create(ResponseCodec.encode(WireFormat.BUFFERS, local.self(), response)));
     }
 
     private Mono<RaftResponse> answer(Payload payload) {

@@ -7,7 +7,6 @@ import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.PeerException;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftPeer;
-import io.netty.buffer.ByteBufAllocator;
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import io.rsocket.util.ByteBufPayload;
@@ -76,7 +75,7 @@ final class RSocketPeer implements RaftPeer {
     /** Encodes the request for each subscription, because RSocket releases a payload however the call ends. */
     private Mono<Payload> send(RSocket socket, RaftRequest request, ContextView context) {
         return socket.requestResponse(ByteBufPayload.create(
-                RequestCodec.encode(ByteBufAllocator.DEFAULT, header, request), TraceMetadata.encode(context)));
+                RequestCodec.encode(WireFormat.BUFFERS, header, request), TraceMetadata.encode(context)));
     }
 
     private PeerReply receive(PeerLink.Open open, Payload payload) {

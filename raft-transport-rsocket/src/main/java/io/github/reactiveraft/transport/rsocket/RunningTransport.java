@@ -90,6 +90,7 @@ final class RunningTransport {
                         .host(settings.listen().host())
                         .port(settings.listen().port())
                         .option(ChannelOption.SO_REUSEADDR, true)
+                        .childOption(ChannelOption.ALLOCATOR, WireFormat.BUFFERS)
                         .childOption(ChannelOption.TCP_NODELAY, true))
                 .doOnChannelInit((observer, channel, remote) -> {
                     channels.add(channel);

@@ -7,6 +7,8 @@ import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Incarnation;
 import io.github.reactiveraft.api.spi.LocalNode;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.PooledByteBufAllocator;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,11 @@ import org.jspecify.annotations.Nullable;
  * at least say so.
  */
 final class WireFormat {
+
+    /**
+     * Netty's default allocator pools no large buffers if the heap is small: it would fill new memory for each batch.
+     */
+    static final ByteBufAllocator BUFFERS = PooledByteBufAllocator.DEFAULT;
 
     static final int MAGIC = 0x52;
     static final int VERSION = 1;
