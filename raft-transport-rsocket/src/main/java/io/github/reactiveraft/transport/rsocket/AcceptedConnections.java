@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.EventLoop;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,6 +22,7 @@ final class AcceptedConnections {
 
     private final int maxCount;
     private final Map<Channel, Activity> open = new ConcurrentHashMap<>();
+    private final Map<EventLoop, DeferredReads.Backlog> backlogs = new ConcurrentHashMap<>();
     private final AtomicBoolean isFull = new AtomicBoolean();
 
     AcceptedConnections(int maxCount) {
@@ -47,7 +49,8 @@ final class AcceptedConnections {
     void add(Channel channel) {
         Activity activity = new Activity();
         activity.touch(channel);
-        channel.pipeline().addFirst(activity);
+        DeferredReads.Backlog backlog = backlogs.computeIfAbsent(channel.eventLoop(), DeferredReads.Backlog::new);
+        channel.pipeline().addFirst(new DeferredReads(backlog, () -> activity.isMember), activity);
         open.put(channel, activity);
         channel.closeFuture().addListener(closed -> open.remove(channel));
         int excess = open.size() - maxCount;
@@ -58,7 +61,7 @@ final class AcceptedConnections {
         }
     }
 
-    /** Marks a connection that must not be closed for others. */
+    /** Marks a connection that must not be closed for others, nor wait behind them. */
     void markMember(Channel channel) {
         Activity activity = open.get(channel);
         if (activity != null) {

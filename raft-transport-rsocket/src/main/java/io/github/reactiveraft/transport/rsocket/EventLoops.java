@@ -6,7 +6,6 @@ import io.netty.channel.EventLoopGroup;
 import java.time.Duration;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
-import reactor.core.scheduler.Schedulers;
 import reactor.netty.resources.LoopResources;
 import reactor.netty.tcp.TcpResources;
 
@@ -33,7 +32,7 @@ final class EventLoops {
     private EventLoops(LoopResources resources, EventLoop first, Mono<Void> disposeLater) {
         this.resources = resources;
         this.first = first;
-        this.scheduler = new MonotonicScheduler(Schedulers.fromExecutorService(first));
+        this.scheduler = new EventLoopScheduler(first);
         this.disposeLater = disposeLater;
     }
 

@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.spi.RaftPeer;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -102,7 +103,7 @@ class AcceptedConnectionsTest {
         channels.forEach(accepted::add);
         accepted.markMember(channels.get(0));
         channels.get(1).advanceTimeBy(1, TimeUnit.SECONDS);
-        channels.get(1).writeInbound("something");
+        channels.get(1).writeInbound(Unpooled.wrappedBuffer(new byte[1]));
         EmbeddedChannel listener = new EmbeddedChannel(accepted.acceptFailureHandler());
 
         listener.pipeline().fireExceptionCaught(new IOException("Too many open files"));

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
+import io.rsocket.Payload;
 import io.rsocket.frame.FrameHeaderCodec;
 import io.rsocket.frame.FrameType;
 import io.rsocket.frame.KeepAliveFrameCodec;
+import io.rsocket.frame.RequestResponseFrameCodec;
 import io.rsocket.frame.SetupFrameCodec;
 import io.rsocket.util.EmptyPayload;
 import java.io.DataInputStream;
@@ -15,7 +17,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 
-/** A client that sends a setup frame, keep-alives when told to, and nothing else. */
+/** A client that sends a setup frame, and other frames only when told to. */
 final class SilentClient {
 
     static final int NEVER = Integer.MAX_VALUE;
@@ -51,6 +53,13 @@ final class SilentClient {
             answer = receive(socket);
             assertThat(FrameHeaderCodec.frameType(answer)).isEqualTo(FrameType.KEEPALIVE);
         } while (KeepAliveFrameCodec.respondFlag(answer));
+    }
+
+    /** Sends a connection's first request, and does not wait for its answer. */
+    static void ask(Socket socket, ClientRequest request) throws IOException {
+        Payload payload = request.payload(ClientRequest.prefix(
+                Peers.node("n1").cluster(), Peers.node("n1").group()));
+        send(socket, RequestResponseFrameCodec.encodeReleasingPayload(ALLOCATOR, 1, payload));
     }
 
     private static ByteBuf receive(Socket socket) throws IOException {
