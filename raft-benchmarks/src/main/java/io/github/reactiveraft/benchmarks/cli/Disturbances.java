@@ -18,8 +18,11 @@ final class Disturbances {
 
     static final String TITLE = "Latency at %,d commands of 256 B in a second, and its ratio to calm";
     static final String CERTIFICATE = "certificate";
-    /** In the order in which they run. The learner stays, so it is the last one without TLS. */
-    static final String ALL = "catch-up,snapshot-taken,snapshot-sent,metrics,learner," + CERTIFICATE;
+    /**
+     * In the order in which they run. The first one also measures how code for a lost member is compiled, so it is
+     * repeated. The learner stays, so it is the last one without TLS.
+     */
+    static final String ALL = "catch-up,catch-up-again,snapshot-taken,snapshot-sent,metrics,learner," + CERTIFICATE;
 
     /** The entries that a suspended follower misses; many more than a log keeps before a snapshot. */
     private static final long MISSED = 50_000;
@@ -72,7 +75,7 @@ final class Disturbances {
         int leader = cluster.leader();
         results.accept(
                 switch (name) {
-                    case "catch-up" -> catchUp(name, leader);
+                    case "catch-up", "catch-up-again" -> catchUp(name, leader);
                     case "snapshot-taken" -> snapshotTaken(name, leader, mib * MIB);
                     case "snapshot-sent" -> snapshotSent(name, leader, mib * MIB);
                     case "metrics" -> metrics(name);

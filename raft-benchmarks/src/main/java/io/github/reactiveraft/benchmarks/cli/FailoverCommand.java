@@ -66,6 +66,12 @@ final class FailoverCommand implements Callable<Integer> {
     private boolean isUnreachable;
 
     @Option(
+            names = "--resume",
+            description =
+                    "With --unreachable: let that process go on instead of restarting it, so that all code stays compiled.")
+    private boolean isResumed;
+
+    @Option(
             names = "--system",
             split = ",",
             defaultValue = "ours",
@@ -83,6 +89,8 @@ final class FailoverCommand implements Callable<Integer> {
                 spec,
                 trialCount > 0 && electionTimeout >= 0 && warmUp >= 0,
                 "--trials takes 1 and more, --election-timeout and --warmup take 0 and more");
+        Output.require(
+                spec, isUnreachable || !isResumed, "--resume needs --unreachable: a killed process cannot go on");
         Progress progress = new Progress(spec.commandLine().getErr());
         boolean isAllMeasured = true;
         for (String system : systems) {
@@ -130,10 +138,14 @@ final class FailoverCommand implements Callable<Integer> {
             cluster.kill(leader);
         }
         long doneAt = cluster.doneAt(System.nanoTime(), PATIENCE);
-        if (isUnreachable) {
-            cluster.kill(leader);
+        if (isResumed) {
+            cluster.resume(leader);
+        } else {
+            if (isUnreachable) {
+                cluster.kill(leader);
+            }
+            cluster.restart(leader);
         }
-        cluster.restart(leader);
         return (doneAt - goneAt) / MILLI;
     }
 }

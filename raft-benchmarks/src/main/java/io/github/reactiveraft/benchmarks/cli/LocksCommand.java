@@ -123,18 +123,18 @@ final class LocksCommand implements Callable<Integer> {
     }
 
     private List<LockSample> measure(String system) {
-        LockLoad light = new LockLoad(contenderCount, 1, Math.max(contenderCount, lockCount / 10), HOLD);
         List<Series> all = List.of(
                 new Series("uncontended", new LockLoad(clientCount, lockCount, lockCount, Duration.ZERO)),
                 new Series("contended", new LockLoad(clientCount, clientCount / contenderCount, lockCount, HOLD)),
-                new Series("single", light));
+                new Series("single", new LockLoad(contenderCount, 1, Math.max(contenderCount, lockCount / 10), HOLD)));
         Progress progress = new Progress(spec.commandLine().getErr());
         progress.now(system + ": connecting " + clientCount + " clients");
         try (Cluster cluster = Cluster.startForLocks(options.spec(system, true, clientCount, Duration.ZERO))) {
             progress.now(system + ": warming up");
-            // All clients at once, on code that is not compiled yet, can stall a small machine until sessions are lost.
-            repeat(warmUp / 2, () -> cluster.locks(light, PATIENCE));
-            repeat(warmUp - warmUp / 2, () -> all.forEach(series -> cluster.locks(series.load, PATIENCE)));
+            long begunAt = System.nanoTime();
+            while (System.nanoTime() - begunAt < TimeUnit.SECONDS.toNanos(warmUp)) {
+                all.forEach(series -> cluster.locks(series.load, PATIENCE));
+            }
             for (int round = 1; round <= roundCount; round++) {
                 for (Series series : all) {
                     progress.now("%s: round %d of %d, %s".formatted(system, round, roundCount, series.name));
@@ -145,13 +145,6 @@ final class LocksCommand implements Callable<Integer> {
             progress.clear();
         }
         return all.stream().map(series -> series.sample(system)).toList();
-    }
-
-    private static void repeat(int seconds, Runnable round) {
-        long begunAt = System.nanoTime();
-        while (System.nanoTime() - begunAt < TimeUnit.SECONDS.toNanos(seconds)) {
-            round.run();
-        }
     }
 
     /** The rounds of one load. */
