@@ -53,14 +53,12 @@ class EventLoopSchedulerTest {
 
     @Test
     void failedTaskDoesNotStopTheNext() {
-        try (Quiet unused = Quiet.about(YieldingExecutor.class)) {
-            runAndEnd(() -> {
-                scheduler.schedule(() -> {
-                    throw new IllegalStateException("planted");
-                });
-                scheduler.schedule(() -> done.add("next"));
+        runAndEnd(() -> {
+            scheduler.schedule(() -> {
+                throw new IllegalStateException("planted");
             });
-        }
+            scheduler.schedule(() -> done.add("next"));
+        });
 
         assertThat(done).containsExactly("next");
     }
