@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.transport.rsocket.ClientRequest.Operation;
-import io.netty.util.concurrent.Ticker;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
@@ -90,9 +89,7 @@ class BusyLoopTest {
         Sinks.Empty<Void> held = Sinks.empty();
         lane.schedule(() -> {
             held.tryEmitEmpty();
-            while (!isOver.get()) {
-                Thread.onSpinWait();
-            }
+            Busy.until(isOver::get);
         });
         held.asMono().block(Peers.SOON);
         return isOver;
@@ -103,10 +100,7 @@ class BusyLoopTest {
         if (doneCount.get() == 0) {
             Mono.delay(WORK, lane).subscribe(due -> doneBeforeTimer.tryEmitValue(doneCount.get()));
         }
-        long begunAt = Ticker.systemTicker().nanoTime();
-        while (Ticker.systemTicker().nanoTime() - begunAt < WORK.toNanos()) {
-            Thread.onSpinWait();
-        }
+        Busy.during(WORK);
         if (doneCount.incrementAndGet() == WORK_COUNT) {
             allDone.tryEmitEmpty();
         }

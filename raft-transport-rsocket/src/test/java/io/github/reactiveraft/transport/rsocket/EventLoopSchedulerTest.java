@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.util.concurrent.DefaultEventExecutor;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Ticker;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
@@ -68,10 +69,7 @@ class EventLoopSchedulerTest {
     void tasksThatHaveYieldedRunWhenTheLoopEnds() {
         loop.execute(() -> {
             scheduler.schedule(() -> {
-                long begunAt = scheduler.now(TimeUnit.MILLISECONDS);
-                while (scheduler.now(TimeUnit.MILLISECONDS) - begunAt < 5) {
-                    Thread.onSpinWait();
-                }
+                Busy.during(Duration.ofMillis(5));
                 loop.execute(() -> {
                     var unused = loop.shutdownGracefully(0, 1, TimeUnit.MINUTES);
                 });
@@ -79,8 +77,7 @@ class EventLoopSchedulerTest {
             scheduler.schedule(() -> done.add("waiting"));
         });
 
-        loop.terminationFuture().syncUninterruptibly();
-
+        assertThat(loop.terminationFuture()).succeedsWithin(Peers.SOON);
         assertThat(done).containsExactly("waiting");
     }
 
