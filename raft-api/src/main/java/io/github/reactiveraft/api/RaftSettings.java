@@ -35,8 +35,9 @@ import org.jspecify.annotations.Nullable;
  * @param readmitsEmptyMembers whether a member that comes back without its data is replaced as itself, see
  *     {@link Spec#readmitEmptyMembers}
  * @param backgroundBytesPerSecond how fast snapshots are written and sent, and members catch up, while commands come
- *     in; twice the commands' own bytes are added. From 8 MiB, default 32 MiB, {@link Long#MAX_VALUE} for no limit.
- *     Raise it if that work takes too long, lower it if it delays commands
+ *     in; twice the commands' own bytes are added. For a member that catches up, each entry counts 3 KiB more. From 8
+ *     MiB, default 32 MiB, {@link Long#MAX_VALUE} for no limit. Raise it if that work takes too long, lower it if it
+ *     delays commands
  */
 public record RaftSettings(
         String cluster,
