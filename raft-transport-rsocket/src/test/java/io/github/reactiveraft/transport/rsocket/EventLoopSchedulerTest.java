@@ -3,7 +3,8 @@ package io.github.reactiveraft.transport.rsocket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.netty.util.concurrent.DefaultEventExecutor;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Ticker;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import reactor.core.scheduler.Scheduler;
 
 class EventLoopSchedulerTest {
 
-    private final EventExecutor loop = new DefaultEventExecutor();
+    private final EventExecutor loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory()).next();
     private final Scheduler scheduler = new EventLoopScheduler(loop);
     private final List<String> done = new CopyOnWriteArrayList<>();
 
