@@ -66,12 +66,13 @@ class ThrottledCatchUpTest extends PipelineFixture {
     }
 
     @Test
-    void smallEntriesAreSentFasterThanCommandsCome() {
+    void smallEntriesAreSentTwiceAsFastAsCommandsCome() {
         ReplicationPipeline pipeline = behindBySmallEntries();
 
         run(100, 100);
 
-        assertThat(pipeline.matchIndex()).as("after 10,000 commands").isGreaterThan(15_000);
+        // Twice the 10,000 commands, less what the last pause still holds back.
+        assertThat(pipeline.matchIndex()).isGreaterThan(19_000);
     }
 
     private ReplicationPipeline behindBySmallEntries() {
