@@ -33,7 +33,7 @@ final class BearerToken {
     }
 
     static Payload setup(String token) {
-        ByteBufAllocator allocator = ByteBufAllocator.DEFAULT;
+        ByteBufAllocator allocator = WireFormat.BUFFERS;
         ByteBuf bearer =
                 AuthMetadataCodec.encodeBearerMetadata(allocator, checked(token).toCharArray());
         CompositeByteBuf metadata = allocator.compositeBuffer();
