@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 /**
  * Lets what a client has sent wait for its turn. Netty handles all sockets that have data before it runs a timer. If a
  * thousand clients come at once, with TLS handshakes or to code that is not compiled yet, that takes seconds without a
- * heartbeat. Members never wait. On the connection's event loop only.
+ * heartbeat. Members wait only until they are known as such. On the connection's event loop only.
  */
 final class DeferredReads extends ChannelInboundHandlerAdapter {
 

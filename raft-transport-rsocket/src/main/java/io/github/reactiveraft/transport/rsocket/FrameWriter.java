@@ -6,7 +6,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -131,23 +130,7 @@ final class FrameWriter {
             missed = wip.addAndGet(-missed);
         } while (missed != 0 && writtenBytes < turnEnd);
         if (missed != 0) {
-            scheduleDrain();
-        }
-    }
-
-    /** Uses a timer: a plain task would run before anything is read, and before timers that are due. */
-    private void scheduleDrain() {
-        try {
-            var unused = channel.eventLoop()
-                    .schedule(drain, 0, TimeUnit.NANOSECONDS)
-                    .addListener(turn -> {
-                        // The event loop ends.
-                        if (turn.isCancelled()) {
-                            drainClosed();
-                        }
-                    });
-        } catch (RejectedExecutionException loopIsGone) {
-            drainClosed();
+            YieldingExecutor.yieldThen(channel.eventLoop(), drain, this::drainClosed);
         }
     }
 

@@ -44,7 +44,7 @@ final class YieldingExecutor implements Executor {
         }
         tasks.add(task);
         if (pending.getAndIncrement() == 0) {
-            goOn(beginTurn, false);
+            submit(beginTurn);
         }
     }
 
@@ -62,25 +62,43 @@ final class YieldingExecutor implements Executor {
             runNext();
             isOver = loop.ticker().nanoTime() - turnEnd >= 0;
         } while (++done < count && !isOver);
-        if (pending.addAndGet(-done) > 0) {
-            goOn(isOver ? beginTurn : drain, isOver);
+        if (pending.addAndGet(-done) == 0) {
+            return;
+        }
+        if (isOver) {
+            yieldThen(loop, beginTurn, this::runRest);
+        } else {
+            submit(drain);
         }
     }
 
-    /** Yields with a timer: a plain task would run before anything is read, and before timers that are due. */
-    private void goOn(Runnable next, boolean shouldYield) {
+    private void submit(Runnable next) {
         try {
-            if (shouldYield && !loop.isShuttingDown()) {
-                var unused = loop.schedule(next, 0, TimeUnit.NANOSECONDS).addListener(turn -> {
-                    if (turn.isCancelled()) {
-                        runRest();
-                    }
-                });
-            } else {
-                loop.execute(next);
-            }
+            loop.execute(next);
         } catch (RejectedExecutionException loopIsGone) {
             runRest();
+        }
+    }
+
+    /**
+     * Runs a task after the loop's due timers and ready sockets, which a plain task would overtake.
+     *
+     * @param ifEnded runs instead if the loop ends first
+     */
+    static void yieldThen(EventExecutor loop, Runnable task, Runnable ifEnded) {
+        try {
+            if (loop.isShuttingDown()) {
+                // A timer might neither run nor be cancelled any more.
+                loop.execute(task);
+            } else {
+                var unused = loop.schedule(task, 0, TimeUnit.NANOSECONDS).addListener(turn -> {
+                    if (turn.isCancelled()) {
+                        ifEnded.run();
+                    }
+                });
+            }
+        } catch (RejectedExecutionException loopIsGone) {
+            ifEnded.run();
         }
     }
 
