@@ -33,6 +33,11 @@ final class FrameDecoder extends LengthFieldBasedFrameDecoder {
 
     @Override
     protected @Nullable Object decode(ChannelHandlerContext context, ByteBuf in) throws Exception {
+        if (!context.channel().isOpen()) {
+            // Nobody could be answered, and a setup frame that comes this late would never be released.
+            in.skipBytes(in.readableBytes());
+            return null;
+        }
         if (bytesToSkip > 0) {
             int now = Math.min(bytesToSkip, in.readableBytes());
             in.skipBytes(now);

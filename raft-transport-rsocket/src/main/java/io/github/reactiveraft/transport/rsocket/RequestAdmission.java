@@ -109,7 +109,7 @@ final class RequestAdmission {
             return Verdict.ADMITTED;
         }
         if (isClosed) {
-            // Frames that were received before are still decoded.
+            // Memory that is taken now would never be released.
             return Verdict.SKIPPED;
         }
         boolean hasMore = PartialPayloads.hasMore(head);

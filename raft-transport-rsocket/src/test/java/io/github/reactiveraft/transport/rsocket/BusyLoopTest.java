@@ -83,6 +83,26 @@ class BusyLoopTest {
         assertTimerWasNotLast();
     }
 
+    /** Their frames get their turn when the connection is closed already. {@link LeakCheck} fails if one is lost. */
+    @Test
+    void clientsThatLeaveBeforeTheirTurnCostNoMemory() throws IOException {
+        peers.start(server, Peers.node("n1"), new ScriptedGateway(7));
+
+        AtomicBoolean areGone = holdLane();
+        try {
+            SilentClient.connect(server, SilentClient.NEVER).close();
+            try (Socket asking = SilentClient.connect(server, SilentClient.NEVER)) {
+                SilentClient.ask(asking, ClientRequest.of(Operation.READ, Bytes.empty()));
+            }
+        } finally {
+            areGone.set(true);
+        }
+
+        try (Socket later = SilentClient.connect(server, SilentClient.NEVER)) {
+            SilentClient.keepAlive(later);
+        }
+    }
+
     /** Keeps the lane busy until the result is set. */
     private AtomicBoolean holdLane() {
         AtomicBoolean isOver = new AtomicBoolean();
