@@ -46,7 +46,7 @@ record Connector(
         FrameClientTransport transport =
                 new FrameClientTransport(tcp, names::tryNextAddress, loops.scheduler(), payloadBytes);
         return dialer == null
-                ? rsocket(metadataMimeType).connect(transport)
+                ? transport.connect(rsocket(metadataMimeType))
                 : Mono.defer(() -> dialer.connect(endpoint, rsocket(metadataMimeType), transport));
     }
 

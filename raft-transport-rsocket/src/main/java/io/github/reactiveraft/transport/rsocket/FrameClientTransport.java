@@ -2,6 +2,8 @@ package io.github.reactiveraft.transport.rsocket;
 
 import io.netty.channel.Channel;
 import io.rsocket.DuplexConnection;
+import io.rsocket.RSocket;
+import io.rsocket.core.RSocketConnector;
 import io.rsocket.transport.ClientTransport;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -38,6 +40,18 @@ record FrameClientTransport(
         return new FrameClientTransport(tcp.secure(tls), onSlowAttempt, timers, payloadBytes, check);
     }
 
+    /**
+     * Opens a connection and sends the setup frame. A cancellation does not reach RSocket, which would then lose that
+     * frame's buffer and leave the connection open.
+     */
+    Mono<RSocket> connect(RSocketConnector connector) {
+        return connect()
+                .flatMap(connection -> Mono.<RSocket>create(sink -> connector
+                        .connect(new Connected(connection, maxFrameLength()))
+                        .subscribe(sink::success, sink::error)))
+                .doOnDiscard(RSocket.class, RSocket::dispose);
+    }
+
     @Override
     public Mono<DuplexConnection> connect() {
         return Mono.defer(() -> {
@@ -70,5 +84,13 @@ record FrameClientTransport(
     @Override
     public int maxFrameLength() {
         return FrameConnection.frameBytes(payloadBytes);
+    }
+
+    private record Connected(DuplexConnection connection, int maxFrameLength) implements ClientTransport {
+
+        @Override
+        public Mono<DuplexConnection> connect() {
+            return Mono.just(connection);
+        }
     }
 }

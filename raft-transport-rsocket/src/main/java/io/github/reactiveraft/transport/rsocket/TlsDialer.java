@@ -28,8 +28,8 @@ record TlsDialer(
         if (token != null) {
             connector.setupPayload(BearerToken.setup(token.get()));
         }
-        return connector
-                .connect(plain.secured(watch.current().client(), this::verify))
+        return plain.secured(watch.current().client(), this::verify)
+                .connect(connector)
                 .flatMap(Greeting::send)
                 .onErrorMap(error -> failure(endpoint, error));
     }
