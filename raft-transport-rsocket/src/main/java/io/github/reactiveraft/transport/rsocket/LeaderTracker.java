@@ -44,11 +44,12 @@ final class LeaderTracker implements CallRoute {
 
     private final AtomicInteger seedIndex = new AtomicInteger();
     private volatile @Nullable Leader leader;
-    /** This and the two indexes are used only by the listeners, on the one thread of this client. */
+    /** This and the next three are used only by the listeners, on the one thread of this client. */
     private @Nullable LeaderChange lastChange;
 
     private int primaryIndex;
     private int witnessIndex = 1;
+    private boolean isWitnessHeard;
     /** The members that are listened to. */
     private volatile @Nullable Endpoint primary;
 
@@ -144,8 +145,11 @@ final class LeaderTracker implements CallRoute {
             Endpoint known = usableLeader();
             Endpoint member = known != null ? known : nextSeed(primaryIndex, witness);
             primary = member;
+            // The witness will tell the next leader. A new connection from every client would only delay the election.
+            boolean canWait = known == null && leader != null && isWitnessHeard;
+            Flux<LeaderReport> told = canWait ? afterPause(member) : reportsOf(member);
             return listenUntil(
-                    reportsOf(member).takeUntil(LeaderTracker::hasNoLeader).doOnComplete(() -> {
+                    told.takeUntil(LeaderTracker::hasNoLeader).doOnComplete(() -> {
                         primaryIndex++;
                         reportFailure(member);
                     }),
@@ -156,19 +160,26 @@ final class LeaderTracker implements CallRoute {
     /** Listens to another member, as long as it knows a leader, or knew one until a moment ago. */
     private Flux<LeaderReport> followWitness() {
         return repeated(() -> {
+            isWitnessHeard = false;
             Endpoint member = nextSeed(witnessIndex, primary);
             if (member.equals(usableLeader())) {
                 // No other one is left, or free.
                 witness = null;
                 return pause(RETRY_PAUSE);
             }
+            // The last witness leads now. Its followers are busy with its first commands.
+            boolean canWait = witness != null && witness.equals(usableLeader());
             witness = member;
             return listenUntil(
-                    reportsOf(member)
+                    (canWait ? afterPause(member) : reportsOf(member))
+                            .doOnNext(report -> isWitnessHeard = true)
                             .index()
                             .switchMap(this::requireLeader)
                             .onErrorResume(blind -> Flux.empty())
-                            .doOnComplete(() -> witnessIndex++),
+                            .doOnComplete(() -> {
+                                isWitnessHeard = false;
+                                witnessIndex++;
+                            }),
                     any -> member.equals(usableLeader()));
         });
     }
@@ -204,6 +215,10 @@ final class LeaderTracker implements CallRoute {
         return listening
                 .takeUntilOther(changes().filter(isEnd).doOnNext(change -> isEnded.set(true)))
                 .concatWith(Flux.defer(() -> isEnded.get() ? Flux.empty() : pause(RETRY_PAUSE)));
+    }
+
+    private Flux<LeaderReport> afterPause(Endpoint member) {
+        return pause(RETRY_PAUSE).concatWith(Flux.defer(() -> reportsOf(member)));
     }
 
     private Flux<LeaderReport> pause(Duration time) {

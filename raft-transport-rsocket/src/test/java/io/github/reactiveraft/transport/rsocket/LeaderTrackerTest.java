@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -127,17 +128,15 @@ class LeaderTrackerTest {
     void witnessReportsTheNextLeaderIfTheCurrentOneIsUnreachable() {
         report(ONE, 1, ONE);
         report(TWO, 1, ONE);
-        Target first = tracker.target();
-        boolean[] isReplaced = {false};
-        first.replaced().subscribe(null, null, () -> isReplaced[0] = true);
+        Future<Void> replaced = tracker.target().replaced().toFuture();
 
         report(TWO, 1, null);
-        boolean isReplacedBefore = isReplaced[0];
+        boolean isReplacedBefore = replaced.isDone();
         report(TWO, 2, TWO);
         advanceMillis(100);
 
         assertThat(isReplacedBefore).isFalse();
-        assertThat(isReplaced[0]).isTrue();
+        assertThat(replaced.isDone()).isTrue();
         assertThat(asked()).isEqualTo(TWO);
         assertThat(heardFrom).as("the witness is another member").containsExactlyInAnyOrder("two", "three");
         assertThat(changes).extracting(LeaderChange::term).containsExactly(1L, 2L);
@@ -148,11 +147,7 @@ class LeaderTrackerTest {
         report(ONE, 1, ONE);
         Target first = tracker.target();
         report(TWO, 2, TWO);
-        boolean[] isReplaced = {false};
-
-        first.replaced().subscribe(null, null, () -> isReplaced[0] = true);
-
-        assertThat(isReplaced[0]).isTrue();
+        assertThat(first.replaced().toFuture()).isDone();
     }
 
     @Test
@@ -193,14 +188,13 @@ class LeaderTrackerTest {
         report(TWO, 1, ONE);
         report(TWO, 2, null);
         Target meanwhile = tracker.target();
-        boolean[] isReplaced = {false};
-        meanwhile.replaced().subscribe(null, null, () -> isReplaced[0] = true);
-        boolean isReplacedBefore = isReplaced[0];
+        Future<Void> replaced = meanwhile.replaced().toFuture();
+        boolean isReplacedBefore = replaced.isDone();
         report(TWO, 2, TWO);
 
         assertThat(meanwhile.endpoint()).isEqualTo(ONE);
         assertThat(isReplacedBefore).isFalse();
-        assertThat(isReplaced[0]).isTrue();
+        assertThat(replaced.isDone()).isTrue();
         assertThat(changes)
                 .extracting(LeaderChange::leader)
                 .containsExactly(Optional.of(NodeId.of("one")), Optional.empty(), Optional.of(NodeId.of("two")));
@@ -208,15 +202,43 @@ class LeaderTrackerTest {
 
     /** An election takes milliseconds, if timeouts are short. */
     @Test
-    void membersAreListenedToWithoutAPauseDuringAnElection() {
+    void onlyTheWitnessIsListenedToWhileAnElectionBegins() {
         report(ONE, 1, ONE);
         report(TWO, 1, ONE);
         report(TWO, 2, null);
         tracker.reportFailure(ONE);
         tracker.reportFailure(TWO);
+        advanceMillis(99);
+        List<String> atFirst = List.copyOf(heardFrom);
+        advanceMillis(1);
+
+        assertThat(atFirst).containsExactly("two");
+        assertThat(heardFrom).as("not the former leader").containsExactlyInAnyOrder("two", "three");
+    }
+
+    @Test
+    void withoutAWitnessAnotherMemberIsListenedToAtOnce() {
+        report(ONE, 1, ONE);
+
+        tracker.reportFailure(ONE);
         timers.advanceTime();
 
-        assertThat(heardFrom).as("not the former leader").containsExactlyInAnyOrder("two", "three");
+        assertThat(heardFrom).contains("three");
+    }
+
+    @Test
+    void nextLeaderIsListenedToAtOnceAndItsFollowerLater() {
+        report(ONE, 1, ONE);
+        report(TWO, 1, ONE);
+        tracker.reportFailure(ONE);
+        advanceMillis(30);
+
+        report(TWO, 2, TWO);
+        advanceMillis(99);
+        assertThat(heardFrom).containsExactly("two");
+
+        advanceMillis(1);
+        assertThat(heardFrom).hasSize(2).contains("two").doesNotHaveDuplicates();
     }
 
     /** All other members still name it. */
@@ -244,15 +266,15 @@ class LeaderTrackerTest {
     void leaderWithoutAnAddressReplacesTheFormerOne() {
         report(ONE, 1, ONE);
         report(TWO, 1, ONE);
-        boolean[] isReplaced = {false};
-        tracker.target().replaced().subscribe(null, null, () -> isReplaced[0] = true);
+        Future<Void> replaced = tracker.target().replaced().toFuture();
 
         report(TWO, new LeaderReport(new LeaderChange(2, Optional.of(NodeId.of("two"))), null, null));
-        boolean[] isReplacedAtOnce = {false};
-        tracker.target().replaced().subscribe(null, null, () -> isReplacedAtOnce[0] = true);
+        Future<Void> replacedAtOnce = tracker.target().replaced().toFuture();
 
-        assertThat(isReplaced[0]).isTrue();
-        assertThat(isReplacedAtOnce[0]).as("the seeds are asked in turn now").isFalse();
+        assertThat(replaced.isDone()).isTrue();
+        assertThat(replacedAtOnce.isDone())
+                .as("the seeds are asked in turn now")
+                .isFalse();
         assertThat(asked()).isEqualTo(ONE);
     }
 
@@ -261,18 +283,18 @@ class LeaderTrackerTest {
     void secondAddressOfTheLeaderIsUsedOnlyIfTheFirstFails() {
         Endpoint alias = Endpoint.toReach("alias:1");
         report(ONE, 1, ONE);
-        boolean[] isReplaced = {false};
-        tracker.target().replaced().subscribe(null, null, () -> isReplaced[0] = true);
+        Future<Void> replaced = tracker.target().replaced().toFuture();
 
         report(TWO, new LeaderReport(new LeaderChange(1, Optional.of(NodeId.of("one"))), alias, null));
         report(TWO, new LeaderReport(new LeaderChange(3, Optional.of(NodeId.of("one"))), alias, null));
         Endpoint before = asked();
         tracker.reportFailure(ONE);
+        advanceMillis(100);
         report(THREE, new LeaderReport(new LeaderChange(3, Optional.of(NodeId.of("one"))), alias, null));
 
         assertThat(before).isEqualTo(ONE);
         assertThat(asked()).isEqualTo(alias);
-        assertThat(isReplaced[0]).as("at the address that failed").isTrue();
+        assertThat(replaced.isDone()).as("at the address that failed").isTrue();
     }
 
     @Test
