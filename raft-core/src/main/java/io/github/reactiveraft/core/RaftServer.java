@@ -12,6 +12,7 @@ import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.api.spi.StorageIdentity;
+import io.github.reactiveraft.core.rehearsal.Rehearsal;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.runtime.StepObserver;
@@ -22,6 +23,8 @@ import java.security.SecureRandom;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
@@ -41,6 +44,15 @@ import reactor.core.scheduler.Scheduler;
  * @param <R> results, answers and change events
  */
 public final class RaftServer<C, Q, R> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RaftServer.class);
+
+    /** Once in a JVM, by the first node that starts. Without it, a node only leads a little later. */
+    private static final Mono<Void> REHEARSAL = Rehearsal.failOver()
+            .doOnError(cause -> LOG.warn("The first fail-over may be slower, because its rehearsal failed", cause))
+            .onErrorComplete()
+            .then()
+            .cache();
 
     private final StateMachine<C, Q, R> machine;
     private final RaftSettings settings;
@@ -144,7 +156,10 @@ public final class RaftServer<C, Q, R> {
                 settings.isJoining() ? Membership.NONE : new Membership(settings.members()),
                 parts.random().nextLong(1, Long.MAX_VALUE),
                 RaftLimits.MOST_ENTRY_BYTES);
-        return parts.onIo(() -> LogMemberships.complete(parts.storage().open(identity), parts.storage()))
+        // Lanes of the caller may be simulated, or shared with other work.
+        Mono<Void> rehearsed = setup.lanes == null ? parts.runOnIo(() -> {}).then(REHEARSAL) : Mono.empty();
+        return rehearsed
+                .then(parts.onIo(() -> LogMemberships.complete(parts.storage().open(identity), parts.storage())))
                 .flatMap(recovered -> start(parts, recovered));
     }
 

@@ -29,6 +29,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import org.reactivestreams.Publisher;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -42,7 +43,7 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
     /** Builds a node from what its storage held; nothing runs yet. */
     public RunningNode(NodeParts parts, Recovered recovered, StateMachine<C, Q, R> machine) {
         id = parts.self();
-        runtime = new NodeRuntime<>(parts, recovered, machine);
+        runtime = new NodeRuntime<>(parts, recovered, machine, LoggerFactory.getILoggerFactory());
         frontend = runtime.frontend();
     }
 

@@ -23,7 +23,22 @@ class SilentLeaderTest {
     @ValueSource(ints = {3, 5})
     void punctualLeaderIsReplacedSoonAfterTheShortestTimeout(int nodeCount) {
         for (long seed = 0; seed < 5; seed++) {
-            assertThat(failOver(nodeCount, seed)).as("seed %d", seed).isLessThan(Duration.ofMillis(190));
+            assertThat(failOver(settled(nodeCount, seed))).as("seed %d", seed).isLessThan(Duration.ofMillis(190));
+        }
+    }
+
+    /** The followers that are ahead stand all at once then, and must not split the vote. */
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5, 7})
+    void firstInTurnWhoseLogIsBehindDelaysNobody(int nodeCount) {
+        for (long seed = 0; seed < 5; seed++) {
+            SimCluster<Long, String, Long> cluster = settled(nodeCount, seed);
+            int first = leaders(cluster).findFirst().orElseThrow();
+            long term = cluster.term(first);
+            cluster.network().link(cluster.id(first), cluster.id((first + 1) % nodeCount), false);
+
+            assertThat(failOver(cluster)).as("seed %d", seed).isLessThan(Duration.ofMillis(190));
+            assertThat(leaders(cluster).mapToLong(cluster::term)).containsExactlyInAnyOrder(term, term + 1);
         }
     }
 
@@ -43,8 +58,7 @@ class SilentLeaderTest {
         assertThat(falseElections(nodeCount, loss, longestPause)).isLessThanOrEqualTo(ofPlainTimeouts);
     }
 
-    private static Duration failOver(int nodeCount, long seed) {
-        SimCluster<Long, String, Long> cluster = settled(nodeCount, seed);
+    private static Duration failOver(SimCluster<Long, String, Long> cluster) {
         int first = leaders(cluster).findFirst().orElseThrow();
         cluster.submit(first, 1L);
         cluster.advance(Duration.ofMillis(5));

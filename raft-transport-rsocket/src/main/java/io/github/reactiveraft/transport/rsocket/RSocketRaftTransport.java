@@ -215,7 +215,7 @@ public final class RSocketRaftTransport implements RaftTransport {
                     || !phase.compareAndSet(before, new Phase(false, loops, running))) {
                 return Mono.error(usedBefore());
             }
-            return running.open();
+            return ClientRehearsal.ONCE.then(running.open());
         });
     }
 

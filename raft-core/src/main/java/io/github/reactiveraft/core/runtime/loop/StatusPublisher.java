@@ -12,8 +12,8 @@ import io.github.reactiveraft.core.protocol.RaftView;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.ILoggerFactory;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -24,8 +24,7 @@ import reactor.core.publisher.Sinks;
  */
 public final class StatusPublisher {
 
-    private static final Logger LOG = LoggerFactory.getLogger(StatusPublisher.class);
-
+    private final Logger logger;
     private final Sinks.Many<RaftStatus> statuses = Sinks.many().replay().latest();
     private final Sinks.Many<RoleChange> roles = Sinks.many().replay().latest();
     private final Sinks.Many<LeaderChange> leaders = Sinks.many().replay().latest();
@@ -39,7 +38,8 @@ public final class StatusPublisher {
     private RoleChange role;
     private LeaderChange leader;
 
-    public StatusPublisher(RaftView view) {
+    public StatusPublisher(RaftView view, ILoggerFactory loggers) {
+        this.logger = loggers.getLogger(StatusPublisher.class.getName());
         this.view = view;
         status = toStatus();
         role = new RoleChange(view.term(), view.role());
@@ -94,7 +94,7 @@ public final class StatusPublisher {
         RoleChange newRole = new RoleChange(now.term(), now.role());
         if (!newRole.equals(role)) {
             if (now.role() != role.role()) {
-                LOG.info(
+                logger.info(
                         "node={} term={} role={} lastIndex={} commitIndex={}",
                         now.node(),
                         now.term(),

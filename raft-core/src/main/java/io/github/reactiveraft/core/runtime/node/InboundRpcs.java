@@ -29,6 +29,7 @@ import io.github.reactiveraft.core.runtime.peer.FoundingCheck;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -46,14 +47,24 @@ public final class InboundRpcs implements RequestHandler {
     private final RaftLoop loop;
     private final StatusPublisher publisher;
     private final FoundingCheck foundingCheck;
+    private final BiConsumer<PreVote, Boolean> preVotes;
     private final RequestHandler others;
     private final SortedMap<Long, MonoSink<RaftResponse>> waiting = new TreeMap<>();
     private final AtomicInteger waitingCount = new AtomicInteger();
     private long lastRpcId;
     private @Nullable Refused closed;
 
-    /** @param others handles the requests that are not for the core */
-    InboundRpcs(RaftLoop loop, StatusPublisher publisher, FoundingCheck foundingCheck, RequestHandler others) {
+    /**
+     * @param preVotes is told, on the loop, whether the core has granted a pre-vote
+     * @param others handles the requests that are not for the core
+     */
+    InboundRpcs(
+            RaftLoop loop,
+            StatusPublisher publisher,
+            FoundingCheck foundingCheck,
+            BiConsumer<PreVote, Boolean> preVotes,
+            RequestHandler others) {
+        this.preVotes = preVotes;
         this.loop = loop;
         this.publisher = publisher;
         this.foundingCheck = foundingCheck;
@@ -90,7 +101,12 @@ public final class InboundRpcs implements RequestHandler {
             return append(from, append);
         }
         if (request instanceof PreVote preVote) {
-            return step(rpcId -> new Event.PreVoteReceived(rpcId, from, preVote));
+            return step(rpcId -> new Event.PreVoteReceived(rpcId, from, preVote))
+                    .doOnNext(response -> {
+                        if (response instanceof RaftResponse.PreVoteReply reply) {
+                            preVotes.accept(preVote, reply.isGranted());
+                        }
+                    });
         }
         if (request instanceof RequestVote vote) {
             return step(rpcId -> new Event.VoteReceived(rpcId, from, vote));

@@ -56,8 +56,8 @@ import io.github.reactiveraft.core.runtime.state.SnapshotFetcher;
 import io.github.reactiveraft.core.runtime.state.SnapshotRequests;
 import io.github.reactiveraft.core.runtime.state.SnapshotTaker;
 import io.github.reactiveraft.core.runtime.state.StateDigests;
+import org.slf4j.ILoggerFactory;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -65,8 +65,7 @@ import reactor.core.publisher.Sinks;
 /** Builds, starts and stops the parts of a node. Only this class knows all of them. */
 public final class NodeRuntime<C, Q, R> {
 
-    private static final Logger LOG = LoggerFactory.getLogger(NodeRuntime.class);
-
+    private final Logger logger;
     private final NodeParts parts;
     private final Recovered recovered;
     private final RaftLoop loop;
@@ -97,7 +96,8 @@ public final class NodeRuntime<C, Q, R> {
     private boolean isStopping;
 
     /** Builds a node from what its storage held; nothing runs yet. */
-    public NodeRuntime(NodeParts parts, Recovered recovered, StateMachine<C, Q, R> machine) {
+    public NodeRuntime(NodeParts parts, Recovered recovered, StateMachine<C, Q, R> machine, ILoggerFactory loggers) {
+        this.logger = loggers.getLogger(NodeRuntime.class.getName());
         this.parts = parts;
         this.recovered = recovered;
         RaftSettings settings = parts.settings();
@@ -112,7 +112,7 @@ public final class NodeRuntime<C, Q, R> {
         writer = new LogWriter(
                 parts.storage(), new IoLane(parts.io()), parts.loop(), cause -> loop.execute(() -> full(cause)));
         LogCache log = new LogCache(parts, settings.limits().tailBytes());
-        publisher = new StatusPublisher(loop.view());
+        publisher = new StatusPublisher(loop.view(), loggers);
         shutdown = new GracefulShutdown(parts, loop, publisher, () -> stop(new RaftException.Closed(self)));
         frontend = new ClientFrontend<>(loop, machine, parts, publisher, logClock::now, Mono.defer(this::versions));
         SnapshotMeta snapshot = recovered.snapshot();
@@ -142,7 +142,7 @@ public final class NodeRuntime<C, Q, R> {
                 settings.limits().entryBytes(),
                 meters,
                 new NodeClientGateway.Cluster(members.requests().once(), survey, diagnosis, administration));
-        rpcs = new InboundRpcs(loop, publisher, identityChecks.founding(), router(log));
+        rpcs = new InboundRpcs(loop, publisher, identityChecks.founding(), roles::preVoted, router(log));
         effects = new EffectRunner(parts, loop, log, writer, disk, rpcs, roles, frontend, applier, taker, fetcher);
     }
 
@@ -250,7 +250,7 @@ public final class NodeRuntime<C, Q, R> {
         loop.follow(identityChecks.events(reachable()), loop::emit);
         loop.follow(diagnosis.reports(), report -> {});
         roles.enter(loop.view());
-        LOG.info(
+        logger.info(
                 "node={} term={} lastIndex={} started cluster={} members={}",
                 parts.self(),
                 loop.view().term(),
@@ -307,7 +307,7 @@ public final class NodeRuntime<C, Q, R> {
 
     private void failed(Throwable cause) {
         if (!isStopping) {
-            LOG.error("node={} term={} stops: {}", parts.self(), loop.view().term(), cause, cause);
+            logger.error("node={} term={} stops: {}", parts.self(), loop.view().term(), cause, cause);
             stop(new RaftException.Fatal(
                     parts.self() + " stopped: " + cause.getMessage() + "; restart it once that is mended", cause));
         }
@@ -330,7 +330,7 @@ public final class NodeRuntime<C, Q, R> {
     }
 
     private void end(RaftException cause) {
-        LOG.info("node={} stopped", parts.self());
+        logger.info("node={} stopped", parts.self());
         if (cause instanceof RaftException.Closed) {
             terminated.emitEmpty(FAIL_FAST);
         } else {

@@ -36,6 +36,9 @@ public final class ElectionTimer {
     private final Supplier<RaftView> views;
     private final LeaderPunctuality punctuality;
     private final Sinks.Many<Integer> earlyTurns = Sinks.many().multicast().directBestEffort();
+    /** The last contact before the latest pre-vote that this node refused. */
+    private final Sinks.Many<Long> refusals = Sinks.many().replay().latest();
+
     private long lastContact;
     private int pardons;
 
@@ -78,6 +81,11 @@ public final class ElectionTimer {
         earlyTurns.emitNext(turn, FAIL_FAST);
     }
 
+    /** Another member stands, but cannot count on this one. So this one stands as soon as its contact has lapsed. */
+    void refusedPreVote() {
+        refusals.emitNext(lastContact, FAIL_FAST);
+    }
+
     /**
      * A follower's timer: emits a lapsed contact, then an election timeout, without end, each time after a new random
      * delay. If the leader is probably down, contact lapses at once, and the timeout follows after a short random
@@ -105,6 +113,7 @@ public final class ElectionTimer {
             Duration inTurn = others.plus(draw(Duration.ZERO, shortest.dividedBy(FIRST_TURN_PART)));
             Duration regular = remaining(draw());
             return Mono.delay(inTurn.compareTo(regular) < 0 ? inTurn : regular, parts.loop())
+                    .or(refusal())
                     .filter(waited -> lastContact - suspectedAt <= 0)
                     .doOnNext(waited -> restart())
                     .<Event>map(waited -> new ElectionTimeout(epoch))
@@ -131,9 +140,19 @@ public final class ElectionTimer {
     private Mono<Event> timeout(long epoch, Duration drawn) {
         return Mono.defer(() -> stalls.delay(remaining(drawn)))
                 .doOnNext(this::excuse)
-                .filter(waited -> remaining(drawn).isZero())
-                .doOnNext(waited -> restart())
-                .map(waited -> new ElectionTimeout(epoch));
+                .map(waited -> remaining(drawn).isZero())
+                .or(refusal().thenReturn(true))
+                .filter(isDue -> isDue)
+                .doOnNext(due -> restart())
+                .map(due -> new ElectionTimeout(epoch));
+    }
+
+    /** Emits when a pre-vote was refused in the present silence. */
+    private Mono<Long> refusal() {
+        long silentSince = lastContact;
+        return refusals.asFlux()
+                .filter(since -> since == silentSince && since == lastContact)
+                .next();
     }
 
     private Duration remaining(Duration wanted) {

@@ -13,7 +13,7 @@ import java.util.List;
  */
 final class LeaderPunctuality {
 
-    /** A leader is punctual after so many shortest timeouts. */
+    /** A leader is judged after so many shortest timeouts. Until then, it or this node may just have started. */
     private static final int PROBATION = 10;
 
     /** A delay is remembered for so many shortest timeouts, also under the next leaders. */
@@ -46,7 +46,7 @@ final class LeaderPunctuality {
         if (leaderTerm != term) {
             term = leaderTerm;
             firstHeardAt = now;
-        } else if (now - lastHeardAt > longestGap) {
+        } else if (now - lastHeardAt > longestGap && !isOnProbation()) {
             wasLate = true;
             lateAt = now;
         }
@@ -67,11 +67,15 @@ final class LeaderPunctuality {
         if (wasLate && (lastHeardAt - lateAt) / MEMORY < shortest) {
             return at(SKIPPED + (1 - SKIPPED) * chance);
         }
-        if ((lastHeardAt - firstHeardAt) / PROBATION < shortest) {
+        if (isOnProbation()) {
             return drawn;
         }
         // Each further turn halves what is left of the range.
         return at(1 - Math.scalb(1 - FIRST_TURN * (1 + chance), -turnAfter(leader, view)));
+    }
+
+    private boolean isOnProbation() {
+        return (lastHeardAt - firstHeardAt) / PROBATION < shortest;
     }
 
     private Duration at(double share) {

@@ -5,6 +5,7 @@ import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.api.model.RaftRequest.PreVote;
 import io.github.reactiveraft.api.model.RaftResponse.Standing;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.core.protocol.Effect.HandOver;
@@ -48,11 +49,15 @@ public final class RoleFlows {
     private final VoteRound voteRound;
     private final Sinks.Many<RaftView> entries = Sinks.many().unicast().onBackpressureBuffer();
     private final Sinks.Many<HandOver> handovers = Sinks.many().multicast().directBestEffort();
+    private final Sinks.Many<NodeId> betterCandidates = Sinks.many().multicast().directBestEffort();
     private final Sinks.Many<Sender> otherData = Sinks.many().multicast().directBestEffort();
     /** Those of the present leadership. */
     private final SortedMap<NodeId, ReplicationPipeline> pipelines = new TreeMap<>();
 
     private long announced;
+
+    /** The epoch in which this node was a follower last. */
+    private long followedIn;
 
     public RoleFlows(
             NodeParts parts,
@@ -84,6 +89,7 @@ public final class RoleFlows {
     public void enter(RaftView view) {
         if (view.role() == Role.FOLLOWER) {
             electionTimer.restart();
+            followedIn = view.epoch();
         }
         entries.emitNext(view, FAIL_FAST);
     }
@@ -103,6 +109,19 @@ public final class RoleFlows {
                 && view.hasMet(from)
                 && view.membership().hasVoter(parts.self())) {
             electionTimer.expireEarly(LeaderPunctuality.turnAfter(from.node(), view));
+        }
+    }
+
+    /**
+     * Another member has missed the leader, too. If it got no pre-vote here, it may be unable to win, so this node does
+     * not wait for its own turn. If both stand at once, they would split the vote, so one gives way. On the loop only.
+     */
+    public void preVoted(PreVote request, boolean isGranted) {
+        int byLog = request.lastEntry().compareTo(views.get().log().lastEntry());
+        if (!isGranted) {
+            electionTimer.refusedPreVote();
+        } else if (byLog > 0 || request.candidate().compareTo(parts.self()) < 0) {
+            betterCandidates.emitNext(request.candidate(), FAIL_FAST);
         }
     }
 
@@ -145,10 +164,15 @@ public final class RoleFlows {
             case FOLLOWER -> electionTimer.follower(view.epoch()).map(this::checkDisk);
             case PRE_CANDIDATE, CANDIDATE ->
                 Flux.merge(
-                        voteRound.collect(view),
-                        electionTimer.ballot(view.epoch()).repeat().map(this::checkDisk));
+                        votes(view), electionTimer.ballot(view.epoch()).repeat().map(this::checkDisk));
             case LEADER -> leader(view);
         };
+    }
+
+    /** Only the first pre-vote gives way: the better candidate may be one that asks, but never hears an answer. */
+    private Mono<? extends Event> votes(RaftView view) {
+        boolean isFirst = view.role() == Role.PRE_CANDIDATE && view.epoch() == followedIn + 1;
+        return voteRound.collect(view).takeUntilOther(isFirst ? betterCandidates.asFlux() : Flux.never());
     }
 
     /**

@@ -30,6 +30,7 @@ import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.slf4j.helpers.NOPLoggerFactory;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 
@@ -40,7 +41,7 @@ class CommandRetriesTest {
 
     private final LabLoop lab = new LabLoop();
     private final Bench bench = new Bench();
-    private final StatusPublisher publisher = new StatusPublisher(lab.view());
+    private final StatusPublisher publisher = new StatusPublisher(lab.view(), new NOPLoggerFactory());
     private final List<Object> heard = new ArrayList<>();
 
     @Test

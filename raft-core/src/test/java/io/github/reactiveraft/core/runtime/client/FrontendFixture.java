@@ -11,6 +11,7 @@ import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.slf4j.helpers.NOPLoggerFactory;
 import reactor.core.publisher.Mono;
 
 /** The frontend of n1, on a loop that the test drives; who waits for a leader has no patience unless said otherwise. */
@@ -18,7 +19,7 @@ class FrontendFixture {
 
     final LabLoop lab = new LabLoop();
     final Bench bench = new Bench();
-    final StatusPublisher publisher = new StatusPublisher(lab.view());
+    final StatusPublisher publisher = new StatusPublisher(lab.view(), new NOPLoggerFactory());
     final List<Object> heard = new ArrayList<>();
     boolean isForwarding = true;
     SessionPolicy sessions = SessionPolicy.unsafeNone().withPatience(Duration.ZERO);

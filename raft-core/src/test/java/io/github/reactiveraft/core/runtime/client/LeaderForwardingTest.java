@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.slf4j.helpers.NOPLoggerFactory;
 import reactor.core.publisher.Mono;
 
 class LeaderForwardingTest {
@@ -42,7 +43,7 @@ class LeaderForwardingTest {
     private static final Bytes RESULT = Bytes.of(new byte[] {3});
 
     private final Bench bench = new Bench();
-    private final StatusPublisher publisher = new StatusPublisher(view(Role.FOLLOWER, N2, 5));
+    private final StatusPublisher publisher = new StatusPublisher(view(Role.FOLLOWER, N2, 5), new NOPLoggerFactory());
     private final List<Object> heard = new ArrayList<>();
 
     @Test

@@ -15,11 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.slf4j.helpers.NOPLoggerFactory;
 import reactor.test.StepVerifier;
 
 class StatusPublisherTest {
 
-    private final StatusPublisher publisher = new StatusPublisher(view(Role.FOLLOWER, null, 3, 2));
+    private final StatusPublisher publisher =
+            new StatusPublisher(view(Role.FOLLOWER, null, 3, 2), new NOPLoggerFactory());
 
     @Test
     void showsTheLatestFirstAndThenEveryChange() {

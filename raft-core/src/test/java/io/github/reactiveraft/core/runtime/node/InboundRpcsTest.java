@@ -41,6 +41,7 @@ import io.github.reactiveraft.core.runtime.peer.PeerClients;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.slf4j.helpers.NOPLoggerFactory;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 
@@ -50,13 +51,14 @@ class InboundRpcsTest {
     private static final Membership VOTERS = Words.members(Words.N1, N2);
 
     private final LabLoop lab = new LabLoop();
-    private final StatusPublisher publisher = new StatusPublisher(lab.view());
+    private final StatusPublisher publisher = new StatusPublisher(lab.view(), new NOPLoggerFactory());
     private final List<RaftRequest> others = new ArrayList<>();
     private final List<RaftResponse> answers = new ArrayList<>();
-    private final InboundRpcs rpcs = new InboundRpcs(lab.loop, publisher, foundingCheck(), (from, request) -> {
-        others.add(request);
-        return Mono.just(new Digest(8, true, 77));
-    });
+    private final InboundRpcs rpcs =
+            new InboundRpcs(lab.loop, publisher, foundingCheck(), (preVote, isGranted) -> {}, (from, request) -> {
+                others.add(request);
+                return Mono.just(new Digest(8, true, 77));
+            });
 
     InboundRpcsTest() {
         lab.connect(rpcs);

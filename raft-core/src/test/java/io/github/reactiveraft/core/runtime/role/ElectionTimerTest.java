@@ -213,31 +213,100 @@ class ElectionTimerTest {
 
     @Test
     void followersOfAPunctualLeaderStandEarlyAndInTurns() {
-        assertThat(timeoutAfter(100, 5_000)).isEqualTo(550);
+        assertThat(timeoutAfter(5_000, 100, 5_000)).isEqualTo(550);
         view = Words.view(Role.FOLLOWER, Words.N2, 1);
-        assertThat(timeoutAfter(100, 5_000)).isEqualTo(775);
+        assertThat(timeoutAfter(5_000, 100, 5_000)).isEqualTo(775);
     }
 
     @Test
     void newLeaderIsNotPunctualYet() {
-        assertThat(timeoutAfter(100, 4_000)).isEqualTo(800);
+        assertThat(timeoutAfter(0, 100, 4_000)).isEqualTo(800);
+    }
+
+    @Test
+    void gapAtTheBeginningIsForgiven() {
+        assertThat(timeoutAfter(4_900, 301, 5_000)).isEqualTo(550);
+    }
+
+    @Test
+    void refusedPreVoteEndsTheWaitAfterLapsedContact() {
+        drawing(Duration.ofMillis(900));
+        List<Event> events = new ArrayList<>();
+        ElectionTimer timer = timer();
+        Disposable following = timer.follower(1).subscribe(events::add);
+
+        bench.passMillis(600);
+        timer.refusedPreVote();
+
+        assertThat(events).containsExactly(new ContactLapsed(1), new ElectionTimeout(1));
+        following.dispose();
+    }
+
+    @Test
+    void refusedPreVoteDoesNotShortenTheShortestTimeout() {
+        drawing(Duration.ofMillis(900));
+        List<Event> events = new ArrayList<>();
+        ElectionTimer timer = timer();
+        Disposable following = timer.follower(1).subscribe(events::add);
+
+        bench.passMillis(400);
+        timer.refusedPreVote();
+        bench.passMillis(99);
+        List<Event> early = List.copyOf(events);
+        bench.passMillis(1);
+
+        assertThat(early).isEmpty();
+        assertThat(events).containsExactly(new ContactLapsed(1), new ElectionTimeout(1));
+        following.dispose();
+    }
+
+    @Test
+    void refusedPreVoteCountsOnlyInItsOwnSilence() {
+        drawing(Duration.ofMillis(900));
+        List<Event> events = new ArrayList<>();
+        ElectionTimer timer = timer();
+        Disposable following = timer.follower(1).subscribe(events::add);
+
+        bench.passMillis(600);
+        timer.contact();
+        timer.refusedPreVote();
+        bench.passMillis(100);
+        timer.contact();
+        bench.passMillis(899);
+
+        assertThat(events).containsOnly(new ContactLapsed(1));
+        following.dispose();
+    }
+
+    @Test
+    void refusedPreVoteEndsTheWaitForATurn() {
+        List<Event> events = new ArrayList<>();
+        ElectionTimer timer = timer();
+        Disposable following = timer.follower(1).subscribe(events::add);
+
+        timer.expireEarly(1);
+        bench.passMillis(10);
+        timer.refusedPreVote();
+
+        assertThat(events).containsExactly(new ContactLapsed(1), new ElectionTimeout(1));
+        following.dispose();
     }
 
     @Test
     void leaderThatWasLateGetsMoreTimeForTenMinutes() {
-        assertThat(timeoutAfter(300, 5_000)).isEqualTo(550);
-        assertThat(timeoutAfter(301, 599_000)).isEqualTo(850);
-        assertThat(timeoutAfter(301, 600_000)).isEqualTo(550);
+        assertThat(timeoutAfter(5_000, 300, 5_000)).isEqualTo(550);
+        assertThat(timeoutAfter(5_000, 301, 599_000)).isEqualTo(850);
+        assertThat(timeoutAfter(5_000, 301, 600_000)).isEqualTo(550);
     }
 
-    /** The leader leaves one gap, sends heartbeats for a time, and falls silent; all in milliseconds. */
-    private long timeoutAfter(long gap, long punctual) {
+    /** The leader sends heartbeats for a time, leaves a gap, sends more, and falls silent; all in milliseconds. */
+    private long timeoutAfter(long before, long gap, long punctual) {
         drawing(Duration.ofMillis(800));
         ElectionTimer timer = timer();
         List<Long> timeouts = new ArrayList<>();
         timer.follower(1).ofType(ElectionTimeout.class).next().subscribe(timeout -> timeouts.add(bench.time.nanos()));
         timer.contact();
-        for (long passed = 0; passed <= punctual; passed += 100) {
+        for (long passed = -before; passed <= punctual; passed += 100) {
             bench.passMillis(passed == 0 ? gap : 100);
             timer.contact();
         }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.RaftRequest.AppendEntries;
 import io.github.reactiveraft.api.model.RaftRequest.PreVote;
 import io.github.reactiveraft.api.model.RaftRequest.RequestVote;
@@ -105,6 +106,35 @@ class RoleFlowsTest {
         enter(Role.PRE_CANDIDATE, 2);
 
         assertThat(bench.n3.last().request()).isInstanceOf(PreVote.class);
+    }
+
+    @Test
+    void firstPreVoteGivesWayToALongerLog() {
+        enter(Role.FOLLOWER, 1);
+        enter(Role.PRE_CANDIDATE, 2);
+
+        roles.preVoted(rival(0), true);
+        boolean isCancelledByEqual = bench.n3.last().isCancelled();
+        roles.preVoted(rival(1), true);
+
+        assertThat(isCancelledByEqual).as("whose name comes later").isFalse();
+        assertThat(bench.n3.last().isCancelled()).isTrue();
+    }
+
+    @Test
+    void secondPreVoteGivesWayToNobody() {
+        enter(Role.FOLLOWER, 1);
+        enter(Role.PRE_CANDIDATE, 2);
+        enter(Role.PRE_CANDIDATE, 3);
+
+        roles.preVoted(rival(1), true);
+
+        assertThat(bench.n3.last().isCancelled()).isFalse();
+    }
+
+    private PreVote rival(int moreEntries) {
+        EntryId last = view.log().lastEntry();
+        return new PreVote(view.term() + 1, N2, new EntryId(last.term(), last.index() + moreEntries));
     }
 
     @Test
