@@ -48,11 +48,8 @@ public final class RaftServer<C, Q, R> {
     private static final Logger LOG = LoggerFactory.getLogger(RaftServer.class);
 
     /** Once in a JVM, by the first node that starts. Without it, a node only leads a little later. */
-    private static final Mono<Void> REHEARSAL = Rehearsal.failOver()
-            .doOnError(cause -> LOG.warn("The first fail-over may be slower, because its rehearsal failed", cause))
-            .onErrorComplete()
-            .then()
-            .cache();
+    private static final Mono<Void> REHEARSAL =
+            Mono.<Void>fromRunnable(RaftServer::rehearse).cache();
 
     private final StateMachine<C, Q, R> machine;
     private final RaftSettings settings;
@@ -156,7 +153,7 @@ public final class RaftServer<C, Q, R> {
                 settings.isJoining() ? Membership.NONE : new Membership(settings.members()),
                 parts.random().nextLong(1, Long.MAX_VALUE),
                 RaftLimits.MOST_ENTRY_BYTES);
-        // Lanes of the caller may be simulated, or shared with other work.
+        // On the io thread; but not on a lane of the caller, which may be simulated, or shared with other work.
         Mono<Void> rehearsed = setup.lanes == null ? parts.runOnIo(() -> {}).then(REHEARSAL) : Mono.empty();
         return rehearsed
                 .then(parts.onIo(() -> LogMemberships.complete(parts.storage().open(identity), parts.storage())))
@@ -169,6 +166,15 @@ public final class RaftServer<C, Q, R> {
             return new RunningNode<>(parts, recovered, machine).start();
         } catch (Throwable thrown) {
             return Mono.error(fatal(thrown));
+        }
+    }
+
+    /** Catches a LinkageError, which Reactor would not signal: later nodes would wait for ever. */
+    private static void rehearse() {
+        try {
+            Rehearsal.failOver().toFuture().getNow(null);
+        } catch (RuntimeException | LinkageError failure) {
+            LOG.warn("The first fail-over may be slower, because its rehearsal failed", failure);
         }
     }
 

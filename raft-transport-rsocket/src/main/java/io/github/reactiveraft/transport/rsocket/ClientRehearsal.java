@@ -29,15 +29,20 @@ final class ClientRehearsal {
     private static final String NAME = "rehearsal";
 
     /** Once in a JVM, by the first transport that starts. Without it, a new leader only answers a little later. */
-    static final Mono<Void> ONCE = requests()
-            .doOnError(cause -> LOG.warn("The first fail-over may be slower, because its rehearsal failed", cause))
-            .onErrorComplete()
-            .then()
-            .cache();
+    static final Mono<Void> ONCE = Mono.<Void>fromRunnable(ClientRehearsal::run).cache();
 
     private ClientRehearsal() {}
 
-    /** Runs on the subscriber's thread, and emits the number of requests that were answered or refused. */
+    /** Catches a LinkageError, which Reactor would not signal: later transports would wait for ever. */
+    private static void run() {
+        try {
+            requests().toFuture().getNow(0L);
+        } catch (RuntimeException | LinkageError failure) {
+            LOG.warn("The first fail-over may be slower, because its rehearsal failed", failure);
+        }
+    }
+
+    /** Ends on the subscriber's thread, and emits the number of requests that were answered or refused. */
     static Mono<Long> requests() {
         return Mono.using(EmbeddedChannel::new, ClientRehearsal::requests, EmbeddedChannel::finishAndReleaseAll);
     }

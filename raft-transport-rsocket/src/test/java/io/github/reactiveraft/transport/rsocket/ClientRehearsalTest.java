@@ -1,12 +1,13 @@
 package io.github.reactiveraft.transport.rsocket;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.api.Test;
-import reactor.test.StepVerifier;
 
 class ClientRehearsalTest {
 
     @Test
-    void everyRequestIsHandled() {
-        StepVerifier.create(ClientRehearsal.requests()).expectNext(3L).verifyComplete();
+    void everyRequestIsHandledWithinTheSubscription() {
+        assertThat(ClientRehearsal.requests().toFuture()).isCompletedWithValue(3L);
     }
 }
