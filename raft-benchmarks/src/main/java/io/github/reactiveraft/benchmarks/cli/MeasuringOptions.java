@@ -22,6 +22,13 @@ final class MeasuringOptions {
     private int warmUp;
 
     @Option(
+            names = "--max-warmup",
+            defaultValue = "300",
+            paramLabel = "SECONDS",
+            description = "How long at most, if the JIT compilers are still busy then (default: ${DEFAULT-VALUE}).")
+    private int maxWarmUp;
+
+    @Option(
             names = "--repeat",
             defaultValue = "3",
             paramLabel = "COUNT",
@@ -31,8 +38,8 @@ final class MeasuringOptions {
     void check(CommandSpec command) {
         Output.require(
                 command,
-                seconds > 0 && warmUp >= 0 && repeat > 0,
-                "--seconds and --repeat take 1 and more, --warmup 0 and more");
+                seconds > 0 && warmUp >= 0 && maxWarmUp >= 0 && repeat > 0,
+                "--seconds and --repeat take 1 and more, --warmup and --max-warmup 0 and more");
     }
 
     Duration time() {
@@ -41,6 +48,10 @@ final class MeasuringOptions {
 
     Duration warmUp() {
         return Duration.ofSeconds(warmUp);
+    }
+
+    Duration furtherWarmUp() {
+        return Duration.ofSeconds(Math.max(0, maxWarmUp - warmUp));
     }
 
     int repeat() {

@@ -23,6 +23,10 @@ final class Survey implements AutoCloseable {
     /** In microseconds; a smaller best time counts as this, because small times vary more. */
     private static final double MIN_FORCE_MICROS = 100;
 
+    /** Code counts as compiled if the JIT compilers use no larger share of one processor. */
+    private static final double MAX_COMPILER_CPU = 0.1;
+
+    private static final Duration COMPILER_ROUND = Duration.ofSeconds(10);
     private static final Duration DISK_REST = Duration.ofMillis(300);
     private static final int ATTEMPTS = 4;
     private static final Duration MAX_SETTLING = Duration.ofSeconds(2);
@@ -55,6 +59,24 @@ final class Survey implements AutoCloseable {
         Duration turn = time.dividedBy((long) WARM_UP_ROUNDS * points.size());
         for (int i = 0; i < WARM_UP_ROUNDS; i++) {
             points.forEach(point -> load(point, point.load(turn, Duration.ZERO)));
+        }
+    }
+
+    /** Goes on warming up while the JIT compilers are busy: on few processors, a sample would measure mostly them. */
+    void awaitCompiled(List<Point> points, Duration limit) {
+        Duration turn = COMPILER_ROUND.dividedBy(points.size());
+        double share = 1;
+        Duration passed = Duration.ZERO;
+        while (share > MAX_COMPILER_CPU && passed.plus(COMPILER_ROUND).compareTo(limit) <= 0) {
+            Duration before = cluster.compilerTime();
+            points.forEach(point -> load(point, point.load(turn, Duration.ZERO)));
+            passed = passed.plus(COMPILER_ROUND);
+            share = (double) cluster.compilerTime().minus(before).toNanos() / COMPILER_ROUND.toNanos();
+            progress.now("%s: warming up for %d s more; the JIT compilers had %.0f %% of a processor"
+                    .formatted(system, passed.toSeconds(), 100 * share));
+        }
+        if (share > MAX_COMPILER_CPU && !passed.isZero()) {
+            progress.note(system + ": the JIT compilers are still busy; raise --max-warmup");
         }
     }
 

@@ -219,6 +219,13 @@ public final class Cluster implements AutoCloseable {
         return members.stream().map(MeasuredProcess::process).toList();
     }
 
+    /** The processor time of the JIT compilers in members and client. */
+    public Duration compilerTime() {
+        return servers().stream()
+                .map(ChildProcess::compilerTime)
+                .reduce(client.process().compilerTime(), Duration::plus);
+    }
+
     /** The peak memory of any member. */
     public long peakMemoryBytes() {
         return servers().stream().mapToLong(ChildProcess::peakMemoryBytes).max().orElse(0);

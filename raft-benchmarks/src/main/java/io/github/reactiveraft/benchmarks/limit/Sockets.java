@@ -1,6 +1,7 @@
 package io.github.reactiveraft.benchmarks.limit;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
@@ -47,6 +48,7 @@ final class Sockets {
                         .runOn(loops)
                         .host(host(address))
                         .port(port(address))
+                        .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
                         .childOption(ChannelOption.TCP_NODELAY, true)));
     }
 
@@ -58,6 +60,7 @@ final class Sockets {
                         .runOn(loops)
                         .host(host(address))
                         .port(port(address))
+                        .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
                         .option(ChannelOption.TCP_NODELAY, true)))
                 .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, RETRY_PAUSE));
     }

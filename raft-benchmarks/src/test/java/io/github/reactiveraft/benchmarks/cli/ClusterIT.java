@@ -31,6 +31,7 @@ class ClusterIT {
                 "--concurrency=16",
                 "--seconds=1",
                 "--warmup=1",
+                "--max-warmup=1",
                 "--repeat=1",
                 "--heap=128m",
                 "--java-option=-XX:TieredStopAtLevel=1",

@@ -212,6 +212,11 @@ public final class ChildProcess implements AutoCloseable {
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
+    /** The processor time of its JIT compilers; 0 if the system does not report it. */
+    public Duration compilerTime() {
+        return Duration.ofNanos(LinuxMetrics.compilerNanos(process.pid()));
+    }
+
     /** The bytes that it and its child processes wrote to the disk; 0 if the system does not report it. */
     public long writtenBytes() {
         return handles().stream()

@@ -34,6 +34,19 @@ public final class LinuxMetrics {
         return !state.isEmpty() && !state.equals("Z") && !state.equals("X");
     }
 
+    /** The processor time of the JIT compilers in a process; 0 if it is no JVM. */
+    static long compilerNanos(long pid) {
+        try (Stream<Path> threads = Files.list(ROOT.resolve(pid + "/task"))) {
+            return threads.filter(thread -> text(thread.resolve("comm")).contains("CompilerThre"))
+                    .map(thread -> statFields(ROOT.relativize(thread).toString()))
+                    .filter(fields -> fields.length > SYSTEM_TIME)
+                    .mapToLong(LinuxMetrics::cpuNanos)
+                    .sum();
+        } catch (IOException ended) {
+            return 0;
+        }
+    }
+
     private static long cpuNanos(String[] fields) {
         return (Long.parseLong(fields[USER_TIME]) + Long.parseLong(fields[SYSTEM_TIME])) * TICK_NANOS;
     }
