@@ -91,7 +91,7 @@
         <!-- The number of JVMs that run a module's tests. With several, Maven's own JVM finds the tests, so .mvn/jvm.config keeps BlockHound out of it. -->
         <test.forks>1</test.forks>
         <!-- BlockHound changes loaded JDK classes. A leaked Netty buffer is reported with its last uses. -->
-        <test.jvm.arguments>-XX:+AllowRedefinitionToAddDeleteMethods -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=${test.leak.uses} -XX:TieredStopAtLevel=${test.jit.level} ${test.jvm.denied} ${test.jvm.options}</test.jvm.arguments>
+        <test.jvm.arguments>-XX:+AllowRedefinitionToAddDeleteMethods -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=${test.leak.uses} -XX:TieredStopAtLevel=${test.jit.level} ${test.jvm.pages} ${test.jvm.denied} ${test.jvm.options}</test.jvm.arguments>
         <!-- How many of those uses. Noting them is slow, so only the transport does. -->
         <test.leak.uses>0</test.leak.uses>
         <!-- Most tests are over before the optimizing compiler, level 4, would pay. -->
@@ -99,6 +99,7 @@
         <!-- Options that only newer JVMs know; set by profiles. -->
         <test.jvm.options/>
         <test.jvm.denied/>
+        <test.jvm.pages/>
         <!-- The phase that writes the class path for scripts/evidence; none in a quick build. -->
         <test.class.path.phase>package</test.class.path.phase>
         <!-- A Maven repository with what is published, and the phase that fills it; none in modules that are not published. -->
@@ -769,6 +770,19 @@
                 <test.jvm.options>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</test.jvm.options>
             </properties>
         </profile>
+        <!-- Tests that allocate much run a tenth faster with large pages. -->
+        <profile>
+            <id>linux</id>
+            <activation>
+                <os>
+                    <name>linux</name>
+                </os>
+            </activation>
+            <properties>
+                <test.jvm.pages>-XX:+UseTransparentHugePages</test.jvm.pages>
+            </properties>
+        </profile>
+
         <!-- Denies tests what later JDKs will deny by default. -->
         <profile>
             <id>jdk24</id>

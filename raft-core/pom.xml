@@ -15,6 +15,7 @@
     <properties>
         <module.name>io.github.reactiveraft.core</module.name>
         <test.forks>2</test.forks>
+        <test.forks>2</test.forks>
     </properties>
 
     <dependencies>

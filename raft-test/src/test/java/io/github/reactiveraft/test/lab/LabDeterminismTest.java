@@ -41,6 +41,8 @@ class LabDeterminismTest {
         Path output = directory.resolve("output");
         Process other = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
                         "-cp",
                         System.getProperty("java.class.path"),
                         LabTraces.class.getName(),
