@@ -100,7 +100,7 @@ final class FailoverCommand implements Callable<Integer> {
             if (!failure.isEmpty()) {
                 progress.note(failure);
             }
-            Output.print(spec, Failover.of(system, isUnreachable, isResumed, electionTimeout, millis, failure));
+            Output.print(spec, Failover.of(system, isUnreachable, electionTimeout, millis, failure));
             isAllMeasured &= failure.isEmpty();
         }
         return isAllMeasured ? 0 : Output.FAILED;

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param system the measured system
  * @param isUnreachable whether the leader was only suspended, so that no connection was closed
- * @param isResumed whether the suspended leader went on afterwards, instead of being restarted
  * @param electionTimeoutMillis the shortest one, 0 for the system's default
  * @param trials the number of trials
  * @param medianMillis the median time
@@ -19,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 public record Failover(
         String system,
         boolean isUnreachable,
-        boolean isResumed,
         long electionTimeoutMillis,
         int trials,
         @Nullable Double medianMillis,
@@ -29,19 +27,13 @@ public record Failover(
 
     /** Rounds the times and summarises them. */
     public static Failover of(
-            String system,
-            boolean isUnreachable,
-            boolean isResumed,
-            long electionTimeoutMillis,
-            List<Double> millis,
-            String failure) {
+            String system, boolean isUnreachable, long electionTimeoutMillis, List<Double> millis, String failure) {
         List<Double> rounded = millis.stream().map(Statistics::rounded).toList();
         double[] all = rounded.stream().mapToDouble(Double::doubleValue).toArray();
         boolean isEmpty = all.length == 0;
         return new Failover(
                 system,
                 isUnreachable,
-                isResumed,
                 electionTimeoutMillis,
                 all.length,
                 isEmpty ? null : Statistics.rounded(Statistics.median(all)),

@@ -162,8 +162,7 @@ class ResultsTest {
                         new SoakMinute(3, 10, 1, 6, 9, 1, 0, false, List.of(120L, 50L), 1, 2)));
 
         assertThat(soak).isEqualTo(new Soak("ours", 3, List.of(10.0, 0.0), 7, 3, 4, 1, 1));
-        assertThat(Failover.of("ours", false, false, 150, List.of(3.0, 1.0, 2.0), "")
-                        .medianMillis())
+        assertThat(Failover.of("ours", false, 150, List.of(3.0, 1.0, 2.0), "").medianMillis())
                 .isEqualTo(2);
     }
 }
