@@ -770,7 +770,7 @@
                 <test.jvm.options>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</test.jvm.options>
             </properties>
         </profile>
-        <!-- Tests that allocate much run a tenth faster with large pages. -->
+        <!-- Tests that allocate much run 5 to 11 % faster with large pages. -->
         <profile>
             <id>linux</id>
             <activation>

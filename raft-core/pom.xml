@@ -15,7 +15,6 @@
     <properties>
         <module.name>io.github.reactiveraft.core</module.name>
         <test.forks>2</test.forks>
-        <test.forks>2</test.forks>
     </properties>
 
     <dependencies>

@@ -6,7 +6,6 @@ import io.github.reactiveraft.test.disk.Quiet;
 import io.github.reactiveraft.test.sim.Fault;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,14 +17,10 @@ class OneFaultTest {
 
     private static final long SEED = 3;
 
-    /** These need a longer run to happen. */
-    private static final Set<Fault> RARE = Set.of(Fault.LATE_REPLAY, Fault.TORN_WRITE);
-
     @ParameterizedTest
     @EnumSource(Fault.class)
     void faultHappensInItsOwnPlan(Fault fault) {
-        ChaosPlan plan =
-                ChaosPlan.of(SEED, Duration.ofSeconds(RARE.contains(fault) ? 30 : 15), new TreeSet<>(List.of(fault)));
+        ChaosPlan plan = ChaosPlan.of(SEED, Duration.ofSeconds(30), new TreeSet<>(List.of(fault)));
         ChaosReport report = ChaosRun.of(plan, "run OneFaultTest");
 
         assertThat(report.violation()).isEmpty();
