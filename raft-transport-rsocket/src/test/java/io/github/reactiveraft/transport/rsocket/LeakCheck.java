@@ -1,12 +1,15 @@
 package io.github.reactiveraft.transport.rsocket;
 
+import io.netty.buffer.AbstractByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.util.ResourceLeakDetector;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
+import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -18,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
  * for all classes; other modules get it with this module's test jar.
  *
  * <p>Netty detects a leak when the buffer is garbage-collected, and reports it at the next allocation: so this check
- * collects and allocates.
+ * collects and allocates. Collecting is slow, and needless if all buffers have been released.
  */
 public final class LeakCheck implements BeforeAllCallback, AfterAllCallback {
 
@@ -27,6 +30,8 @@ public final class LeakCheck implements BeforeAllCallback, AfterAllCallback {
 
     /** One more than needed: the collector may enqueue the canary before buffers that leaked earlier. */
     private static final int ROUNDS = 2;
+
+    private static final Set<?> UNRELEASED = unreleased();
 
     private final Queue<String> reports = new ConcurrentLinkedQueue<>();
 
@@ -43,6 +48,19 @@ public final class LeakCheck implements BeforeAllCallback, AfterAllCallback {
         if (!leaks.isEmpty()) {
             throw new AssertionError(
                     "Buffers leaked in or before " + context.getDisplayName() + ":\n" + String.join("\n", leaks));
+        }
+    }
+
+    /** Netty's live set of the buffers that are neither released nor reported. It has no public view. */
+    private static Set<?> unreleased() {
+        try {
+            Field detector = AbstractByteBuf.class.getDeclaredField("leakDetector");
+            Field tracked = ResourceLeakDetector.class.getDeclaredField("allLeaks");
+            detector.setAccessible(true);
+            tracked.setAccessible(true);
+            return (Set<?>) tracked.get(detector.get(null));
+        } catch (ReflectiveOperationException changed) {
+            throw new LinkageError("This version of Netty tracks its buffers elsewhere", changed);
         }
     }
 
@@ -63,7 +81,7 @@ public final class LeakCheck implements BeforeAllCallback, AfterAllCallback {
 
     /** Makes Netty report all leaks so far, and returns them. */
     List<String> leaks() {
-        for (int i = 0; i < ROUNDS; i++) {
+        for (int i = 0; i < ROUNDS && !UNRELEASED.isEmpty(); i++) {
             collect();
             ByteBufAllocator.DEFAULT.buffer(16).release();
         }
