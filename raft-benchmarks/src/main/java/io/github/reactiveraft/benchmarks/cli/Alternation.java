@@ -31,10 +31,7 @@ final class Alternation implements AutoCloseable {
 
     /** Warms all up, then measures each point on one system after the other; each round begins with another one. */
     void measure(List<Point> points, MeasuringOptions options, Consumer<Sample> samples) {
-        inTurns(0, survey -> {
-            survey.warmUp(points, options.warmUp());
-            survey.awaitCompiled(points, options.furtherWarmUp());
-        });
+        inTurns(0, survey -> survey.warmUp(points, options.warmUp()));
         for (int round = 0; round < options.repeat(); round++) {
             for (Point point : points) {
                 inTurns(round, survey -> samples.accept(survey.measure(point, options.time())));

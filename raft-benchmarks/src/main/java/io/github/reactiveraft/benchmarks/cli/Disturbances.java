@@ -57,10 +57,9 @@ final class Disturbances {
     }
 
     /** Starts the load, and measures it undisturbed. To be called first. */
-    void calm(String name, long rate, Duration warmUp) {
-        progress.now(name + ": warming up for " + warmUp.toSeconds() + " s");
+    void calm(String name, long rate, WarmUp warmUp) {
         cluster.beginLoad(new Point(Point.DURABLE, 256, Grid.MOST_IN_FLIGHT, rate).load(Duration.ZERO, Duration.ZERO));
-        Pause.of(warmUp);
+        warmUp.run(name, Pause::of, cluster::compilerTime, progress);
         Disturbance result = during(name, () -> Pause.of(time));
         results.accept(result);
         check(

@@ -78,12 +78,8 @@ final class GrowthCommand implements Callable<Integer> {
             description = "How long each point is measured (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
-    @Option(
-            names = "--warmup",
-            defaultValue = "60",
-            paramLabel = "SECONDS",
-            description = "How long each cluster is kept busy before (default: ${DEFAULT-VALUE}).")
-    private int warmUp;
+    @Mixin
+    private WarmUpOptions warming = new WarmUpOptions();
 
     @Mixin
     private PageOption docs = new PageOption();
@@ -93,10 +89,8 @@ final class GrowthCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Output.require(
-                spec,
-                seconds > 0 && warmUp >= 0 && entries > 0,
-                "--seconds and --entries take 1 and more, --warmup 0 and more");
+        Output.require(spec, seconds > 0 && entries > 0, "--seconds and --entries take 1 and more");
+        warming.check(spec);
         Output.require(
                 spec,
                 series.stream().allMatch(name -> name.equals(DISTURBANCES) || GrowthSeries.TITLES.containsKey(name)),
@@ -110,7 +104,7 @@ final class GrowthCommand implements Callable<Integer> {
             List<Growth> points = new ArrayList<>();
             new GrowthSeries(
                             cluster.spec("ours", true, Grid.MOST_IN_FLIGHT, Duration.ZERO),
-                            Duration.ofSeconds(warmUp),
+                            warming.warmUp(),
                             Duration.ofSeconds(seconds),
                             progress,
                             point -> {
@@ -167,7 +161,7 @@ final class GrowthCommand implements Callable<Integer> {
             Output.print(spec, result);
             results.add(result);
         });
-        measured.calm(name, rate, Duration.ofSeconds(warmUp));
+        measured.calm(name, rate, warming.warmUp());
         return measured;
     }
 

@@ -21,13 +21,13 @@ final class GrowthSeries {
     private static final int MANY = 256;
 
     private final ClusterSpec spec;
-    private final Duration warmUp;
+    private final WarmUp warmUp;
     private final Duration time;
     private final Progress progress;
     private final Consumer<Growth> results;
 
     /** @param results gets each point at once */
-    GrowthSeries(ClusterSpec spec, Duration warmUp, Duration time, Progress progress, Consumer<Growth> results) {
+    GrowthSeries(ClusterSpec spec, WarmUp warmUp, Duration time, Progress progress, Consumer<Growth> results) {
         this.spec = spec;
         this.warmUp = warmUp;
         this.time = time;
@@ -58,10 +58,10 @@ final class GrowthSeries {
         }
     }
 
-    /** The warm-up sends one command at a time, so that the log is still short afterwards. */
+    /** The warm-up is the shortest, and sends one command at a time, so that the log is still short afterwards. */
     private void log(long most) {
         try (Survey survey = new Survey(spec.withoutSnapshots(), progress)) {
-            long entries = count(survey.measureAtOnce(new Point(Point.DURABLE, SMALL, 1, 0), warmUp));
+            long entries = count(survey.measureAtOnce(new Point(Point.DURABLE, SMALL, 1, 0), warmUp.least()));
             while (entries < most) {
                 Sample sample = survey.measureAtOnce(new Point(Point.DURABLE, SMALL, MANY, 0), time);
                 results.accept(new Growth("log", entries, sample));

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.benchmarks.cli;
 
 import java.time.Duration;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
@@ -14,19 +15,8 @@ final class MeasuringOptions {
             description = "How long each point is measured (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
-    @Option(
-            names = "--warmup",
-            defaultValue = "60",
-            paramLabel = "SECONDS",
-            description = "How long each cluster is kept busy before (default: ${DEFAULT-VALUE}).")
-    private int warmUp;
-
-    @Option(
-            names = "--max-warmup",
-            defaultValue = "300",
-            paramLabel = "SECONDS",
-            description = "How long at most, if the JIT compilers are still busy then (default: ${DEFAULT-VALUE}).")
-    private int maxWarmUp;
+    @Mixin
+    private WarmUpOptions warming = new WarmUpOptions();
 
     @Option(
             names = "--repeat",
@@ -36,22 +26,16 @@ final class MeasuringOptions {
     private int repeat;
 
     void check(CommandSpec command) {
-        Output.require(
-                command,
-                seconds > 0 && warmUp >= 0 && maxWarmUp >= 0 && repeat > 0,
-                "--seconds and --repeat take 1 and more, --warmup and --max-warmup 0 and more");
+        Output.require(command, seconds > 0 && repeat > 0, "--seconds and --repeat take 1 and more");
+        warming.check(command);
     }
 
     Duration time() {
         return Duration.ofSeconds(seconds);
     }
 
-    Duration warmUp() {
-        return Duration.ofSeconds(warmUp);
-    }
-
-    Duration furtherWarmUp() {
-        return Duration.ofSeconds(Math.max(0, maxWarmUp - warmUp));
+    WarmUp warmUp() {
+        return warming.warmUp();
     }
 
     int repeat() {

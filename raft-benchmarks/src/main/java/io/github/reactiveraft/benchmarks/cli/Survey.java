@@ -23,14 +23,10 @@ final class Survey implements AutoCloseable {
     /** In microseconds; a smaller best time counts as this, because small times vary more. */
     private static final double MIN_FORCE_MICROS = 100;
 
-    /** Code counts as compiled if the JIT compilers use no larger share of one processor. */
-    private static final double MAX_COMPILER_CPU = 0.1;
-
-    private static final Duration COMPILER_ROUND = Duration.ofSeconds(10);
     private static final Duration DISK_REST = Duration.ofMillis(300);
     private static final int ATTEMPTS = 4;
+    private static final Duration WARM_UP_ROUND = Duration.ofSeconds(10);
     private static final Duration MAX_SETTLING = Duration.ofSeconds(2);
-    private static final int WARM_UP_ROUNDS = 3;
     private static final double MICRO = 1_000;
     private static final double SECOND = 1e9;
     private static final long MIB = 1024L * 1024;
@@ -52,31 +48,20 @@ final class Survey implements AutoCloseable {
         return cluster;
     }
 
-    /** Runs the points in turns, for this time in all: each takes paths that the JIT compilers have to see. */
-    void warmUp(List<Point> points, Duration time) {
-        progress.now(system + ": warming up for " + time.toSeconds() + " s, "
-                + points.get(0).mode());
-        Duration turn = time.dividedBy((long) WARM_UP_ROUNDS * points.size());
-        for (int i = 0; i < WARM_UP_ROUNDS; i++) {
-            points.forEach(point -> load(point, point.load(turn, Duration.ZERO)));
-        }
+    /** Runs the points in turns: each takes paths that the JIT compilers have to see. */
+    void warmUp(List<Point> points, WarmUp warmUp) {
+        warmUp.run(
+                system + ", " + points.get(0).mode(),
+                time -> loadInTurns(points, time),
+                cluster::compilerTime,
+                progress);
     }
 
-    /** Goes on warming up while the JIT compilers are busy: on few processors, a sample would measure mostly them. */
-    void awaitCompiled(List<Point> points, Duration limit) {
-        Duration turn = COMPILER_ROUND.dividedBy(points.size());
-        double share = 1;
-        Duration passed = Duration.ZERO;
-        while (share > MAX_COMPILER_CPU && passed.plus(COMPILER_ROUND).compareTo(limit) <= 0) {
-            Duration before = cluster.compilerTime();
+    private void loadInTurns(List<Point> points, Duration time) {
+        long rounds = Math.max(1, time.dividedBy(WARM_UP_ROUND));
+        Duration turn = time.dividedBy(rounds * points.size());
+        for (int i = 0; i < rounds; i++) {
             points.forEach(point -> load(point, point.load(turn, Duration.ZERO)));
-            passed = passed.plus(COMPILER_ROUND);
-            share = (double) cluster.compilerTime().minus(before).toNanos() / COMPILER_ROUND.toNanos();
-            progress.now("%s: warming up for %d s more; the JIT compilers had %.0f %% of a processor"
-                    .formatted(system, passed.toSeconds(), 100 * share));
-        }
-        if (share > MAX_COMPILER_CPU && !passed.isZero()) {
-            progress.note(system + ": the JIT compilers are still busy; raise --max-warmup");
         }
     }
 

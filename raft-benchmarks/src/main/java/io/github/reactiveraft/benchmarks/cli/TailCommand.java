@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -39,12 +40,8 @@ final class TailCommand implements Callable<Integer> {
             description = "How long it measures; only the last 70,000 commands count (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
-    @Option(
-            names = "--warmup",
-            defaultValue = "60",
-            paramLabel = "SECONDS",
-            description = "How long the cluster is kept busy before (default: ${DEFAULT-VALUE}).")
-    private int warmUp;
+    @Mixin
+    private WarmUpOptions warming = new WarmUpOptions();
 
     @Mixin
     private ClusterOptions options = new ClusterOptions();
@@ -52,18 +49,18 @@ final class TailCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         ClusterSpec plain = options.spec("ours", true, 1, Duration.ZERO);
-        Output.require(
-                spec,
-                seconds > 0 && warmUp >= 0 && plain.memberCount() == 3,
-                "--seconds takes 1 and more, --warmup 0 and more, --members only 3");
+        Output.require(spec, seconds > 0 && plain.memberCount() == 3, "--seconds takes 1 and more, --members only 3");
+        warming.check(spec);
         Progress progress = new Progress(spec.commandLine().getErr());
         Path directory = Files.createTempDirectory(MEMORY, "benchmark-trace-");
         CleanupHook.add(directory);
         long from;
         try (Cluster cluster = Cluster.start(plain.withJavaOption("-D" + Trace.DIRECTORY + "=" + directory))) {
-            progress.now("warming up for " + warmUp + " s, then measuring for " + seconds + " s");
-            from = System.nanoTime() + Duration.ofSeconds(warmUp).toNanos();
-            cluster.load(LOAD.load(Duration.ZERO, Duration.ofSeconds((long) warmUp + seconds)));
+            Consumer<Duration> load = time -> cluster.load(LOAD.load(Duration.ZERO, time));
+            warming.warmUp().run("ours", load, cluster::compilerTime, progress);
+            progress.now("measuring for " + seconds + " s");
+            from = System.nanoTime();
+            load.accept(Duration.ofSeconds(seconds));
         }
         List<List<Mark>> traces = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
