@@ -106,10 +106,13 @@ public final class Report {
                     .flatMap(best -> summary.ratio(OURS, best, place).map(ratio -> number(ratio) + " (" + best + ")"))
                     .orElse(NOTHING));
         }
+        heads.add("mean (95 % interval)");
+        toBest.add(NOTHING);
         Table table = new Table(heads);
         for (String system : summary.systems()) {
             List<String> row = new ArrayList<>(List.of(system.equals(OURS) ? "**ours**" : system));
             summary.places().forEach(place -> row.add(throughput(system, place).orElse(NOTHING)));
+            row.add(NOTHING);
             table.row(row);
         }
         table.row(toBest);
@@ -126,6 +129,7 @@ public final class Report {
         summary.places()
                 .forEach(place -> row.add(
                         summary.ratio(system, other, place).map(Report::number).orElse(NOTHING)));
+        row.add(summary.meanRatio(system, other).map(MeanRatio::text).orElse(NOTHING));
         return row;
     }
 

@@ -9,9 +9,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 
 /** The medians of all samples of each system and place. Disturbed samples count only if there are no others. */
 final class Summary {
+
+    /** All samples, in the order of their rounds. */
+    private final Map<Cell, List<Sample>> rounds;
 
     private final Map<Cell, List<Sample>> samples;
 
@@ -42,11 +46,12 @@ final class Summary {
 
     /** @param all the samples, in the order in which to show their systems and places */
     public Summary(List<Sample> all) {
-        this.samples = all.stream()
+        this.rounds = all.stream()
                 .collect(Collectors.groupingBy(
                         sample -> new Cell(sample.system(), Place.of(sample)),
                         LinkedHashMap::new,
                         Collectors.toList()));
+        this.samples = new LinkedHashMap<>(rounds);
         samples.replaceAll((cell, each) -> best(each));
     }
 
@@ -102,5 +107,26 @@ final class Summary {
         return throughput(system, place)
                 .flatMap(ours ->
                         throughput(other, place).filter(theirs -> theirs > 0).map(theirs -> ours / theirs));
+    }
+
+    /**
+     * The same for all places together. It compares samples of the same round, between which the machine changed least.
+     */
+    public Optional<MeanRatio> meanRatio(String system, String other) {
+        DoubleStream.Builder ratios = DoubleStream.builder();
+        for (Place place : places()) {
+            List<Sample> ours = rounds.getOrDefault(new Cell(system, place), List.of());
+            List<Sample> theirs = rounds.getOrDefault(new Cell(other, place), List.of());
+            for (int i = 0; i < Math.min(ours.size(), theirs.size()); i++) {
+                if (isComparable(ours.get(i)) && isComparable(theirs.get(i))) {
+                    ratios.add(ours.get(i).opsPerSecond() / theirs.get(i).opsPerSecond());
+                }
+            }
+        }
+        return MeanRatio.of(ratios.build().toArray());
+    }
+
+    private static boolean isComparable(Sample sample) {
+        return !sample.disturbed() && sample.opsPerSecond() > 0;
     }
 }

@@ -8,6 +8,7 @@ import io.github.reactiveraft.benchmarks.results.BarChart.Bar;
 import io.github.reactiveraft.benchmarks.results.Summary.Place;
 import java.io.StringReader;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
@@ -70,6 +71,22 @@ class ResultsTest {
         assertThat(summary.isDoubtful("limit", PLACE)).isTrue();
         assertThat(summary.ratio("ours", "limit", PLACE)).contains(0.5);
         assertThat(summary.ratio("ours", "nobody", PLACE)).isEmpty();
+    }
+
+    @Test
+    void theMeanRatioComparesSamplesOfTheSameRound() {
+        List<Sample> samples = new ArrayList<>();
+        for (int round = 1; round <= MeanRatio.MIN_COUNT; round++) {
+            assertThat(new Summary(samples).meanRatio("ours", "limit")).isEmpty();
+            // The machine gets faster with each round, and ours is as fast as the limit or four times slower.
+            samples.add(SamplesOf.durable("ours", 256, 64, round * (round % 2 == 0 ? 4_000 : 1_000)));
+            samples.add(SamplesOf.durable("limit", 256, 64, round * 4_000));
+            samples.add(SamplesOf.durable("ours", 16, 1, 1_000));
+            samples.add(SamplesOf.durable("limit", 16, 1, 1).withDisturbed(true));
+        }
+
+        assertThat(new Report(samples, List.of()).text())
+                .contains("| ours / limit | 0.39 | 1000 | 0.50 (0.36 to 0.69) |");
     }
 
     @Test
