@@ -19,10 +19,11 @@ final class Disturbances {
     static final String TITLE = "Latency at %,d commands of 256 B in a second, and its ratio to calm";
     static final String CERTIFICATE = "certificate";
     /**
-     * In the order in which they run. The first one also measures how code for a lost member is compiled, so it is
-     * repeated. The learner stays, so it is the last one without TLS.
+     * In the order in which they run. The first catch-up and the first transfer also measure how their code is
+     * compiled, so they are repeated. The learner stays, so it is the last one without TLS.
      */
-    static final String ALL = "catch-up,catch-up-again,snapshot-taken,snapshot-sent,metrics,learner," + CERTIFICATE;
+    static final String ALL =
+            "catch-up,catch-up-again,snapshot-taken,snapshot-sent,sent-again,metrics,learner," + CERTIFICATE;
 
     /** The entries that a suspended follower misses; many more than a log keeps before a snapshot. */
     private static final long MISSED = 50_000;
@@ -76,7 +77,7 @@ final class Disturbances {
                 switch (name) {
                     case "catch-up", "catch-up-again" -> catchUp(name, leader);
                     case "snapshot-taken" -> snapshotTaken(name, leader, mib * MIB);
-                    case "snapshot-sent" -> snapshotSent(name, leader, mib * MIB);
+                    case "snapshot-sent", "sent-again" -> snapshotSent(name, leader, mib * MIB);
                     case "metrics" -> metrics(name);
                     case "learner" -> learner(name, leader, mib * MIB);
                     default -> throw new IllegalArgumentException("No disturbance " + name);
@@ -99,11 +100,12 @@ final class Disturbances {
 
     /** Lasts until the follower has restored the snapshot and caught up. */
     private Disturbance snapshotSent(String name, int leader, long bytes) {
+        long before = cluster.operate(follower(leader), Operation.RESTORED_BYTES);
         int follower = leaveBehind(leader);
         snapshot(leader);
         Pause.of(REST);
         Disturbance result = during(name, () -> resume(follower, leader));
-        checkRestored(follower, bytes);
+        checkRestored(follower, before + bytes);
         return result;
     }
 
@@ -153,9 +155,13 @@ final class Disturbances {
         check(cluster.operate(member, Operation.SNAPSHOT) >= applied, "The snapshot is not new");
     }
 
+    private static int follower(int leader) {
+        return leader == 0 ? 1 : 0;
+    }
+
     /** Suspends a follower: after a restart, its JIT compiler would be measured too. */
     private int leaveBehind(int leader) {
-        int follower = leader == 0 ? 1 : 0;
+        int follower = follower(leader);
         cluster.freeze(follower);
         long wanted = cluster.applied(leader) + MISSED;
         await("The leader is not far ahead", () -> cluster.applied(leader) >= wanted);
@@ -186,7 +192,10 @@ final class Disturbances {
         // The last member is never suspended.
         int witness = cluster.memberCount() - 1;
         long term = cluster.operate(witness, Operation.TERM);
+        Duration compiled = cluster.compilerTime();
         Words window = cluster.during(action);
+        double share = (double) cluster.compilerTime().minus(compiled).toNanos() / window.number("nanos");
+        progress.note("%s: the JIT compilers had %.0f %% of a processor".formatted(name, 100 * share));
         check(window.number("done") > 0, "No command was done during " + name);
         if (calm == null) {
             calm = window;
