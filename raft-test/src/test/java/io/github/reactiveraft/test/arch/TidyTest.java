@@ -75,14 +75,18 @@ class TidyTest {
     }
 
     private static Stream<Path> sources() {
-        // Down to the modules of modules.
-        try (Stream<Path> directories = Files.walk(PROJECT, 4)) {
-            return directories
-                    .filter(directory -> directory.endsWith("src"))
-                    .filter(source -> Files.exists(source.resolveSibling("pom.xml")))
-                    .toList()
-                    .stream()
-                    .flatMap(TidyTest::javaFiles);
+        return modules(PROJECT)
+                .map(module -> module.resolve("src"))
+                .filter(Files::isDirectory)
+                .flatMap(TidyTest::javaFiles);
+    }
+
+    /** Enters no target directory: another module may be built meanwhile, and its files come and go. */
+    private static Stream<Path> modules(Path module) {
+        try (Stream<Path> entries = Files.list(module)) {
+            List<Path> children = entries.filter(entry -> Files.exists(entry.resolve("pom.xml")))
+                    .toList();
+            return Stream.concat(Stream.of(module), children.stream().flatMap(TidyTest::modules));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
