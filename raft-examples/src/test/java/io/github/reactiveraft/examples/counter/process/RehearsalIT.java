@@ -39,7 +39,7 @@ class RehearsalIT {
         }
 
         assertThat(Files.readAllLines(classes))
-                .map(line -> line.substring(0, line.indexOf(' ')))
+                .map(line -> line.split(" ", 2)[0])
                 .filteredOn(name -> name.startsWith("io.github.reactiveraft.") && !name.contains("$"))
                 .contains(
                         "io.github.reactiveraft.core.runtime.role.ReplicationPipeline",
