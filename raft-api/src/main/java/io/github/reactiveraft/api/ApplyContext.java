@@ -1,6 +1,7 @@
 package io.github.reactiveraft.api;
 
 import java.time.Instant;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -34,6 +35,14 @@ public interface ApplyContext<R> {
      */
     default int commandVersion() {
         return 1;
+    }
+
+    /**
+     * The id of the cluster as of this command, the same on every replica. It changes with a restore or a forced
+     * recovery. Empty while the cluster has none, because members of release 0.2 may still run in it.
+     */
+    default Optional<ClusterId> clusterId() {
+        return Optional.empty();
     }
 
     /** Random numbers that are the same on every replica, seeded from the command's position. */

@@ -131,6 +131,14 @@ public interface RaftClient<C, Q, R> {
     /** The leader, as far as it is known here, now and at every change; a slow subscriber gets only the latest. */
     Flux<LeaderChange> leaders();
 
+    /**
+     * The id of the cluster that this client or node works with, now and at every change. Emits nothing while none is
+     * known. A client gets another id when the cluster was restored, recovered by force or bootstrapped again.
+     */
+    default Flux<ClusterId> clusterIds() {
+        return Flux.empty();
+    }
+
     /** The members of the cluster at present, as the leader knows them. */
     default Mono<Members> members() {
         return Mono.error(new UnsupportedOperationException("This implementation does not know the members"));

@@ -85,6 +85,13 @@ public interface RaftNode<C, Q, R> extends RaftClient<C, Q, R> {
     /** The node's present status; its parts belong to the same moment. */
     RaftStatus status();
 
+    /**
+     * The cluster that the data of this node belongs to; empty until it has been bootstrapped or added. Never blocks.
+     */
+    default Optional<ClusterIdentity> clusterIdentity() {
+        return Optional.empty();
+    }
+
     /** The node's status, now and at every change; a slow subscriber gets only the latest. */
     Flux<RaftStatus> statuses();
 

@@ -13,6 +13,7 @@ import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.api.spi.StorageIdentity;
 import io.github.reactiveraft.core.rehearsal.Rehearsal;
+import io.github.reactiveraft.core.runtime.ClusterOptions;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.runtime.StepObserver;
@@ -54,8 +55,10 @@ public final class RaftServer<C, Q, R> {
     private final StateMachine<C, Q, R> machine;
     private final RaftSettings settings;
     private final Setup setup;
+    private final ClusterOptions options;
 
-    private RaftServer(StateMachine<C, Q, R> machine, RaftSettings settings, Setup setup) {
+    private RaftServer(StateMachine<C, Q, R> machine, RaftSettings settings, Setup setup, ClusterOptions options) {
+        this.options = options;
         this.machine = machine;
         this.settings = settings;
         this.setup = setup;
@@ -67,7 +70,7 @@ public final class RaftServer<C, Q, R> {
      * @param machine a new state machine, which only one node may use
      */
     public static <C, Q, R> RaftServer<C, Q, R> of(StateMachine<C, Q, R> machine, RaftSettings settings) {
-        return new RaftServer<>(machine, settings, Setup.NONE);
+        return new RaftServer<>(machine, settings, Setup.NONE, ClusterOptions.DEFAULTS);
     }
 
     /** Connects the node to its peers. Required, also for a cluster of one. */
@@ -83,6 +86,26 @@ public final class RaftServer<C, Q, R> {
     /** Stores everything in files of this directory, which is created if it is missing. Each node needs its own. */
     public RaftServer<C, Q, R> directory(Path directory) {
         return storage(RaftStorage.in(directory).log());
+    }
+
+    /**
+     * Bootstraps a cluster only when all initial members answer and are empty. By default, a majority of them is
+     * enough, so members that have lost their disks together can bootstrap a second cluster while the others are down.
+     * Set it on all members, and keep it for good.
+     */
+    public RaftServer<C, Q, R> strictBootstrap() {
+        return new RaftServer<>(machine, settings, setup, options.withStrictBootstrap());
+    }
+
+    /**
+     * Holds back the features above a level, so that members can still be rolled back to an earlier release. Level 0 is
+     * that of release 0.2; level 1 gives the cluster its id. By default, the cluster switches to a level as soon as all
+     * members support it. A switch is final: a lower level here does not undo it.
+     *
+     * @throws IllegalArgumentException if the level is negative
+     */
+    public RaftServer<C, Q, R> maxFeatureLevel(int level) {
+        return new RaftServer<>(machine, settings, setup, options.withMaxFeatureLevel(level));
     }
 
     /**
@@ -190,7 +213,7 @@ public final class RaftServer<C, Q, R> {
     }
 
     private RaftServer<C, Q, R> with(Setup newSetup) {
-        return new RaftServer<>(machine, settings, newSetup);
+        return new RaftServer<>(machine, settings, newSetup, options);
     }
 
     private static <T> T required(@Nullable T option, String name) {

@@ -1,10 +1,12 @@
 package io.github.reactiveraft.api.model;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -237,6 +239,26 @@ public final class EntryBatch {
     /** The membership that an entry of type {@link EntryType#MEMBERSHIP} brings. */
     public Membership membership(long index) {
         return MembershipCodec.decode(payload(index));
+    }
+
+    /** The identities that entries among these give the cluster, by index. */
+    public SortedMap<Long, ClusterIdentity> clusterIdentities() {
+        if (!hasMembership()) {
+            return Collections.emptySortedMap();
+        }
+        SortedMap<Long, ClusterIdentity> found = new TreeMap<>();
+        for (long index = firstIndex; index <= lastIndex(); index++) {
+            long at = index;
+            clusterIdentity(at).ifPresent(identity -> found.put(at, identity));
+        }
+        return found;
+    }
+
+    /** The identity that an entry gives the cluster; only some of type {@link EntryType#MEMBERSHIP} have one. */
+    public Optional<ClusterIdentity> clusterIdentity(long index) {
+        return type(index) == EntryType.MEMBERSHIP
+                ? Optional.ofNullable(MembershipCodec.identity(payload(index)))
+                : Optional.empty();
     }
 
     /** One entry as a record. */

@@ -9,8 +9,8 @@ public enum EntryType {
     /** A command for the state machine: executed once for each {@link Ticket}, and always if it has none. */
     COMMAND(2),
     /**
-     * Opens a session, whose number is the entry's index. The payload is an i64, little-endian: from now on, sessions
-     * end after this many milliseconds of the log's time without a command.
+     * Opens a session, whose number follows from the entry's index. The payload is an i64, little-endian: from now on,
+     * sessions end after this many milliseconds of the log's time without a command.
      */
     OPEN_SESSION(3),
     /**

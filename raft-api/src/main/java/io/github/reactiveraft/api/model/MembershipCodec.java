@@ -1,5 +1,6 @@
 package io.github.reactiveraft.api.model;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.NodeId;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -9,12 +10,14 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The bytes of a {@link Membership}, the same in entries, snapshots and messages; little-endian:
  *
  * <pre>
- * membership   members, then u8: 1 if a target follows, also as members; else 0
+ * membership   members, then flags u8: 1 if a target follows, also as members; 2 if a {@link ClusterIdentity}
+ *              comes last
  * members      count u8, then each: name, u8 flags (1 voter, 2 outgoing voter, 4 preferred leader), address,
  *              data i64
  * name, address  length u8, then ASCII
@@ -26,16 +29,28 @@ public final class MembershipCodec {
     private static final int OUTGOING = 2;
     private static final int PREFERRED = 4;
 
+    private static final int HAS_TARGET = 1;
+    private static final int HAS_IDENTITY = 2;
+
     private MembershipCodec() {}
 
     public static Bytes encode(Membership membership) {
+        return encode(membership, null);
+    }
+
+    /** With an identity, these are the bytes of the entry that gives a cluster its id. Release 0.2 refuses them. */
+    static Bytes encode(Membership membership, @Nullable ClusterIdentity identity) {
         Membership target = membership.target();
-        ByteBuffer out = ByteBuffer.allocate(byteCount(membership) + 1 + (target == null ? 0 : byteCount(target)))
-                .order(ByteOrder.LITTLE_ENDIAN);
+        int optional = (target == null ? 0 : byteCount(target)) + (identity == null ? 0 : ClusterIdentity.BYTES);
+        ByteBuffer out =
+                ByteBuffer.allocate(byteCount(membership) + 1 + optional).order(ByteOrder.LITTLE_ENDIAN);
         putMembers(out, membership);
-        out.put((byte) (target == null ? 0 : 1));
+        out.put((byte) ((target == null ? 0 : HAS_TARGET) | (identity == null ? 0 : HAS_IDENTITY)));
         if (target != null) {
             putMembers(out, target);
+        }
+        if (identity != null) {
+            identity.writeTo(out);
         }
         return Bytes.of(out.array());
     }
@@ -74,14 +89,30 @@ public final class MembershipCodec {
      * @throws IllegalArgumentException if they are no membership
      */
     public static Membership decode(ByteBuffer bytes) {
+        return decodeAll(bytes).membership();
+    }
+
+    /** The identity behind the membership; null if there is none. */
+    static @Nullable ClusterIdentity identity(ByteBuffer bytes) {
+        return decodeAll(bytes).identity();
+    }
+
+    private record Decoded(Membership membership, @Nullable ClusterIdentity identity) {}
+
+    private static Decoded decodeAll(ByteBuffer bytes) {
         ByteBuffer in = bytes.slice().order(ByteOrder.LITTLE_ENDIAN);
         try {
             Membership now = members(in);
-            Membership target = in.get() == 0 ? null : members(in);
+            int flags = in.get();
+            if ((flags & ~(HAS_TARGET | HAS_IDENTITY)) != 0) {
+                throw new IllegalArgumentException("A membership has the unknown flags " + flags);
+            }
+            Membership target = (flags & HAS_TARGET) == 0 ? null : members(in);
+            ClusterIdentity identity = (flags & HAS_IDENTITY) == 0 ? null : ClusterIdentity.readFrom(in);
             if (in.hasRemaining()) {
                 throw new IllegalArgumentException(in.remaining() + " bytes follow a membership");
             }
-            return now.towards(target);
+            return new Decoded(now.towards(target), identity);
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("A membership is cut off", e);
         }

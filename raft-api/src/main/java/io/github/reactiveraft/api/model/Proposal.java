@@ -1,5 +1,6 @@
 package io.github.reactiveraft.api.model;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
@@ -48,6 +49,11 @@ public record Proposal(EntryType type, long session, long sequence, Bytes payloa
     /** Changes the membership. */
     public static Proposal membership(Membership next) {
         return new Proposal(EntryType.MEMBERSHIP, 0, 0, MembershipCodec.encode(next));
+    }
+
+    /** Changes the membership, and gives the cluster its id. */
+    public static Proposal membership(Membership next, ClusterIdentity identity) {
+        return new Proposal(EntryType.MEMBERSHIP, 0, 0, MembershipCodec.encode(next, identity));
     }
 
     /** Changes nothing. */

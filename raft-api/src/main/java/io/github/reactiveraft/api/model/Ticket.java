@@ -6,7 +6,7 @@ package io.github.reactiveraft.api.model;
  * <p>In an entry and on the wire, sequence and lag share one number: the sequence is in the upper 48 bits, the lag
  * below.
  *
- * @param session the client's session, from 1: the index of the entry that opened it
+ * @param session the number of the client's session, from 1
  * @param sequence the command's number within the session, from 1 to {@link #MAX_SEQUENCE}; never reused
  * @param lag the distance to the first command whose outcome the client does not know yet, from 0 (this one) to
  *     {@link #MAX_LAG}; replicas can delete the results of all commands before that one

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.api.spi;
 
 import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.LeaderChange;
@@ -64,6 +65,11 @@ public interface ClientGateway {
 
     /** The leader, now and at every change. */
     Flux<LeaderChange> leaders();
+
+    /** The id of the cluster, now and at every change. Emits nothing while none is known. */
+    default Flux<ClusterId> clusterIds() {
+        return Flux.empty();
+    }
 
     /** The members, as the leader knows them. */
     default Mono<Members> members() {

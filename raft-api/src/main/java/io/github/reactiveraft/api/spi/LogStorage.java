@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.model.StrandedRun;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The durable log, term and vote of one consensus group on one node.
@@ -86,6 +87,14 @@ public interface LogStorage {
 
     /** The snapshots that belong to this log. */
     SnapshotStorage snapshots();
+
+    /**
+     * Where the cluster id is kept. Empty, the default, if this storage cannot keep one: then a cluster with this node
+     * gets no id, and one that has an id does not admit this node. A storage that wraps another one passes this on.
+     */
+    default Optional<ClusterIdentityStorage> clusterIdentity() {
+        return Optional.empty();
+    }
 
     /** Releases the lock. Idempotent; never fails. */
     void close();

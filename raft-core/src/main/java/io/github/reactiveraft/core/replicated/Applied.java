@@ -9,9 +9,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param result of the command, if it was executed now or before
  * @param changes for watchers, if the command was executed now
+ * @param session the number of the session that was opened, else 0
  * @param <R> results and change events
  */
-public record Applied<R>(Kind kind, @Nullable R result, List<Change<R>> changes) {
+public record Applied<R>(Kind kind, @Nullable R result, List<Change<R>> changes, long session) {
 
     public enum Kind {
         /** The entry had no effect. */
@@ -20,7 +21,7 @@ public record Applied<R>(Kind kind, @Nullable R result, List<Change<R>> changes)
         EXECUTED,
         /** The command had been executed before; {@code result} is the result it had then. */
         REPEATED,
-        /** A session was opened; its id is the entry's index. */
+        /** A session was opened; {@code session} is its number. */
         OPENED,
         /** The command was not executed, because its session has ended or never existed. */
         EXPIRED,
@@ -29,7 +30,7 @@ public record Applied<R>(Kind kind, @Nullable R result, List<Change<R>> changes)
     }
 
     private static <R> Applied<R> of(Kind kind) {
-        return new Applied<>(kind, null, List.of());
+        return new Applied<>(kind, null, List.of(), 0);
     }
 
     public static <R> Applied<R> nothing() {
@@ -37,16 +38,16 @@ public record Applied<R>(Kind kind, @Nullable R result, List<Change<R>> changes)
     }
 
     public static <R> Applied<R> executed(@Nullable R result, List<Change<R>> changes) {
-        return new Applied<>(Kind.EXECUTED, result, changes);
+        return new Applied<>(Kind.EXECUTED, result, changes, 0);
     }
 
     /** The result is null if it was dropped meanwhile. */
     public static <R> Applied<R> repeated(@Nullable R result) {
-        return new Applied<>(Kind.REPEATED, result, List.of());
+        return new Applied<>(Kind.REPEATED, result, List.of(), 0);
     }
 
-    public static <R> Applied<R> opened() {
-        return of(Kind.OPENED);
+    public static <R> Applied<R> opened(long session) {
+        return new Applied<>(Kind.OPENED, null, List.of(), session);
     }
 
     public static <R> Applied<R> expired() {

@@ -2,11 +2,14 @@ package io.github.reactiveraft.core.replicated;
 
 import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.EntryBatch;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -27,10 +30,12 @@ final class EntryContext<R> implements ApplyContext<R> {
     private final EntryBatch batch;
     private final long index;
     private final int commandVersion;
+    private final @Nullable ClusterIdentity cluster;
     private final List<R> emitted = new ArrayList<>(1);
     private @Nullable RandomGenerator random;
 
-    EntryContext(EntryBatch batch, long index, int commandVersion) {
+    EntryContext(EntryBatch batch, long index, int commandVersion, @Nullable ClusterIdentity cluster) {
+        this.cluster = cluster;
         this.batch = batch;
         this.index = index;
         this.commandVersion = commandVersion;
@@ -39,6 +44,11 @@ final class EntryContext<R> implements ApplyContext<R> {
     @Override
     public int commandVersion() {
         return commandVersion;
+    }
+
+    @Override
+    public Optional<ClusterId> clusterId() {
+        return Optional.ofNullable(cluster).map(ClusterIdentity::id);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.replicated;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.EntryBatch;
@@ -29,6 +30,7 @@ public final class Replica<C, R> {
     private SessionTable<R> sessions = new SessionTable<>();
     private final int understoodVersion;
     private volatile int commandVersion = 1;
+    private @Nullable ClusterIdentity cluster;
 
     public Replica(StateMachine<C, ?, R> machine) {
         this.machine = machine;
@@ -56,7 +58,10 @@ public final class Replica<C, R> {
         sessions.expire(batch.timestamp(index));
         return switch (batch.type(index)) {
             case NOOP -> switchTo(VersionEntry.version(batch.payload(index)));
-            case MEMBERSHIP -> Applied.nothing();
+            case MEMBERSHIP -> {
+                cluster = batch.clusterIdentity(index).orElse(cluster);
+                yield Applied.nothing();
+            }
             case COMMAND -> batch.session(index) == 0 ? execute(batch, index) : executeOnce(batch, index);
             case OPEN_SESSION -> open(batch, index);
         };
@@ -76,11 +81,25 @@ public final class Replica<C, R> {
         }
     }
 
+    /** The identity of the cluster as of the last entry that was applied; null if it had none by then. */
+    public @Nullable ClusterIdentity cluster() {
+        return cluster;
+    }
+
+    /**
+     * The number of the session that an entry opens. Released clients send no cluster id, so each cluster counts its
+     * sessions from a random place. All numbers stay below 2^53, which is exact in JavaScript.
+     */
+    private long sessionNumber(long index) {
+        return cluster == null ? index : (1L << 52) + (cluster.id().low() >>> 13) + index;
+    }
+
     private Applied<R> open(EntryBatch batch, long index) {
         ByteBuffer payload = batch.payload(index).order(ByteOrder.LITTLE_ENDIAN);
         long timeout = payload.remaining() == Long.BYTES ? payload.getLong() : sessions.timeout();
-        sessions.open(index, timeout, batch.timestamp(index));
-        return Applied.opened();
+        long number = sessionNumber(index);
+        sessions.open(number, timeout, batch.timestamp(index));
+        return Applied.opened(number);
     }
 
     /** Answers a repeated command with its stored reply (thesis §6.3). */
@@ -116,7 +135,7 @@ public final class Replica<C, R> {
 
     /** Catches Throwable, because Reactor does not handle every Error. */
     private Applied<R> execute(EntryBatch batch, long index) {
-        EntryContext<R> context = new EntryContext<>(batch, index, commandVersion);
+        EntryContext<R> context = new EntryContext<>(batch, index, commandVersion, cluster);
         try {
             @Nullable R result = machine.apply(machine.commandCodec().decode(batch.payload(index)), context);
             return Applied.executed(result, context.changes());
@@ -129,7 +148,7 @@ public final class Replica<C, R> {
 
     /** Captures sessions and state, see {@link StateMachine#snapshot}. Fails if the state machine throws. */
     public Publisher<ByteBuffer> snapshot() {
-        return Flux.concat(new SessionSnapshotFormat<>(results).chunks(sessions, commandVersion), state());
+        return Flux.concat(new SessionSnapshotFormat<>(results).chunks(sessions, commandVersion, cluster), state());
     }
 
     private Publisher<ByteBuffer> state() {
@@ -154,6 +173,7 @@ public final class Replica<C, R> {
                 .then(Mono.defer(() -> reader.isDone() ? Mono.empty() : state.then()))
                 .then(Mono.fromRunnable(() -> {
                     sessions = reader.table();
+                    cluster = reader.cluster();
                     switchTo(reader.commandVersion());
                 }));
     }

@@ -16,7 +16,7 @@ final class Session<R> {
         this.lastHeard = lastHeard;
     }
 
-    /** The index of the entry that opened the session. */
+    /** The number of the session. */
     long id() {
         return id;
     }

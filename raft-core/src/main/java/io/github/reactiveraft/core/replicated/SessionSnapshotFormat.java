@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.replicated;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.model.Ticket;
 import java.nio.ByteBuffer;
@@ -15,7 +16,7 @@ import reactor.core.publisher.Mono;
  *
  * <pre>
  * magic i64   then blocks: length u32, contents   and at last a length of 0
- * first block: timeout i64   command version i32, unless it is 1
+ * first block: timeout i64   command version i32, unless it is 1 and nothing follows   cluster identity, if any
  * one block for each session, the least recently used first:
  *     id i64   last heard i64   unanswered i64   then for each reply, ascending:
  *     sequence i64   length i32, -1 for none   result
@@ -27,6 +28,9 @@ final class SessionSnapshotFormat<R> {
 
     /** "RaftSess", as bytes. */
     static final long MAGIC = 0x7373_6553_7466_6152L;
+
+    /** The length of a first block that has all its parts. */
+    static final int FULL_START_BYTES = Long.BYTES + Integer.BYTES + ClusterIdentity.BYTES;
 
     private static final int SESSION_BYTES = 3 * Long.BYTES;
     private static final int REPLY_BYTES = Long.BYTES + Integer.BYTES;
@@ -41,14 +45,17 @@ final class SessionSnapshotFormat<R> {
     }
 
     /** Captures the sessions now, and encodes them chunk by chunk on request, on any thread. */
-    Flux<ByteBuffer> chunks(SessionTable<R> sessions, int commandVersion) {
-        int length = Long.BYTES + (commandVersion == 1 ? 0 : Integer.BYTES);
+    Flux<ByteBuffer> chunks(SessionTable<R> sessions, int commandVersion, @Nullable ClusterIdentity cluster) {
+        int length = cluster != null ? FULL_START_BYTES : Long.BYTES + (commandVersion == 1 ? 0 : Integer.BYTES);
         ByteBuffer start = buffer(Long.BYTES + Integer.BYTES + length)
                 .putLong(MAGIC)
                 .putInt(length)
                 .putLong(sessions.timeout());
         if (start.hasRemaining()) {
             start.putInt(commandVersion);
+        }
+        if (cluster != null) {
+            cluster.writeTo(start);
         }
         start.flip();
         List<SessionCopy<R>> captured =
@@ -133,7 +140,9 @@ final class SessionSnapshotFormat<R> {
 
     /** Decodes the start of the first block. */
     static long timeout(ByteBuffer contents) {
-        if (contents.remaining() != Long.BYTES && contents.remaining() != Long.BYTES + Integer.BYTES) {
+        if (contents.remaining() != Long.BYTES
+                && contents.remaining() != Long.BYTES + Integer.BYTES
+                && contents.remaining() != FULL_START_BYTES) {
             throw new IllegalStateException(
                     "The session timeout in a snapshot takes " + contents.remaining() + " bytes");
         }

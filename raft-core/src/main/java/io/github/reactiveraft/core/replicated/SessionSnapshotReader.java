@@ -1,8 +1,10 @@
 package io.github.reactiveraft.core.replicated;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the sessions from the start of a snapshot, however it is cut into chunks. Snapshots of early releases have no
@@ -20,6 +22,7 @@ final class SessionSnapshotReader<R> {
     private Stage stage = Stage.MAGIC;
     private boolean hasTimeout;
     private int commandVersion = 1;
+    private @Nullable ClusterIdentity cluster;
 
     private enum Stage {
         MAGIC,
@@ -83,6 +86,7 @@ final class SessionSnapshotReader<R> {
             case TIMEOUT -> {
                 table.restoreTimeout(SessionSnapshotFormat.timeout(whole));
                 commandVersion = whole.hasRemaining() ? whole.getInt() : 1;
+                cluster = whole.hasRemaining() ? ClusterIdentity.readFrom(whole) : null;
                 hasTimeout = true;
                 expect(Stage.LENGTH, Integer.BYTES);
             }
@@ -121,5 +125,11 @@ final class SessionSnapshotReader<R> {
     /** The version in force; known before any of the application's state. */
     int commandVersion() {
         return commandVersion;
+    }
+
+    /** The identity of the cluster; null if it had none. */
+    @Nullable
+    ClusterIdentity cluster() {
+        return cluster;
     }
 }

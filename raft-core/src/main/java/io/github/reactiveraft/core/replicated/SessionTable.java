@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The open sessions, the least recently used first. Depends only on the log, so it is the same on all replicas:
- * sessions are named by indexes and expire in the log's time.
+ * sessions are numbered by their entries and expire in the log's time.
  *
  * @param <R> results
  */

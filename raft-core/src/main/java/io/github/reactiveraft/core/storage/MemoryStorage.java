@@ -1,11 +1,13 @@
 package io.github.reactiveraft.core.storage;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.HardState;
 import io.github.reactiveraft.api.model.Incarnation;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.api.spi.ClusterIdentityStorage;
 import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.api.spi.SnapshotStorage;
@@ -19,6 +21,7 @@ import io.github.reactiveraft.core.storage.log.AppendChecks;
 import io.github.reactiveraft.core.storage.memory.MemoryLog;
 import io.github.reactiveraft.core.storage.memory.MemorySnapshots;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +36,7 @@ public final class MemoryStorage implements LogStorage {
     private @Nullable StorageIdentity identity;
     private HardState hardState = HardState.INITIAL;
     private @Nullable Incarnation incarnation;
+    private @Nullable ClusterIdentity cluster;
     private boolean superseded;
     private boolean open;
 
@@ -48,6 +52,16 @@ public final class MemoryStorage implements LogStorage {
         new IdentityFile(owner, stored.founders()).requireSame(asked, "This memory storage");
         if (superseded) {
             throw StorageErrors.superseded("This memory storage");
+        }
+        if (log.lastIndex() == 0 && cluster == null) {
+            // Nothing depends on the initial members yet, so they can still be corrected.
+            stored = new StorageIdentity(
+                    stored.cluster(),
+                    stored.group(),
+                    stored.node(),
+                    asked.founders(),
+                    stored.newIncarnation(),
+                    stored.entryBytes());
         }
         identity = stored;
         Incarnation before = incarnation == null ? Incarnation.of(stored.newIncarnation()) : incarnation;
@@ -102,6 +116,23 @@ public final class MemoryStorage implements LogStorage {
     @Override
     public SnapshotStorage snapshots() {
         return snapshots;
+    }
+
+    @Override
+    public Optional<ClusterIdentityStorage> clusterIdentity() {
+        return Optional.of(new ClusterIdentityStorage() {
+            @Override
+            public Optional<ClusterIdentity> read() {
+                requireOpen();
+                return Optional.ofNullable(cluster);
+            }
+
+            @Override
+            public void write(ClusterIdentity bound) {
+                requireOpen();
+                cluster = bound;
+            }
+        });
     }
 
     @Override

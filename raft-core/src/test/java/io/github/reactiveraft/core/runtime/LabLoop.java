@@ -214,7 +214,7 @@ public final class LabLoop implements Effect.Handler {
         while (appliedCount < effect.index()) {
             Proposal proposal = log.get(appliedCount++).proposal();
             if (proposals != null) {
-                proposals.applied(appliedCount, applied(proposal));
+                proposals.applied(appliedCount, applied(appliedCount, proposal));
             }
         }
         if (waiters != null) {
@@ -222,10 +222,10 @@ public final class LabLoop implements Effect.Handler {
         }
     }
 
-    private static Applied<Long> applied(Proposal proposal) {
+    private static Applied<Long> applied(long index, Proposal proposal) {
         return switch (proposal.type()) {
             case NOOP, MEMBERSHIP -> Applied.nothing();
-            case OPEN_SESSION -> Applied.opened();
+            case OPEN_SESSION -> Applied.opened(index);
             case COMMAND -> Applied.executed(proposal.payload().buffer().getLong() * 10, List.of());
         };
     }

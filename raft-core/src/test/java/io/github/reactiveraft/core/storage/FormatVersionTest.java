@@ -3,6 +3,8 @@ package io.github.reactiveraft.core.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryType;
@@ -81,9 +83,6 @@ class FormatVersionTest {
         assertThat(again.read(8, 1_000).membership(8)).isEqualTo(CHANGED);
         again.close();
         assertThat(version()).isEqualTo(2);
-        assertThatThrownBy(() -> RaftStorage.in(directory).log().open(GoldenFiles.alone()))
-                .isInstanceOfSatisfying(
-                        StorageException.class, e -> assertThat(e.reason()).isEqualTo(Reason.IDENTITY));
     }
 
     @Test
@@ -99,12 +98,32 @@ class FormatVersionTest {
         }
 
         assertThat(version(joined)).isEqualTo(2);
-        assertThatThrownBy(() -> RaftStorage.in(joined).log().open(founder))
-                .hasMessageStartingWith(joined + " belongs to a node that joined its cluster, but was opened with the"
-                        + " founding members [n1, n2, n3].");
+        LogStorage corrected = RaftStorage.in(joined).log();
+        assertThat(corrected.open(founder).membership())
+                .as("nothing was stored yet")
+                .isEqualTo(founder.founders());
+        corrected.close();
         LogStorage founded = RaftStorage.in(directory).log();
         assertThat(founded.open(joining).membership()).as("a founder stays one").isEqualTo(founder.founders());
         founded.close();
+    }
+
+    @Test
+    void entryWithAClusterIdAndTheIdItselfNeedVersion3() throws IOException {
+        ClusterIdentity cluster = ClusterIdentity.of(ClusterId.of(1, 2));
+        LogStorage storage = RaftStorage.in(directory).log();
+        long next = storage.open(GoldenFiles.IDENTITY).lastIndex() + 1;
+        storage.write(List.of(
+                new LogWrite(null, 0, EntryBatch.encode(next, 7, 0, List.of(Proposal.membership(CHANGED, cluster))))));
+        storage.close();
+        Path empty = directory.resolve("empty");
+        LogStorage bound = RaftStorage.in(empty).log();
+        bound.open(GoldenFiles.IDENTITY);
+        bound.clusterIdentity().orElseThrow().write(cluster);
+        bound.close();
+
+        assertThat(version()).isEqualTo(3);
+        assertThat(version(empty)).isEqualTo(3);
     }
 
     @Test

@@ -92,15 +92,15 @@ class RaftStorageTest {
                 "snapshot-0000000000000000003-0000000000000000005.snap")) {
             Path data = directory.resolve(name + "-case");
             GoldenFiles.write(data);
-            setVersion(data.resolve(name), 3);
+            setVersion(data.resolve(name), 4);
 
             LogStorage storage = RaftStorage.in(data).log();
 
             assertThatThrownBy(() -> storage.open(GoldenFiles.IDENTITY))
                     .isInstanceOfSatisfying(
                             StorageException.class, e -> assertThat(e.reason()).isEqualTo(Reason.VERSION))
-                    .hasMessageStartingWith(data.resolve(name) + " has format version 3, but this release reads only "
-                            + (name.equals("identity") || name.startsWith("snapshot") ? "1 to 2." : "1."));
+                    .hasMessageStartingWith(data.resolve(name) + " has format version 4, but this release reads only "
+                            + (name.equals("identity") ? "1 to 3." : name.startsWith("snapshot") ? "1 to 2." : "1."));
         }
     }
 
@@ -114,7 +114,7 @@ class RaftStorageTest {
     }
 
     @Test
-    void otherFoundersAreRefusedSayingWhatIsStoredAndWhatWasAsked() {
+    void directoryWithEntriesKeepsItsInitialMembersWhateverTheSettingsSay() {
         GoldenFiles.write(directory);
         StorageIdentity known = GoldenFiles.IDENTITY;
         StorageIdentity other = new StorageIdentity(
@@ -125,12 +125,9 @@ class RaftStorageTest {
                 1,
                 2048);
 
-        assertThatThrownBy(() -> storage().open(other))
-                .isInstanceOfSatisfying(
-                        StorageException.class, e -> assertThat(e.reason()).isEqualTo(Reason.IDENTITY))
-                .hasMessageContaining("founded with the members [n1, n2, n3]")
-                .hasMessageContaining("opened with [n1]")
-                .hasMessageContaining("set [n1, n2, n3] again");
+        LogStorage storage = storage();
+        assertThat(storage.open(other).membership()).isEqualTo(known.founders());
+        storage.close();
     }
 
     @Test

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryBatch;
@@ -24,6 +26,7 @@ import io.github.reactiveraft.api.spi.StorageIdentity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -309,7 +312,27 @@ public interface LogStorageContract extends LogCompactionContract, LogMembership
         second.close();
     }
 
-    /** Data of another cluster, group or node, or founded otherwise, is refused and stays as it was. */
+    /** A storage that keeps a cluster id has the latest one after reopening. */
+    @Test
+    default void clusterIdIsThereAfterReopening() {
+        LogStorage storage = storage();
+        storage.open(identity());
+        ClusterIdentity first = ClusterIdentity.of(ClusterId.of(1, 2));
+        ClusterIdentity second = ClusterIdentity.restored(ClusterId.of(-3, 4), first.id());
+        storage.clusterIdentity().ifPresent(cluster -> {
+            assertEquals(Optional.empty(), cluster.read());
+            cluster.write(first);
+            cluster.write(second);
+        });
+        storage.close();
+
+        LogStorage again = storage();
+        again.open(identity());
+        again.clusterIdentity().ifPresent(cluster -> assertEquals(Optional.of(second), cluster.read()));
+        again.close();
+    }
+
+    /** Data of another cluster, group or node is refused and stays as it was. */
     @Test
     default void foreignDataIsRefused() {
         LogStorage storage = storage();
@@ -322,8 +345,7 @@ public interface LogStorageContract extends LogCompactionContract, LogMembership
         List<StorageIdentity> foreigners = List.of(
                 new StorageIdentity("other", "main", node, founders, 1, ENTRY_BYTES),
                 new StorageIdentity("counter", "other", node, founders, 1, ENTRY_BYTES),
-                new StorageIdentity("counter", "main", NodeId.of("n2"), founders, 1, ENTRY_BYTES),
-                new StorageIdentity("counter", "main", node, voters("n1", "n2"), 1, ENTRY_BYTES));
+                new StorageIdentity("counter", "main", NodeId.of("n2"), founders, 1, ENTRY_BYTES));
 
         for (StorageIdentity foreigner : foreigners) {
             LogStorage asked = storage();

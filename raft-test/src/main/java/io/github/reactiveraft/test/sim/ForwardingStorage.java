@@ -3,11 +3,13 @@ package io.github.reactiveraft.test.sim;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.model.StrandedRun;
+import io.github.reactiveraft.api.spi.ClusterIdentityStorage;
 import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.api.spi.SnapshotStorage;
 import io.github.reactiveraft.api.spi.StorageIdentity;
 import java.util.List;
+import java.util.Optional;
 
 /** Does what another storage does; subclasses do some of it otherwise. */
 abstract class ForwardingStorage implements LogStorage {
@@ -56,6 +58,11 @@ abstract class ForwardingStorage implements LogStorage {
     @Override
     public SnapshotStorage snapshots() {
         return storage.snapshots();
+    }
+
+    @Override
+    public Optional<ClusterIdentityStorage> clusterIdentity() {
+        return storage.clusterIdentity();
     }
 
     @Override

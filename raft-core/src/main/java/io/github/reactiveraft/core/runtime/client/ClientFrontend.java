@@ -203,14 +203,14 @@ public final class ClientFrontend<C, Q, R> {
     public Mono<Long> openSession() {
         NodeId leader = leaderToAsk();
         return leader == null
-                ? proposals.append(opening, admit(opening.entryBytes()))
+                ? proposals.openSession(opening, admit(opening.entryBytes()))
                 : Mono.using(
                         () -> admit(opening.entryBytes()), release -> forwarding.openSession(leader), Runnable::run);
     }
 
     private Mono<Long> openOwnSession() {
         NodeId leader = leaderToAsk();
-        return leader == null ? proposals.append(opening, NO_RELEASE) : forwarding.openSession(leader);
+        return leader == null ? proposals.openSession(opening, NO_RELEASE) : forwarding.openSession(leader);
     }
 
     /** Answers what another member has forwarded; never forwards it again. */
@@ -230,7 +230,7 @@ public final class ClientFrontend<C, Q, R> {
                             throw new IllegalStateException("Others answer " + forward.kind());
                         case OPEN_SESSION ->
                             proposals
-                                    .append(opening, admit(opening.entryBytes()))
+                                    .openSession(opening, admit(opening.entryBytes()))
                                     .map(LeaderForwarding::done);
                     };
                 })

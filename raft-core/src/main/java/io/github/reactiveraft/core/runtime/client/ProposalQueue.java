@@ -74,6 +74,12 @@ public final class ProposalQueue<R> {
         return Mono.create(sink -> enqueue(new Pending<>(entry, () -> true, (index, applied) -> index, sink, end)));
     }
 
+    /** Proposes a session likewise, and returns its number. */
+    Mono<Long> openSession(Proposal entry, Runnable end) {
+        return Mono.create(
+                sink -> enqueue(new Pending<>(entry, () -> true, (index, applied) -> applied.session(), sink, end)));
+    }
+
     private void enqueue(Pending<R, ?> pending) {
         queue.add(pending);
         if (isScheduled.compareAndSet(false, true)) {

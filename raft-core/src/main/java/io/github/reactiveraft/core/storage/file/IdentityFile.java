@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.storage.file;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.spi.StorageIdentity;
@@ -9,39 +10,58 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The file that names the owner of a directory. It is created last, so a directory without it holds no data yet. A
- * {@link ChecksummedBlock} of owner, count u16 and names of the founding voters.
+ * {@link ChecksummedBlock} of owner, count u16 and names of the initial voters, and the {@link ClusterIdentity} if the
+ * node is bound to one.
  *
- * <p>Releases that read only format version 1 do not know entries and snapshots with changed members, and would take
- * them for damage. So before the first one is written, the file is replaced by one of version 2, see {@link #changed}.
- * A node that was started to join a cluster has version 2 from the beginning, and no founding voters.
+ * <p>Its version is that of the whole directory. It is raised before anything is written that an earlier release would
+ * take for damage: to 2 for changed members, and to 3 for a cluster id.
  *
  * @param version the format version
+ * @param founders the initial members; {@link Membership#NONE} for a node that was started to join a cluster
+ * @param cluster null until the node is bound to a cluster
  */
-public record IdentityFile(int version, OwnerStamp owner, Membership founders) {
+public record IdentityFile(
+        int version,
+        OwnerStamp owner,
+        Membership founders,
+        @Nullable ClusterIdentity cluster) {
 
     public static final String NAME = "identity";
 
+    /** The format version of release 0.1. */
+    public static final int PLAIN = 1;
+
+    /** The format version in which entries and snapshots may change the members. */
+    public static final int CHANGED_MEMBERS = 2;
+
+    /** The format version in which this file, entries and snapshots may have a cluster id. */
+    public static final int CLUSTER_ID = 3;
+
     private static final long MAGIC = 0x3144_4954_4641_5246L;
     private static final int MAX_BYTES = 256 * 1024;
-    private static final int UNCHANGED = 1;
-    private static final int CHANGED = 2;
 
-    /** The identity of a directory in which no entry or snapshot has changed the members. */
+    /** The file of a new directory. */
     public IdentityFile(OwnerStamp owner, Membership founders) {
-        this(founders.equals(Membership.NONE) ? CHANGED : UNCHANGED, owner, founders);
+        this(founders.equals(Membership.NONE) ? CHANGED_MEMBERS : PLAIN, owner, founders, null);
     }
 
-    /** Whether entries and snapshots may have changed the members. */
-    public boolean isChanged() {
-        return version >= CHANGED;
+    /** The same file, with this format version unless it has a later one. */
+    public IdentityFile atLeast(int needed) {
+        return new IdentityFile(Math.max(version, needed), owner, founders, cluster);
     }
 
-    /** The same identity for a directory in which entries and snapshots may have changed the members. */
-    public IdentityFile changed() {
-        return new IdentityFile(CHANGED, owner, founders);
+    /** The same file for data that belongs to this cluster. */
+    public IdentityFile boundTo(ClusterIdentity identity) {
+        return new IdentityFile(CLUSTER_ID, owner, founders, identity);
+    }
+
+    /** The same file with other initial members. */
+    public IdentityFile withFounders(Membership others) {
+        return new IdentityFile(owner, others).atLeast(version);
     }
 
     public void create(Disk disk) throws IOException {
@@ -49,6 +69,9 @@ public record IdentityFile(int version, OwnerStamp owner, Membership founders) {
         owner.write(buffer);
         buffer.putShort((short) founders.voters().size());
         founders.voters().forEach(voter -> ChecksummedBlock.putText(buffer, voter.value()));
+        if (cluster != null) {
+            cluster.writeTo(buffer);
+        }
         ByteBuffer content = ChecksummedBlock.finish(buffer, MAGIC, version);
         AtomicFile.create(disk, NAME, content, content.limit());
     }
@@ -56,17 +79,19 @@ public record IdentityFile(int version, OwnerStamp owner, Membership founders) {
     public static IdentityFile read(Disk disk) throws IOException {
         String path = disk.locate(NAME);
         ByteBuffer content = AtomicFile.read(disk, NAME, MAX_BYTES);
-        ByteBuffer body = ChecksummedBlock.body(content, MAGIC, path, 0, CHANGED);
+        ByteBuffer body = ChecksummedBlock.body(content, MAGIC, path, 0, CLUSTER_ID);
         try {
             OwnerStamp owner = OwnerStamp.read(body);
             SortedSet<NodeId> voters = new TreeSet<>();
             for (int count = Short.toUnsignedInt(body.getShort()); count > 0; count--) {
                 voters.add(NodeId.of(ChecksummedBlock.text(body)));
             }
-            ChecksummedBlock.requireEnd(body);
             int version = ChecksummedBlock.version(content);
-            boolean isToJoin = version >= CHANGED && voters.isEmpty();
-            return new IdentityFile(version, owner, isToJoin ? Membership.NONE : new Membership(voters));
+            ClusterIdentity cluster =
+                    version >= CLUSTER_ID && body.hasRemaining() ? ClusterIdentity.readFrom(body) : null;
+            ChecksummedBlock.requireEnd(body);
+            boolean isToJoin = version >= CHANGED_MEMBERS && voters.isEmpty();
+            return new IdentityFile(version, owner, isToJoin ? Membership.NONE : new Membership(voters), cluster);
         } catch (BufferUnderflowException | IllegalArgumentException e) {
             throw StorageErrors.corrupt(
                     path,
@@ -75,25 +100,12 @@ public record IdentityFile(int version, OwnerStamp owner, Membership founders) {
         }
     }
 
-    /** Fails unless the directory was created for this node with these founding members. */
+    /** Fails unless the directory was created for this node. The initial members in its settings may have changed. */
     public void requireSame(StorageIdentity asked, String directory) {
         OwnerStamp asking = OwnerStamp.of(asked, owner.incarnation());
         if (!owner.equals(asking)) {
             throw StorageErrors.identity(directory + " belongs to " + owner + ", but was opened for " + asking
                     + ". Give this node its own directory, or correct its settings");
-        }
-        if (founders.equals(Membership.NONE) && !founders.equals(asked.founders())) {
-            throw StorageErrors.identity(
-                    directory + " belongs to a node that joined its cluster, but was opened with the"
-                            + " founding members " + asked.founders().voters()
-                            + ". Start the node as one that joins again, or start a new cluster in new directories");
-        }
-        // A founder may be set to join, so that it founds nothing anew if it loses this directory.
-        if (!founders.equals(asked.founders()) && !asked.founders().equals(Membership.NONE)) {
-            throw StorageErrors.identity(directory + " was founded with the members " + founders.voters()
-                    + ", but was opened with " + asked.founders().voters()
-                    + ". Founding members are fixed at the first start: set " + founders.voters()
-                    + " again, or start a new cluster in new directories");
         }
     }
 }

@@ -28,7 +28,7 @@ final class OpenLog {
 
     private final BackgroundWork background;
     private final OpenFiles files;
-    private final FormatVersion format;
+    private final OpenIdentity identityFile;
     private final int entryBytes;
     private final LogIndex index = new LogIndex();
     private final LogAppender appender;
@@ -41,7 +41,7 @@ final class OpenLog {
     OpenLog(Disk disk, OpenFiles files, StorageIdentity identity, StorageSettings settings) throws IOException {
         this.background = new BackgroundWork(disk);
         this.files = files;
-        this.format = new FormatVersion(disk, files.identity());
+        this.identityFile = new OpenIdentity(disk, files.identity());
         this.entryBytes = identity.entryBytes();
         LogRecovery recovery = new LogRecovery(disk, files, index, entryBytes);
         SegmentScan.End end = recovery.run(settings.segmentBytes());
@@ -53,7 +53,17 @@ final class OpenLog {
         this.snapshots = new SnapshotFiles(
                 disk, background, files.identity().owner(), files.snapshots().sound(), appender::freeRetired);
         snapshots.retire();
+        if (index.lastIndex() == 0
+                && lastKnown.equals(EntryId.NONE)
+                && files.identity().cluster() == null) {
+            // Nothing depends on the initial members yet, so an operator can still correct them.
+            identityFile.replace(files.identity().withFounders(identity.founders()));
+        }
         files.state().begin(identity.newIncarnation());
+    }
+
+    OpenIdentity identityFile() {
+        return identityFile;
     }
 
     SnapshotFiles snapshots() {
@@ -69,7 +79,7 @@ final class OpenLog {
                 index.termRuns(),
                 index.lastIndex(),
                 lastTimestamp(),
-                files.identity().founders(),
+                identityFile.file().founders(),
                 lastKnown,
                 stranded.stream()
                         .filter(run -> run.lastIndex() > run.baseIndex() && exists(run))
@@ -114,7 +124,7 @@ final class OpenLog {
             last = write.entries().isEmpty() ? last : write.entries().lastIndex();
         }
         appender.prepare(plan);
-        format.prepare(writes);
+        identityFile.prepare(writes);
     }
 
     /** Marks the last write as synced, and prepares segments, so that later writes need not wait for that. */

@@ -55,7 +55,7 @@ public final class RestoredDirectory {
             writeSnapshot(disk, owner, meta, content);
             writeLog(disk, owner, meta.lastIncluded());
             new IdentityFile(owner, new Membership(meta.membership().voters()))
-                    .changed()
+                    .atLeast(IdentityFile.CHANGED_MEMBERS)
                     .create(disk);
             disk.forceDirectory("");
             disk.delete(MARKER);

@@ -1,10 +1,12 @@
 package io.github.reactiveraft.core.storage.recovery;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.model.StrandedRun;
+import io.github.reactiveraft.api.spi.ClusterIdentityStorage;
 import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.api.spi.SnapshotReader;
@@ -172,6 +174,11 @@ public final class SegmentedLog implements LogStorage {
     }
 
     @Override
+    public Optional<ClusterIdentityStorage> clusterIdentity() {
+        return Optional.of(new OpenClusterIdentity());
+    }
+
+    @Override
     public void close() {
         OpenLog open = log;
         if (open != null && !failed) {
@@ -252,6 +259,30 @@ public final class SegmentedLog implements LogStorage {
         @Override
         public void putAside(EntryId lastIncluded) {
             requireOpen().snapshots().putAside(lastIncluded);
+        }
+    }
+
+    /** Gives access to the cluster id while the log is open. */
+    private final class OpenClusterIdentity implements ClusterIdentityStorage {
+
+        @Override
+        public Optional<ClusterIdentity> read() {
+            return Optional.ofNullable(requireOpen().identityFile().file().cluster());
+        }
+
+        @Override
+        public void write(ClusterIdentity identity) {
+            OpenIdentity open = requireOpen().identityFile();
+            failed = true;
+            try {
+                open.replace(open.file().boundTo(identity));
+            } catch (DiskFullException e) {
+                failed = false;
+                throw StorageErrors.full(directory(), e);
+            } catch (IOException e) {
+                throw StorageErrors.io(directory(), "Writing to", e);
+            }
+            failed = false;
         }
     }
 }

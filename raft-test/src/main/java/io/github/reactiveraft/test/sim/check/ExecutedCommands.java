@@ -22,6 +22,9 @@ final class ExecutedCommands {
 
     private long timeout;
 
+    /** What is added to an index for the number of a session. */
+    private long firstSession;
+
     private static final class Client {
         private final SortedSet<Long> executed = new TreeSet<>();
         private long lastHeard;
@@ -49,11 +52,15 @@ final class ExecutedCommands {
 
     private boolean isExecuted(LogPoint point) {
         return switch (point.type()) {
-            case NOOP, MEMBERSHIP -> false;
+            case NOOP -> false;
+            case MEMBERSHIP -> {
+                firstSession = point.session() == 0 ? firstSession : (1L << 52) + (point.session() >>> 13);
+                yield false;
+            }
             case OPEN_SESSION -> {
                 Client client = new Client();
                 client.lastHeard = point.timestamp();
-                clients.put(point.id().index(), client);
+                clients.put(firstSession + point.id().index(), client);
                 timeout = point.payload();
                 yield false;
             }

@@ -11,7 +11,7 @@ import java.nio.ByteOrder;
  * @param id the entry's term and index
  * @param type what the entry is for
  * @param timestamp the log's time there
- * @param session whose command it is, 0 if nobody's
+ * @param session whose command it is; the lower half of the cluster id if the entry brings one; else 0
  * @param sequence which one, and how far back the first is that has no answer, as in the entry
  * @param payload the fingerprint of what it carries; the timeout, if it opens a session
  * @param prefix the fingerprint of the log from its first entry to this one
@@ -46,7 +46,7 @@ public record LogPoint(
                 new EntryId(batch.term(index), index),
                 type,
                 batch.timestamp(index),
-                batch.session(index),
+                batch.clusterIdentity(index).map(cluster -> cluster.id().low()).orElse(batch.session(index)),
                 batch.sequence(index),
                 payload,
                 Fingerprint.combine(prefix, entry),
