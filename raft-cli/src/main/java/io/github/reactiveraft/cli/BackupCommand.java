@@ -38,7 +38,7 @@ final class BackupCommand extends ClusterCommand {
                 names = "--keep",
                 required = true,
                 paramLabel = "N",
-                description = "Delete all but so many of these backups.")
+                description = "Keep so many backups of this cluster, and delete older ones.")
         private int keepCount;
     }
 
@@ -49,6 +49,7 @@ final class BackupCommand extends ClusterCommand {
                 ? Backups.save(source, path, progress("Saving")).flux()
                 : Backups.schedule(
                         source,
+                        client.clusterIds(),
                         path,
                         schedule.interval,
                         schedule.keepCount,

@@ -1,39 +1,31 @@
 package io.github.reactiveraft.cli;
 
-import io.github.reactiveraft.api.RaftSettings;
+import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.cli.json.ClusterIds;
+import io.github.reactiveraft.cli.node.MemberList;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/** Restores a backup into the directory of a node. */
 @Command(
         name = "restore",
-        description =
-                "Fills the empty directory of one member of a new cluster. Run it for every member, with the same file, --moment and --members.")
-final class RestoreCommand extends ReportingCommand {
+        sortOptions = false,
+        description = "Starts a new cluster from a backup, in the empty directory of one node. Run it once; the other"
+                + " members start with empty directories.")
+public final class RestoreCommand extends ReportingCommand {
 
     @Parameters(paramLabel = "FILE", description = "The backup.")
     private Path file = Path.of("");
-
-    @Option(
-            names = "--moment",
-            required = true,
-            paramLabel = "TIME",
-            description = "When this restore began, such as 2030-01-31T09:00:00Z. Take a new one for each restore.")
-    private Instant moment = Instant.EPOCH;
-
-    @Option(
-            names = "--members",
-            required = true,
-            split = ",",
-            paramLabel = "NODE",
-            description = "All members of the new cluster.")
-    private String[] members = {};
 
     @Option(names = "--node", required = true, paramLabel = "NODE", description = "The member whose directory this is.")
     private String node = "";
@@ -42,24 +34,64 @@ final class RestoreCommand extends ReportingCommand {
     private Path data = Path.of("");
 
     @Option(
+            names = "--members",
+            split = ",",
+            paramLabel = "NODE[=HOST:PORT]",
+            description = "All members of the new cluster (default: only --node). Give the addresses that are not in"
+                    + " the --peers of every node.")
+    private String[] members = {};
+
+    @Option(
+            names = "--moment",
+            paramLabel = "TIME",
+            description = "Restore as release 0.2 did: on every member, with the same file, --members and present time,"
+                    + " such as 2030-01-31T09:00:00Z. Take a new time for each restore.")
+    private @Nullable Instant moment;
+
+    @Option(
             names = "--as-cluster",
             paramLabel = "NAME",
             description = "The new cluster's name (default: that of the old one).")
     private @Nullable String cluster;
 
-    private record Restored(String cluster, String node, String directory) {}
+    private record Restored(
+            String cluster,
+            String node,
+            String directory,
+            @Nullable String clusterId,
+            @Nullable String parentClusterId) {}
+
+    RestoreCommand() {}
 
     @Override
     int run() {
-        Backup backup = Backups.verify(file, progress("Verifying"));
-        String name = Objects.requireNonNullElse(cluster, backup.cluster());
-        RaftSettings settings = RaftSettings.of(
-                spec -> spec.cluster(name).group(backup.group()).node(node).members(members));
-        Backups.restore(backup.forCluster(name, backup.group()), moment, settings, data, progress("Restoring"));
+        if (moment != null && members.length == 0) {
+            throw new IllegalArgumentException("--moment needs --members. To restore on one node, leave out --moment");
+        }
+        NodeId self = NodeId.of(node);
+        Members voters = members.length == 0 ? Members.of(node) : MemberList.parse(members);
+        Backup saved = Backups.verify(file, progress("Verifying"));
+        Backup backup = saved.forCluster(Objects.requireNonNullElse(cluster, saved.cluster()), saved.group());
+        ClusterIdentity identity = moment == null
+                ? Backups.restore(backup, self, voters, data, progress("Restoring"))
+                : Backups.restore(backup, moment, self, voters, data, progress("Restoring"));
         print(
-                new Restored(name, node, data.toString()),
-                data + " is ready for " + node + " of cluster " + name + ": start it when all of " + settings.members()
-                        + " are restored");
+                new Restored(
+                        backup.cluster(), node, data.toString(), ClusterIds.id(identity), ClusterIds.parent(identity)),
+                data + " is ready for " + node + " of cluster " + backup.cluster() + ": " + nextStep(self, voters)
+                        + ". The cluster id is " + identity);
         return RaftApp.DONE;
+    }
+
+    private String nextStep(NodeId self, Members voters) {
+        if (moment != null) {
+            return "start it when all of " + voters + " are restored with the same file, --moment and --members, and so"
+                    + " have the same id";
+        }
+        List<NodeId> others =
+                voters.voters().stream().filter(voter -> !voter.equals(self)).toList();
+        return others.isEmpty()
+                ? "start it, and add other nodes with 'raft members'"
+                : "start it, and then start " + others + " with empty directories. Do not restore on them";
     }
 }

@@ -1,5 +1,9 @@
 package io.github.reactiveraft.core;
 
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.backup.Backup;
@@ -8,10 +12,15 @@ import io.github.reactiveraft.core.backup.file.BackupFiles;
 import io.github.reactiveraft.core.backup.file.BackupSchedule;
 import io.github.reactiveraft.core.backup.file.Restore;
 import io.github.reactiveraft.core.storage.Disk;
+import io.github.reactiveraft.core.storage.file.StorageErrors;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -51,7 +60,8 @@ public final class Backups {
 
     /**
      * Saves backups like {@link #save}, named by the time, until it is cancelled. The first is due an interval after
-     * the newest one in the directory, or at once. After each success, the oldest of the same cluster and group go.
+     * the newest one in the directory, or at once. After each success, the oldest backups with the same cluster id are
+     * deleted. Those of other clusters stay.
      *
      * @param interval from the end of one attempt to the next
      * @param keepCount how many files stay, from 1
@@ -60,10 +70,26 @@ public final class Backups {
      */
     public static Flux<Backup> schedule(
             Flux<ByteBuffer> source, Path directory, Duration interval, int keepCount, Consumer<Throwable> onFailure) {
+        return schedule(source, Flux.empty(), directory, interval, keepCount, onFailure);
+    }
+
+    /**
+     * Like {@link #schedule(Flux, Path, Duration, int, Consumer)}, but the first backup does not wait for an interval
+     * after the newest file of <em>another</em> cluster. So a cluster that was just restored is saved at once.
+     *
+     * @param clusterIds from {@link io.github.reactiveraft.api.RaftClient#clusterIds()}; its errors are passed on
+     */
+    public static Flux<Backup> schedule(
+            Flux<ByteBuffer> source,
+            Flux<ClusterId> clusterIds,
+            Path directory,
+            Duration interval,
+            int keepCount,
+            Consumer<Throwable> onFailure) {
         BackupSchedule schedule = new BackupSchedule(directory, interval, keepCount, TIME::wallMillis);
         return Flux.using(
                 () -> Schedulers.newSingle("raft-backups", true),
-                timer -> schedule.run(source, pause -> Mono.delay(pause, timer), onFailure),
+                timer -> schedule.run(source, clusterIds, pause -> Mono.delay(pause, timer), onFailure),
                 Scheduler::dispose,
                 false);
     }
@@ -77,8 +103,35 @@ public final class Backups {
     }
 
     /**
-     * Fills the empty directory of one member of a new cluster. Blocks. If it is interrupted, no node starts with what
-     * it has written, and it can be repeated.
+     * The identity of the cluster that a backup was taken from; empty if that cluster had no id. Reads the start of the
+     * file, and blocks.
+     */
+    public static Optional<ClusterIdentity> clusterIdentity(Backup backup) {
+        return Optional.ofNullable(BackupFiles.head(backup.file()).identity());
+    }
+
+    /**
+     * Starts a new cluster from a backup, in the empty directory of <em>one</em> node. That node is the only voter at
+     * first. The other members are started with empty directories, and it admits and promotes them by itself.
+     *
+     * <p>Blocks. If it is interrupted, no node starts with what it has written, and it can be repeated.
+     *
+     * @param backup gives the cluster and the group their names, see {@link Backup#forCluster}
+     * @param members the members that the cluster is to have, with the node among the voters. They need addresses
+     *     unless the node's transport knows them
+     * @return the identity of the new cluster
+     * @throws IllegalArgumentException if the node is not one of the voters, or the clock is behind the backup
+     */
+    public static ClusterIdentity restore(
+            Backup backup, NodeId node, Members members, Path directory, BackupProgress progress) {
+        return Restore.onOneNode(backup, node, members, now(), new SecureRandom())
+                .into(Disk.in(directory), progress);
+    }
+
+    /**
+     * Fills the empty directory of one member of a new cluster, and must be called for every member. Blocks. If it is
+     * interrupted, no node starts with what it has written, and it can be repeated. Prefer {@link #restore(Backup,
+     * NodeId, Members, Path, BackupProgress)}, which is called once and needs no moment.
      *
      * @param backup the same for all members
      * @param moment the time at which this restore began, <em>the same for all members, and new for each restore</em>.
@@ -88,7 +141,31 @@ public final class Backups {
      */
     public static void restore(
             Backup backup, Instant moment, RaftSettings settings, Path directory, BackupProgress progress) {
-        new Restore(backup, moment, settings, Instant.ofEpochMilli(TIME.wallMillis()))
-                .into(Disk.in(directory), progress);
+        if (settings.isJoining()) {
+            throw new IllegalArgumentException(
+                    "A restore starts a new cluster: name its members. A node that joins needs no restore");
+        }
+        if (!backup.cluster().equals(settings.cluster()) || !backup.group().equals(settings.group())) {
+            throw StorageErrors.identity(backup.file() + " is for cluster " + backup.cluster() + ", group "
+                    + backup.group() + ", not for " + settings.cluster() + ", group " + settings.group()
+                    + ": use another file, or say that it is to be restored under other names");
+        }
+        Members members = new Members(settings.members(), new TreeSet<>(), new TreeMap<>(), 0);
+        restore(backup, moment, settings.node(), members, directory, progress);
+    }
+
+    /**
+     * Like {@link #restore(Backup, Instant, RaftSettings, Path, BackupProgress)}, for voters with addresses.
+     *
+     * @param members the same for all members; only the voters and their addresses are used
+     * @return the identity of the new cluster, which is the same on all members
+     */
+    public static ClusterIdentity restore(
+            Backup backup, Instant moment, NodeId node, Members members, Path directory, BackupProgress progress) {
+        return Restore.onEveryMember(backup, node, members, moment, now()).into(Disk.in(directory), progress);
+    }
+
+    private static Instant now() {
+        return Instant.ofEpochMilli(TIME.wallMillis());
     }
 }

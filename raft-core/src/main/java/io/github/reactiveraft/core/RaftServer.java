@@ -12,6 +12,7 @@ import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.api.spi.StorageIdentity;
+import io.github.reactiveraft.core.history.ForcedRecovery;
 import io.github.reactiveraft.core.rehearsal.Rehearsal;
 import io.github.reactiveraft.core.runtime.ClusterOptions;
 import io.github.reactiveraft.core.runtime.NodeParts;
@@ -180,6 +181,7 @@ public final class RaftServer<C, Q, R> {
         Mono<Void> rehearsed = setup.lanes == null ? parts.runOnIo(() -> {}).then(REHEARSAL) : Mono.empty();
         return rehearsed
                 .then(parts.onIo(() -> LogMemberships.complete(parts.storage().open(identity), parts.storage())))
+                .flatMap(found -> ForcedRecovery.complete(parts, found, machine, options))
                 .flatMap(recovered -> start(parts, recovered));
     }
 

@@ -42,7 +42,9 @@ final class ScheduledBackups {
             names = "--backup-keep",
             paramLabel = "COUNT",
             defaultValue = "24",
-            description = "Delete all but so many backups (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Keep so many backups of this cluster, and delete older ones. Backups with another cluster id stay"
+                            + " (default: ${DEFAULT-VALUE}).")
     private int keepCount;
 
     /** Checks the options and makes the directory, so that a mistake shows at the start. */
@@ -63,10 +65,11 @@ final class ScheduledBackups {
     Disposable start(RaftNode<?, ?, ?> node, MeterRegistry registry, Tags tags, Scheduler timers) {
         Counter saved = registry.counter("raft.backups", tags.and("outcome", "saved"));
         Counter failed = registry.counter("raft.backups", tags.and("outcome", "failed"));
-        Flux<Backup> schedule = Backups.schedule(node.backup(), directory, interval, keepCount, failure -> {
-            failed.increment();
-            LOG.warn("No backup this time, the next is due in {}: {}", interval, failure.getMessage());
-        });
+        Flux<Backup> schedule =
+                Backups.schedule(node.backup(), node.clusterIds(), directory, interval, keepCount, failure -> {
+                    failed.increment();
+                    LOG.warn("No backup this time, the next is due in {}: {}", interval, failure.getMessage());
+                });
         // An attempt before the other members are up would fail, and cost a whole interval.
         return Flux.interval(READY_POLL, timers)
                 .any(tick -> node.health().isReady())

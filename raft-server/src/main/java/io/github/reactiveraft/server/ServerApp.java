@@ -1,5 +1,7 @@
 package io.github.reactiveraft.server;
 
+import io.github.reactiveraft.cli.RestoreCommand;
+import io.github.reactiveraft.cli.log.LogCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -10,7 +12,7 @@ import picocli.CommandLine.ScopeType;
         name = "raft-server",
         description = "Serves locks, leader latches, maps, queues and the other recipes.",
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = {DemoCommand.class, NodeCommand.class},
+        subcommands = {DemoCommand.class, NodeCommand.class, RestoreCommand.class, LogCommand.class},
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "2:wrong options, or a port or file cannot be used",

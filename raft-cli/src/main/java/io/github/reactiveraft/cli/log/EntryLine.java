@@ -1,12 +1,16 @@
 package io.github.reactiveraft.cli.log;
 
+import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryType;
 import io.github.reactiveraft.api.model.LogEntry;
 import io.github.reactiveraft.api.model.MembershipCodec;
 import io.github.reactiveraft.api.model.Proposal;
+import io.github.reactiveraft.cli.json.ClusterIds;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param bytes the length of the payload
  * @param decoded what the application knows of the entry
  * @param members the members that the entry brings, for people to read; null if it changes none
+ * @param cluster the identity that the entry gives the cluster; null if it gives none
  * @param payload the payload in hex
  */
 record EntryLine(
@@ -30,6 +35,7 @@ record EntryLine(
         int bytes,
         Map<String, Optional<?>> decoded,
         @Nullable String members,
+        @Nullable ClusterIdentity cluster,
         String payload) {
 
     /** The most digits of a payload that is shown in the terminal. */
@@ -49,7 +55,15 @@ record EntryLine(
                 proposal.type() == EntryType.MEMBERSHIP
                         ? MembershipCodec.decode(proposal.payload().buffer()).toString()
                         : null,
+                proposal.type() == EntryType.MEMBERSHIP ? identity(entry) : null,
                 HexFormat.of().formatHex(payload));
+    }
+
+    private static @Nullable ClusterIdentity identity(LogEntry entry) {
+        long index = entry.id().index();
+        return EntryBatch.encode(index, entry.id().term(), entry.timestamp(), List.of(entry.proposal()))
+                .clusterIdentity(index)
+                .orElse(null);
     }
 
     Map<String, @Nullable Object> fields() {
@@ -61,6 +75,10 @@ record EntryLine(
         fields.put("bytes", bytes);
         fields.putAll(decoded);
         fields.put("members", members);
+        if (cluster != null) {
+            fields.put("clusterId", ClusterIds.id(cluster));
+            fields.put("parentClusterId", ClusterIds.parent(cluster));
+        }
         fields.put("payload", payload);
         return fields;
     }
@@ -88,7 +106,7 @@ record EntryLine(
             return known;
         }
         if (members != null) {
-            return members;
+            return cluster == null ? members : members + ", cluster id " + cluster;
         }
         return payload.length() <= HEX_DIGITS ? payload : payload.substring(0, HEX_DIGITS) + "...";
     }

@@ -1,7 +1,10 @@
 package io.github.reactiveraft.cli.log;
 
+import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.EntryId;
+import io.github.reactiveraft.cli.json.ClusterIds;
 import io.github.reactiveraft.core.storage.InspectedIdentity;
 import io.github.reactiveraft.core.storage.LostMajority;
 import io.github.reactiveraft.core.storage.StorageInspection;
@@ -9,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What {@code unsafe-recover} has found and done.
@@ -19,6 +23,8 @@ import java.util.TreeSet;
  * @param lastCommitted the last index that is certainly committed, 0 if none is
  * @param isMajorityLeft whether nothing is lost
  * @param isOnlyVoter whether the best node is the only voter, or will be from its next start on
+ * @param clusterId that of the cluster that has lost its majority; null if it has none
+ * @param joining the members that are added when they start with empty directories
  */
 record RecoveryReport(
         String best,
@@ -28,7 +34,10 @@ record RecoveryReport(
         List<String> missing,
         long lastCommitted,
         boolean isMajorityLeft,
-        boolean isOnlyVoter) {
+        boolean isOnlyVoter,
+        @Nullable String clusterId,
+        @Nullable String parentClusterId,
+        List<String> joining) {
 
     /** @param isOutdated whether other members have refused the data, and the node can no longer start from it */
     record Survivor(String node, String directory, long term, long index, boolean isOutdated) {
@@ -49,13 +58,14 @@ record RecoveryReport(
         }
     }
 
-    static RecoveryReport of(LostMajority left, boolean isDone) {
+    static RecoveryReport of(LostMajority left, boolean isDone, @Nullable Members wanted) {
         List<Survivor> survivors = left.survivors().stream().map(Survivor::of).toList();
         SortedSet<String> voters =
                 new TreeSet<>(left.voters().stream().map(NodeId::value).toList());
         SortedSet<String> missing = new TreeSet<>(voters);
         survivors.forEach(survivor -> missing.remove(survivor.node()));
         String best = name(left.best());
+        ClusterIdentity identity = left.clusterIdentity().orElse(null);
         return new RecoveryReport(
                 best,
                 left.best().directory(),
@@ -64,7 +74,15 @@ record RecoveryReport(
                 List.copyOf(missing),
                 left.lastCommitted().index(),
                 left.isMajorityLeft(),
-                isDone || left.isChosen() || voters.equals(new TreeSet<>(List.of(best))));
+                isDone || left.isChosen() || voters.equals(new TreeSet<>(List.of(best))),
+                ClusterIds.id(identity),
+                ClusterIds.parent(identity),
+                wanted == null
+                        ? List.of()
+                        : wanted.voters().stream()
+                                .map(NodeId::value)
+                                .filter(node -> !node.equals(best))
+                                .toList());
     }
 
     private static String name(StorageInspection found) {
@@ -81,6 +99,9 @@ record RecoveryReport(
                             : "These are a majority of the voters " + voters + ". Start them: nothing is lost.");
         }
         List<String> lines = new ArrayList<>();
+        if (clusterId != null) {
+            lines.add("The cluster id is " + clusterId + ". The recovered cluster gets a new one.");
+        }
         lines.add("Of the voters " + voters + ", " + (missing.isEmpty() ? "none" : missing) + " are missing.");
         lines.add("The logs that are left: "
                 + String.join(", ", survivors.stream().map(Survivor::text).toList()) + ".");
@@ -95,12 +116,28 @@ record RecoveryReport(
         }
         lines.add("Entries that only missing members had are gone, even if they were acknowledged.");
         lines.add("Members that come back later are refused. They have to start anew in empty directories.");
+        if (!missing.isEmpty()) {
+            lines.addAll(otherMachines());
+        }
         lines.add(
                 isOnlyVoter
-                        ? "Start " + best
-                                + " now: it will be the only voter. Then add other nodes. Until it starts, you"
-                                + " can undo this: delete the file 'recovery' in its directory."
+                        ? "Start " + best + " now: it will be the only voter. "
+                                + (joining.isEmpty()
+                                        ? "Then add other nodes."
+                                        : "Then start " + joining + " with empty directories.")
+                                + " Until it starts, you can undo this: delete the file 'recovery' in its directory."
                         : "Nothing was changed. To go on from " + best + " alone, add --accept-data-loss.");
         return lines;
+    }
+
+    /** The directories that were given cannot tell whether the missing ones are lost, or only elsewhere. */
+    private List<String> otherMachines() {
+        if (isOnlyVoter) {
+            return List.of("Do not recover on another machine too: that would make two clusters.");
+        }
+        return List.of(
+                "If any of " + missing + " still has its directory on another machine, run this command there too.",
+                "If a majority of the voters is left with the same cluster id, only start them: nothing is lost.",
+                "Otherwise recover on one machine only: the one with the highest term, and then the highest entry.");
     }
 }

@@ -1,10 +1,12 @@
 package io.github.reactiveraft.cli.log;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.HardState;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.model.TermRun;
+import io.github.reactiveraft.cli.json.ClusterIds;
 import io.github.reactiveraft.core.storage.InspectedIdentity;
 import io.github.reactiveraft.core.storage.InspectedSegment;
 import io.github.reactiveraft.core.storage.InspectedSnapshot;
@@ -31,7 +33,9 @@ record Report(
         List<TermRun> termRuns,
         List<InspectedSegment> segments,
         List<StorageFinding> findings,
-        @Nullable EntryId lastKnown) {
+        @Nullable EntryId lastKnown,
+        @Nullable String clusterId,
+        @Nullable String parentClusterId) {
 
     record Identity(String cluster, String group, String node, String incarnation, List<String> founders) {
 
@@ -71,7 +75,7 @@ record Report(
         }
     }
 
-    static Report of(StorageInspection inspection) {
+    static Report of(StorageInspection inspection, @Nullable ClusterIdentity cluster) {
         InspectedIdentity identity = inspection.identity();
         HardState state = inspection.state();
         NodeId votedFor = state == null ? null : state.votedFor();
@@ -92,6 +96,8 @@ record Report(
                 inspection.findings(),
                 inspection.log().lastKnown().equals(EntryId.NONE)
                         ? null
-                        : inspection.log().lastKnown());
+                        : inspection.log().lastKnown(),
+                ClusterIds.id(cluster),
+                ClusterIds.parent(cluster));
     }
 }

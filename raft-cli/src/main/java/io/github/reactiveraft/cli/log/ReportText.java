@@ -1,5 +1,6 @@
 package io.github.reactiveraft.cli.log;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.HardState;
 import io.github.reactiveraft.api.model.Membership;
@@ -15,9 +16,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** The result of {@code verify} as text. The verdict comes last, where it is visible in the terminal. */
-record ReportText(StorageInspection inspection) {
+record ReportText(StorageInspection inspection, @Nullable ClusterIdentity cluster) {
 
     /** Only the last terms are shown, because there may be thousands. */
     private static final int TERM_COUNT = 10;
@@ -26,6 +28,9 @@ record ReportText(StorageInspection inspection) {
         List<String> lines = new ArrayList<>();
         lines.add("directory  " + inspection.directory());
         lines.add("identity   " + identity());
+        if (cluster != null) {
+            lines.add("cluster id " + cluster);
+        }
         lines.add("state      " + state());
         inspection.snapshots().forEach(snapshot -> lines.add("snapshot   " + snapshot(snapshot)));
         lines.add("log        " + log());

@@ -1,17 +1,22 @@
 package io.github.reactiveraft.cli.log;
 
+import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
 import io.github.reactiveraft.cli.json.Json;
+import io.github.reactiveraft.cli.node.MemberList;
 import io.github.reactiveraft.core.storage.LostMajority;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -33,13 +38,23 @@ public final class UnsafeRecoverCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
             paramLabel = "DIR",
-            description = "The directories of all nodes that are left. None of these may run.")
+            description =
+                    "The directories on this machine of the nodes that are left. None of these may run. If others are"
+                            + " left on other machines, run the command there too, and compare.")
     private List<Path> directories = List.of();
 
     @Option(
             names = "--accept-data-loss",
             description = "Make the node with the best log the only voter, from its next start on.")
     private boolean isLossAccepted;
+
+    @Option(
+            names = "--members",
+            split = ",",
+            paramLabel = "NODE[=HOST:PORT]",
+            description = "All members of the new cluster (default: only the recovered node). The others are added"
+                    + " when they start with empty directories.")
+    private String[] members = {};
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean isJsonWanted;
@@ -50,11 +65,14 @@ public final class UnsafeRecoverCommand implements Callable<Integer> {
         try {
             LostMajority left =
                     LostMajority.of(directories.stream().map(RaftStorage::in).toList());
+            Members wanted = members.length == 0 ? null : wanted(left);
             boolean isDone = isLossAccepted && !left.isMajorityLeft();
-            if (isDone) {
+            if (isDone && wanted != null) {
+                left.unsafeRecover(wanted);
+            } else if (isDone) {
                 left.unsafeRecover();
             }
-            RecoveryReport report = RecoveryReport.of(left, isDone);
+            RecoveryReport report = RecoveryReport.of(left, isDone, wanted);
             if (isJsonWanted) {
                 out.println(Json.line(report));
             } else {
@@ -67,6 +85,18 @@ public final class UnsafeRecoverCommand implements Callable<Integer> {
                     : "";
             spec.commandLine().getErr().println(refusal.getMessage() + hint);
             return InspectCommand.exitCode(refusal);
+        } catch (IllegalArgumentException wrong) {
+            throw new ParameterException(spec.commandLine(), String.valueOf(wrong.getMessage()), wrong);
         }
+    }
+
+    /** Also checked without --accept-data-loss, so that the trial refuses what the real run would. */
+    private Members wanted(LostMajority left) {
+        Members wanted = MemberList.parse(members);
+        NodeId best = Objects.requireNonNull(left.best().identity()).node();
+        if (!wanted.voters().contains(best)) {
+            throw new IllegalArgumentException(best + " has the best log, but is not among the --members: name it too");
+        }
+        return wanted;
     }
 }

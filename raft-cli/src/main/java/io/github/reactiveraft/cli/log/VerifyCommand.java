@@ -1,5 +1,6 @@
 package io.github.reactiveraft.cli.log;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.cli.json.Json;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.core.storage.StorageInspection;
@@ -16,10 +17,12 @@ public final class VerifyCommand extends InspectCommand {
     @Override
     int inspect(RaftStorage storage, PrintWriter out) {
         StorageInspection inspection = storage.inspect();
+        ClusterIdentity cluster =
+                inspection.identity() == null ? null : storage.clusterIdentity().orElse(null);
         if (isJsonWanted()) {
-            out.println(Json.line(Report.of(inspection)));
+            out.println(Json.line(Report.of(inspection, cluster)));
         } else {
-            new ReportText(inspection).lines().forEach(out::println);
+            new ReportText(inspection, cluster).lines().forEach(out::println);
         }
         return inspection.verdict().isSound() ? SOUND : DAMAGED;
     }

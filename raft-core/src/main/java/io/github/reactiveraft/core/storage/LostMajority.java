@@ -1,25 +1,36 @@
 package io.github.reactiveraft.core.storage;
 
+import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Era;
 import io.github.reactiveraft.api.model.HardState;
+import io.github.reactiveraft.api.model.Member;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
 import io.github.reactiveraft.core.storage.file.StorageErrors;
 import io.github.reactiveraft.core.storage.inspect.DirectoryInspector;
+import io.github.reactiveraft.core.storage.recovery.FirstMembership;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The directories that are left of a cluster after a majority of its voters is lost for good. The cluster can go on
  * from one of them, but may lose entries that were acknowledged. None of its nodes may run.
+ *
+ * <p>If the directories are on different machines, read each one there, and compare {@link #clusterIdentity} and
+ * {@link #lastEntry}. Recover on one machine only, and only if no majority is left on all of them together.
  *
  * <p>Immutable; a snapshot of what was found. All methods that touch files block.
  */
@@ -28,7 +39,12 @@ public final class LostMajority {
     private final List<Survivor> survivors;
     private final Survivor best;
 
-    private record Survivor(RaftStorage storage, StorageInspection found, Membership membership, boolean isChosen) {
+    private record Survivor(
+            RaftStorage storage,
+            StorageInspection found,
+            Membership membership,
+            @Nullable ClusterIdentity cluster,
+            boolean isChosen) {
 
         InspectedIdentity identity() {
             return Objects.requireNonNull(found.identity(), "identity");
@@ -99,7 +115,7 @@ public final class LostMajority {
         if (found.identity() == null || found.log().lastEntry().equals(EntryId.NONE)) {
             throw unfit(found.directory() + " has no entries, so there is nothing to go on from: leave it out");
         }
-        return new Survivor(storage, found, inspector.membership(), inspector.isChosen());
+        return new Survivor(storage, found, inspector.membership(), inspector.cluster(), inspector.isChosen());
     }
 
     private static StorageException unfit(String why) {
@@ -114,13 +130,41 @@ public final class LostMajority {
             throw unfit(both + " belong to different clusters: " + a.cluster() + ", group " + a.group() + ", and "
                     + b.cluster() + ", group " + b.group());
         }
+        if (haveOtherIds(one, other) || haveOtherIds(other, one)) {
+            throw unfit(both + " belong to two clusters of one name, with the ids " + idOf(one) + " and " + idOf(other)
+                    + ": name only the directories of the cluster that is to go on");
+        }
         if (a.node().equals(b.node())) {
             throw unfit(both + " both belong to " + a.node() + ": name only the one that it had last");
         }
+        if (one.cluster() == null || other.cluster() == null) {
+            requireSameOrigin(one, other, both);
+        }
+    }
+
+    /** A member may have missed the entry that gave its cluster an id, but a restored cluster has had one all along. */
+    private static boolean haveOtherIds(Survivor one, Survivor other) {
+        ClusterIdentity known = one.cluster();
+        if (known == null) {
+            return false;
+        }
+        return other.cluster() == null
+                ? known.isRestored() && !Era.of(one.term()).equals(Era.of(other.term()))
+                : !known.equals(other.cluster());
+    }
+
+    private static String idOf(Survivor survivor) {
+        return Objects.toString(survivor.cluster(), "none");
+    }
+
+    /** Without ids, only the initial members and the eras tell clusters apart. */
+    private static void requireSameOrigin(Survivor one, Survivor other, String both) {
+        InspectedIdentity a = one.identity();
+        InspectedIdentity b = other.identity();
         boolean isAnyJoined =
                 a.founders().equals(Membership.NONE) || b.founders().equals(Membership.NONE);
         if (!isAnyJoined && !a.founders().equals(b.founders())) {
-            throw unfit(both + " belong to two clusters of one name: they were founded with "
+            throw unfit(both + " belong to two clusters of one name: they were bootstrapped with "
                     + a.founders().voters() + " and " + b.founders().voters());
         }
         Era first = Era.of(one.term());
@@ -150,6 +194,13 @@ public final class LostMajority {
     /** The one with the best log: the latest last term, then the longest (§5.4.1). */
     public StorageInspection best() {
         return best.found();
+    }
+
+    /** The identity of the cluster that has lost its majority; empty if none of the directories is bound to one. */
+    public Optional<ClusterIdentity> clusterIdentity() {
+        return survivors.stream()
+                .flatMap(left -> Stream.ofNullable(left.cluster()))
+                .findFirst();
     }
 
     /** The last entry of the best log. */
@@ -186,7 +237,7 @@ public final class LostMajority {
         long data = best.membership().dataOf(left.node());
         return voters.contains(left.node())
                 && left.found().verdict().isSound()
-                && (data == 0 || data == left.identity().incarnation());
+                && (data == 0 ? best.cluster() == null : data == left.identity().incarnation());
     }
 
     /** Whether the best directory was chosen before: its node is, or will be from its next start on, the only voter. */
@@ -197,7 +248,8 @@ public final class LostMajority {
     /**
      * Makes the node with the best log the only voter, from its next start on. It keeps its whole log, and all of it
      * counts as committed. Entries that only lost members had are gone, even if they were acknowledged. Members that
-     * come back are refused, and have to start anew in empty directories.
+     * come back are refused, and have to start anew in empty directories. At that start, the cluster gets a new id, its
+     * indexes jump above all earlier ones, and its sessions end, as in a restore.
      *
      * <p>This writes one small file, {@code recovery}: in a crash, all is done or nothing. Until the node starts,
      * deleting that file undoes it.
@@ -206,6 +258,30 @@ public final class LostMajority {
      * @throws StorageException if the directory is in use, has changed since it was read, or cannot be written
      */
     public void unsafeRecover() {
+        choose(null);
+    }
+
+    /**
+     * Like {@link #unsafeRecover()}, and names the members that the new cluster is to have. The others are started with
+     * empty directories, and the recovered node admits and promotes them by itself. A member without an address keeps
+     * the one that it had.
+     *
+     * @throws IllegalArgumentException if the node with the best log is not one of the voters
+     */
+    public void unsafeRecover(Members members) {
+        Members located = members;
+        for (Map.Entry<NodeId, Member> before : best.membership().members().entrySet()) {
+            NodeId node = before.getKey();
+            boolean stays =
+                    members.voters().contains(node) || members.learners().contains(node);
+            if (stays && !members.addresses().containsKey(node)) {
+                located = located.at(node.value(), before.getValue().address());
+            }
+        }
+        choose(FirstMembership.of(best.node(), best.identity().incarnation(), located));
+    }
+
+    private void choose(@Nullable Membership first) {
         if (isMajorityLeft()) {
             throw new IllegalStateException("A majority is left: start its nodes");
         }
@@ -215,7 +291,7 @@ public final class LostMajority {
                 throw unfit(best.found().directory() + " has changed since it was read: begin again");
             }
             long latest = survivors.stream().mapToLong(Survivor::term).max().orElseThrow();
-            now.choose(disk, Era.of(latest).next(best.identity().incarnation()).firstTerm());
+            now.choose(disk, Era.of(latest).next(best.identity().incarnation()).firstTerm(), first);
         } catch (IOException e) {
             throw StorageErrors.io(disk.locate(""), "Writing to", e);
         }

@@ -1,7 +1,9 @@
 package io.github.reactiveraft.core.storage;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.model.LogEntry;
 import io.github.reactiveraft.api.spi.LogStorage;
+import io.github.reactiveraft.core.storage.file.IdentityFile;
 import io.github.reactiveraft.core.storage.file.StorageErrors;
 import io.github.reactiveraft.core.storage.inspect.DirectoryInspector;
 import io.github.reactiveraft.core.storage.inspect.LiveEntries;
@@ -9,6 +11,7 @@ import io.github.reactiveraft.core.storage.recovery.SegmentedLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import reactor.core.publisher.Flux;
 
 /**
@@ -16,7 +19,7 @@ import reactor.core.publisher.Flux;
  *
  * <pre>
  * lock                           held while a node has the directory open
- * identity                       the owner: cluster, group, node, incarnation, founding members
+ * identity                       the owner: cluster, group, node, incarnation, initial members, cluster id
  * state                          term and vote, known members, how often the directory was opened
  * segment-NUMBER-FIRSTINDEX.log  the log, in append-only segments
  * snapshot-TERM-INDEX.snap       the state, which replaces the log up to that entry
@@ -69,6 +72,22 @@ public final class RaftStorage {
     public StorageInspection inspect() {
         try (DirectoryInspector inspector = DirectoryInspector.open(disk)) {
             return inspector.inspection();
+        } catch (IOException e) {
+            throw StorageErrors.unreadable(disk.locate(""), e);
+        }
+    }
+
+    /**
+     * The identity of the cluster that the directory is bound to; empty if it has none yet. Reads one small file, also
+     * while a node runs. Blocks.
+     *
+     * @throws io.github.reactiveraft.api.spi.StorageException if that file is damaged or cannot be read
+     */
+    public Optional<ClusterIdentity> clusterIdentity() {
+        try {
+            return disk.list("").contains(IdentityFile.NAME)
+                    ? Optional.ofNullable(IdentityFile.read(disk).cluster())
+                    : Optional.empty();
         } catch (IOException e) {
             throw StorageErrors.unreadable(disk.locate(""), e);
         }

@@ -5,6 +5,8 @@ import static io.github.reactiveraft.test.backup.Samples.await;
 import static io.github.reactiveraft.test.backup.Samples.fails;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
@@ -76,11 +78,30 @@ class BackupFileTest {
 
     @Test
     void newerFileIsNotTakenForDamaged() throws IOException {
-        ByteBuffer.wrap(whole).putInt(8, 2);
+        ByteBuffer.wrap(whole).putInt(8, 3);
         CRC32C crc = new CRC32C();
         crc.update(whole, 0, 12);
         ByteBuffer.wrap(whole).putInt(12, (int) crc.getValue());
         isRefused(Reason.VERSION, whole);
+    }
+
+    /** Release 0.2 reads version 1 only. It would copy the old cluster's id into the new one. */
+    @Test
+    void onlyAFileWithAClusterIdHasTheNewVersion() throws IOException {
+        ClusterId id = ClusterId.of(1, 2);
+        byte[] withId = Samples.backup(id, 40);
+
+        assertThat(ByteBuffer.wrap(whole).getInt(8)).isEqualTo(1);
+        assertThat(ByteBuffer.wrap(withId).getInt(8)).isEqualTo(2);
+        assertThat(Backups.clusterIdentity(Backups.verify(Files.write(file, whole), NONE)))
+                .isEmpty();
+        assertThat(Backups.clusterIdentity(Backups.verify(Files.write(file, withId), NONE)))
+                .contains(ClusterIdentity.of(id));
+        for (int at = Long.BYTES; at < withId.length; at++) {
+            byte[] changed = withId.clone();
+            changed[at] ^= 4;
+            isRefused(Reason.CORRUPT, changed);
+        }
     }
 
     @Test
@@ -139,6 +160,7 @@ class BackupFileTest {
         StepVerifier.create(new BackupSchedule(directory, Duration.ofHours(1), 2, clock::get)
                         .run(
                                 Flux.defer(attempts::next),
+                                Flux.empty(),
                                 pause -> Mono.just(clock.addAndGet(pause.toMillis())),
                                 failures::add))
                 .expectNextCount(3)

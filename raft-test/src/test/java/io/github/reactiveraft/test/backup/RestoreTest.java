@@ -6,11 +6,15 @@ import static io.github.reactiveraft.test.backup.Samples.fails;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.model.Era;
+import io.github.reactiveraft.api.model.Member;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.Recovered;
-import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
@@ -18,8 +22,6 @@ import io.github.reactiveraft.api.spi.StorageIdentity;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.file.Restore;
-import io.github.reactiveraft.core.protocol.RaftCore;
-import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.core.storage.StorageVerdict;
@@ -33,6 +35,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,8 +63,17 @@ class RestoreTest {
         return RaftSettings.of(spec -> spec.cluster("c").group("g").node(node).members(members));
     }
 
-    private void restore(Disk disk) {
-        new Restore(backup, NOW, N1, NOW).into(disk, NONE);
+    private ClusterIdentity restore(Disk disk) {
+        return onN1(backup, Members.of("n1", "n2").at("n2", "host:2"), 1).into(disk, NONE);
+    }
+
+    private static Restore onN1(Backup from, Members members, long seed) {
+        return Restore.onOneNode(from, N1.node(), members, NOW, new SplittableRandom(seed));
+    }
+
+    private static Restore onEveryMember(Backup from, Instant moment, RaftSettings settings) {
+        Members members = new Members(settings.members(), new TreeSet<>(), new TreeMap<>(), 0);
+        return Restore.onEveryMember(from, settings.node(), members, moment, NOW);
     }
 
     private static Recovered open(Disk disk, RaftSettings settings) {
@@ -71,16 +84,51 @@ class RestoreTest {
         return found;
     }
 
-    private static Recovered restored(Backup from, Instant moment, RaftSettings settings) {
+    private static CrashDisk restored(Backup from, Instant moment, RaftSettings settings) {
         CrashDisk disk = new CrashDisk();
-        new Restore(from, moment, settings, NOW).into(disk, NONE);
-        return open(disk, settings);
+        onEveryMember(from, moment, settings).into(disk, NONE);
+        return disk;
+    }
+
+    private static ClusterIdentity identity(Disk disk) {
+        return RaftStorage.on(disk).clusterIdentity().orElseThrow();
+    }
+
+    private static SnapshotMeta snapshot(Disk disk, RaftSettings settings) {
+        return Objects.requireNonNull(open(disk, settings).snapshot());
+    }
+
+    @Test
+    void restoredNodeIsTheOnlyVoterAndTheOthersAreOnTheirWay() {
+        CrashDisk disk = new CrashDisk();
+
+        restore(disk);
+
+        Membership first = snapshot(disk, N1).membership();
+        assertThat(first).hasToString("[n1], learners [n2] towards [n1, n2]");
+        assertThat(first.dataOf(N1.node()))
+                .isEqualTo(open(disk, N1).incarnation().drawn());
+        assertThat(first.members()).containsEntry(NodeId.of("n2"), new Member("host:2", 0));
+    }
+
+    @Test
+    void eachRestoreHasAnIdOfItsOwnThatNamesTheParent() throws IOException {
+        ClusterId parent = ClusterId.of(1, 2);
+        Backup withId = Backups.verify(Files.write(directory.resolve("id"), Samples.backup(parent, 40)), NONE);
+        CrashDisk disk = new CrashDisk();
+
+        ClusterIdentity first = onN1(withId, Members.of("n1"), 1).into(disk, NONE);
+        ClusterIdentity second = onN1(withId, Members.of("n1"), 2).into(new CrashDisk(), NONE);
+
+        assertThat(identity(disk)).isEqualTo(first).isEqualTo(ClusterIdentity.restored(first.id(), parent));
+        assertThat(first.id()).isNotIn(parent, second.id());
+        assertThat(restore(new CrashDisk()).parent()).isEmpty();
     }
 
     @Test
     void afterAPowerCutItIsDoneOrCanBeRepeated() {
         CrashDisk whole = new CrashDisk();
-        restore(whole);
+        ClusterIdentity identity = restore(whole);
         long operationCount = whole.operationCount();
         SnapshotMeta expected = Objects.requireNonNull(open(whole, N1).snapshot());
         for (int run = 0; run < 4 * (operationCount + 1); run++) {
@@ -103,6 +151,7 @@ class RestoreTest {
             }
             assertThat(RaftStorage.on(left).inspect().verdict()).isEqualTo(StorageVerdict.CLEAN);
             assertThat(open(left, N1).snapshot()).isEqualTo(expected);
+            assertThat(identity(left)).isEqualTo(identity);
         }
     }
 
@@ -118,29 +167,40 @@ class RestoreTest {
     @Test
     void mistakesAreRefused() throws IOException {
         for (Instant moment : List.of(NOW.plusSeconds(61), NOW.minus(Duration.ofHours(25)))) {
-            assertThatThrownBy(() -> new Restore(backup, moment, N1, NOW)).hasMessageContaining("24 hours");
+            assertThatThrownBy(() -> onEveryMember(backup, moment, N1)).hasMessageContaining("24 hours");
         }
-        assertThatThrownBy(() -> new Restore(backup, Instant.EPOCH, N1, Instant.EPOCH))
+        assertThatThrownBy(() ->
+                        Restore.onOneNode(backup, N1.node(), Members.of("n1"), Instant.EPOCH, new SplittableRandom(1)))
                 .hasMessageContaining("clock");
-        fails(Reason.IDENTITY, () -> restored(backup.forCluster("other", "g"), NOW, N1));
+        assertThatThrownBy(() -> onN1(backup, Members.of("n2"), 1)).hasMessageContaining("not among the voters");
+        assertThatThrownBy(() -> onN1(backup.forCluster("no name", "g"), Members.of("n1"), 1))
+                .isInstanceOf(IllegalArgumentException.class);
+        fails(
+                Reason.IDENTITY,
+                () -> Backups.restore(backup.forCluster("other", "g"), NOW, N1, directory.resolve("data"), NONE));
         backup("one", "another state");
         fails(Reason.IDENTITY, () -> restore(new CrashDisk()));
     }
 
     @Test
-    void onlyMembersOfTheSameRestoreAreRecognised() throws IOException {
-        RaftView n1 = new RaftCore(N1.node(), restored(backup, NOW, N1)).view();
+    void membersThatAreRestoredApartAgreeOnlyWithTheSameFileMomentAndMembers() throws IOException {
         RaftSettings n2 = settings("n2", "n1", "n2");
-        Recovered same = restored(backup, NOW, n2);
-        assertThat(n1.recognises(new Sender(n2.node(), same.incarnation()))).isTrue();
-        assertThat(same.hardState().term()).isEqualTo(n1.term());
-        for (Recovered other : List.of(
+        CrashDisk first = restored(backup, NOW, N1);
+        CrashDisk same = restored(backup, NOW, n2);
+        SnapshotMeta expected = snapshot(first, N1);
+
+        assertThat(identity(same)).isEqualTo(identity(first));
+        assertThat(snapshot(same, n2)).isEqualTo(expected);
+        assertThat(expected.membership().dataOf(n2.node()))
+                .isNotZero()
+                .isEqualTo(open(same, n2).incarnation().drawn());
+        for (CrashDisk other : List.of(
                 restored(backup("two", "another state"), NOW, n2),
                 restored(backup, NOW.plusMillis(1), n2),
                 restored(backup, NOW, settings("n2", "n1", "n2", "n3")))) {
-            assertThat(n1.recognises(new Sender(n2.node(), other.incarnation())))
-                    .isFalse();
-            assertThat(Era.of(other.hardState().term())).isNotIn(Era.of(n1.term()), Era.of(3));
+            assertThat(identity(other)).isNotEqualTo(identity(first));
+            assertThat(Era.of(open(other, n2).hardState().term()))
+                    .isNotIn(Era.of(expected.lastIncluded().term()), Era.of(3));
         }
     }
 }

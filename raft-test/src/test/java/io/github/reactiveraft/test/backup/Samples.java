@@ -3,6 +3,8 @@ package io.github.reactiveraft.test.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.spi.StorageException;
@@ -13,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -24,8 +27,18 @@ final class Samples {
     private Samples() {}
 
     static byte[] backup(String cluster, String state) {
+        return backup(new BackupHead(100, new EntryId(3, 40), 5, cluster, "g", null), state);
+    }
+
+    /** A backup of cluster {@code c} up to this index. */
+    static byte[] backup(@Nullable ClusterId id, long index) {
+        ClusterIdentity identity = id == null ? null : ClusterIdentity.of(id);
+        return backup(new BackupHead(100, new EntryId(3, index), 5, "c", "g", identity), "the state");
+    }
+
+    private static byte[] backup(BackupHead described, String state) {
         BackupEncoder encoder = new BackupEncoder();
-        Bytes head = encoder.head(new BackupHead(100, new EntryId(3, 40), 5, cluster, "g"));
+        Bytes head = encoder.head(described);
         Bytes chunk = encoder.chunk(Bytes.of(state.getBytes(StandardCharsets.UTF_8)));
         Bytes end = encoder.end();
         return ByteBuffer.allocate(head.length() + chunk.length() + end.length())

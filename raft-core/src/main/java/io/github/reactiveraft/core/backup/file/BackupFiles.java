@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.backup.file;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
+import io.github.reactiveraft.core.backup.format.BackupHead;
 import io.github.reactiveraft.core.backup.format.BackupReader;
 import io.github.reactiveraft.core.runtime.IoLane;
 import io.github.reactiveraft.core.storage.Disk;
@@ -103,6 +104,15 @@ public final class BackupFiles {
     public static Backup verify(Path file, BackupProgress progress) {
         try (InputStream content = Files.newInputStream(file)) {
             return new BackupReader(file, content).read(Files.size(file), chunk -> {}, progress);
+        } catch (IOException e) {
+            throw failed("Reading the backup " + file, e);
+        }
+    }
+
+    /** Reads only the head, which is not verified. Blocks. */
+    public static BackupHead head(Path file) {
+        try (InputStream content = Files.newInputStream(file)) {
+            return new BackupReader(file, content).head();
         } catch (IOException e) {
             throw failed("Reading the backup " + file, e);
         }

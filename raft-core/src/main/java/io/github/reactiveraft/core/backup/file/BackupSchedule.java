@@ -1,17 +1,15 @@
 package io.github.reactiveraft.core.backup.file;
 
+import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
-import io.github.reactiveraft.core.backup.format.BackupHead;
-import io.github.reactiveraft.core.backup.format.BackupReader;
+import io.github.reactiveraft.core.backup.file.Retention.Saved;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.file.AtomicFile;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +24,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,13 +58,29 @@ public final class BackupSchedule {
         this.wallMillis = wallMillis;
     }
 
-    /** Runs until it is cancelled. A pause completes after the time that it is given. */
-    public Flux<Backup> run(Flux<ByteBuffer> pieces, Function<Duration, Mono<?>> pause, Consumer<Throwable> onFailure) {
+    /**
+     * Runs until it is cancelled. A pause completes after the time that it is given.
+     *
+     * @param clusterIds the id of the cluster that the pieces come from, as far as it is known
+     */
+    public Flux<Backup> run(
+            Flux<ByteBuffer> pieces,
+            Flux<ClusterId> clusterIds,
+            Function<Duration, Mono<?>> pause,
+            Consumer<Throwable> onFailure) {
         Mono<Backup> one = Mono.defer(() -> files.save(pieces, NAME.format(now()), BackupProgress.NONE))
                 .flatMap(saved -> files.call(disk -> prune(disk, saved)))
                 .onErrorResume(BackupSchedule::mayPass, failure -> Mono.fromRunnable(() -> onFailure.accept(failure)));
-        return files.call(this::firstPause)
-                .flatMap(pause)
+        // The newest backup may be of another cluster. Once the id is known, the newest one of its own can only be
+        // older.
+        Mono<?> dueForAny = files.call(disk -> firstPause(disk, name -> true)).flatMap(pause);
+        Mono<?> dueForOwn = clusterIds
+                .switchMap(id -> files.call(disk -> firstPause(disk, name -> isOf(id, name)))
+                        .flatMap(pause)
+                        .thenReturn(id))
+                .concatWith(Mono.never())
+                .next();
+        return Mono.firstWithSignal(dueForAny.then(), dueForOwn.then())
                 .then(one)
                 .concatWith(Mono.defer(() -> pause.apply(interval)).then(one).repeat());
     }
@@ -79,15 +94,23 @@ public final class BackupSchedule {
     }
 
     /** A process that starts again and again must neither push out all older backups, nor never get to one. */
-    private Duration firstPause(Disk disk) throws IOException {
+    private Duration firstPause(Disk disk, Predicate<String> counts) throws IOException {
         Instant now = now();
         return disk.list("").stream()
+                .filter(name -> time(name).isPresent() && counts.test(name))
                 .flatMap(name -> time(name).stream())
                 .filter(time -> !time.isAfter(now))
                 .max(Comparator.naturalOrder())
                 .map(latest -> Duration.between(now, latest.plus(interval)))
                 .filter(left -> !left.isNegative())
                 .orElse(Duration.ZERO);
+    }
+
+    private boolean isOf(ClusterId id, String name) {
+        return read(name)
+                .map(saved -> saved.head().identity())
+                .filter(identity -> identity.id().equals(id))
+                .isPresent();
     }
 
     private static Optional<Instant> time(String name) {
@@ -102,27 +125,29 @@ public final class BackupSchedule {
     private Backup prune(Disk disk, Backup saved) throws IOException {
         String newest = String.valueOf(saved.file().getFileName());
         String abandonedBefore = NAME.format(now().minus(Duration.ofDays(1)));
-        List<String> others = new ArrayList<>();
+        List<Saved> others = new ArrayList<>();
         for (String name : disk.list("")) {
             if (PARTIAL.matcher(name).matches() && name.compareTo(abandonedBefore) < 0) {
                 AtomicFile.deleteIfExists(disk, name);
-            } else if (!name.equals(newest) && time(name).isPresent() && isOfSameGroup(files.path(name), saved)) {
-                others.add(name);
+            } else if (!name.equals(newest) && time(name).isPresent()) {
+                read(name).ifPresent(others::add);
             }
         }
-        for (String name : others.subList(0, Math.max(0, others.size() + 1 - keepCount))) {
-            AtomicFile.deleteIfExists(disk, name);
+        // Those with later names were saved before the clock was set back.
+        others.sort(Comparator.comparing(other -> other.name().compareTo(newest) < 0));
+        for (Saved replaced :
+                Retention.replacedBy(new Saved(newest, BackupFiles.head(saved.file())), others, keepCount)) {
+            AtomicFile.deleteIfExists(disk, replaced.name());
         }
         return saved;
     }
 
-    private static boolean isOfSameGroup(Path file, Backup saved) {
-        try (InputStream content = Files.newInputStream(file)) {
-            BackupHead head = new BackupReader(file, content).head();
-            return head.cluster().equals(saved.cluster()) && head.group().equals(saved.group());
-        } catch (IOException | StorageException unreadable) {
-            LOG.warn("{} is neither counted nor deleted: {}", file, unreadable.toString());
-            return false;
+    private Optional<Saved> read(String name) {
+        try {
+            return Optional.of(new Saved(name, BackupFiles.head(files.path(name))));
+        } catch (StorageException unreadable) {
+            LOG.warn("{} is neither counted nor deleted: {}", files.path(name), unreadable.toString());
+            return Optional.empty();
         }
     }
 }

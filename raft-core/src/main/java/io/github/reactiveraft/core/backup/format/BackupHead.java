@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.backup.format;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.spi.StorageException;
 import java.io.DataInputStream;
@@ -8,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The start of a backup file; see {@code docs/backups.md}. Its first 16 bytes mean the same in every version, so that a
@@ -16,8 +18,15 @@ import java.util.zip.CRC32C;
  * @param expectedBytes roughly the length of the file
  * @param last the last entry that the state includes
  * @param timestamp the log time of that entry
+ * @param identity that of the cluster; null if it had none
  */
-public record BackupHead(long expectedBytes, EntryId last, long timestamp, String cluster, String group) {
+public record BackupHead(
+        long expectedBytes,
+        EntryId last,
+        long timestamp,
+        String cluster,
+        String group,
+        @Nullable ClusterIdentity identity) {
 
     /** The position of {@link #expectedBytes} in the file. */
     public static final int EXPECTED_AT = 16;
@@ -25,16 +34,24 @@ public record BackupHead(long expectedBytes, EntryId last, long timestamp, Strin
     /** "FRAFBAK1", as bytes. */
     private static final long MAGIC = 0x4652_4146_4241_4B31L;
 
-    private static final int VERSION = 1;
+    /** The format version of a backup without a cluster id, which release 0.2 reads. */
+    private static final int PLAIN = 1;
+
+    private static final int WITH_IDENTITY = 2;
 
     ByteBuffer encode() {
         byte[] clusterName = cluster.getBytes(StandardCharsets.UTF_8);
         byte[] groupName = group.getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(
-                        EXPECTED_AT + 4 * Long.BYTES + 2 * Short.BYTES + clusterName.length + groupName.length)
+        int version = identity == null ? PLAIN : WITH_IDENTITY;
+        ByteBuffer head = ByteBuffer.allocate(EXPECTED_AT
+                        + 4 * Long.BYTES
+                        + 2 * Short.BYTES
+                        + clusterName.length
+                        + groupName.length
+                        + ClusterIdentity.BYTES)
                 .putLong(MAGIC)
-                .putInt(VERSION)
-                .putInt(checksum(VERSION))
+                .putInt(version)
+                .putInt(checksum(version))
                 .putLong(expectedBytes)
                 .putLong(last.term())
                 .putLong(last.index())
@@ -42,8 +59,11 @@ public record BackupHead(long expectedBytes, EntryId last, long timestamp, Strin
                 .putShort((short) clusterName.length)
                 .put(clusterName)
                 .putShort((short) groupName.length)
-                .put(groupName)
-                .flip();
+                .put(groupName);
+        if (identity != null) {
+            identity.writeTo(head);
+        }
+        return head.flip();
     }
 
     static BackupHead read(DataInputStream in, Path file) throws IOException {
@@ -57,11 +77,12 @@ public record BackupHead(long expectedBytes, EntryId last, long timestamp, Strin
         if (in.readInt() != checksum(version)) {
             throw BackupReader.damaged(file, "its format version is unreadable");
         }
-        if (version != VERSION) {
+        if (version != PLAIN && version != WITH_IDENTITY) {
             throw new StorageException(
                     StorageException.Reason.VERSION,
-                    file + " has format version " + Integer.toUnsignedString(version) + ", but this release reads only "
-                            + VERSION + ": use the release that wrote it, or a newer one",
+                    file + " has format version " + Integer.toUnsignedString(version)
+                            + ", but this release reads only up to " + WITH_IDENTITY
+                            + ": use the release that wrote it, or a newer one",
                     null);
         }
         long expectedBytes = in.readLong();
@@ -71,7 +92,23 @@ public record BackupHead(long expectedBytes, EntryId last, long timestamp, Strin
         if (term < 1 || index < 1 || timestamp < 0) {
             throw BackupReader.damaged(file, "it names no entry of a log");
         }
-        return new BackupHead(expectedBytes, new EntryId(term, index), timestamp, text(in), text(in));
+        return new BackupHead(
+                expectedBytes,
+                new EntryId(term, index),
+                timestamp,
+                text(in),
+                text(in),
+                version == PLAIN ? null : identity(in, file));
+    }
+
+    private static ClusterIdentity identity(DataInputStream in, Path file) throws IOException {
+        byte[] bytes = new byte[ClusterIdentity.BYTES];
+        in.readFully(bytes);
+        try {
+            return ClusterIdentity.readFrom(ByteBuffer.wrap(bytes));
+        } catch (IllegalArgumentException invalid) {
+            throw BackupReader.damaged(file, "its cluster id is unreadable");
+        }
     }
 
     private static String text(DataInputStream in) throws IOException {

@@ -67,7 +67,7 @@ public final class SnapshotCatalog {
     }
 
     /** Restores the state, and completes on the loop. Fails if the snapshot is unreadable or the replica fails. */
-    Mono<Void> restore(SnapshotMeta snapshot, Replica<?, ?> replica) {
+    public Mono<Void> restore(SnapshotMeta snapshot, Replica<?, ?> replica) {
         // Tries again until it can be opened, because the node is of no use without its state.
         Mono<SnapshotReader> opened = new IoLane(parts.io())
                 .untilThereIsRoom(

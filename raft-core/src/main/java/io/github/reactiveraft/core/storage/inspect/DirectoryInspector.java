@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.storage.inspect;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Era;
@@ -43,6 +44,7 @@ public final class DirectoryInspector implements Closeable {
     private @Nullable StorageInspection inspection;
     private Membership membership = Membership.NONE;
     private @Nullable OwnerStamp owner;
+    private @Nullable ClusterIdentity cluster;
     private boolean isChosen;
 
     private DirectoryInspector(Disk disk, @Nullable Closeable lock) {
@@ -110,6 +112,11 @@ public final class DirectoryInspector implements Closeable {
         return membership;
     }
 
+    /** The cluster that the directory is bound to; null if there is none, or if the identity file is lost. */
+    public @Nullable ClusterIdentity cluster() {
+        return cluster;
+    }
+
     /** Whether the next start makes the node the only voter, see {@link RecoveryFile}. */
     public boolean isChosen() {
         return isChosen;
@@ -120,12 +127,13 @@ public final class DirectoryInspector implements Closeable {
      *
      * @param writable the disk that is inspected
      * @param term the first one of the new era
+     * @param first the first membership of the new cluster; null for this node alone
      */
-    public void choose(Disk writable, long term) throws IOException {
+    public void choose(Disk writable, long term, @Nullable Membership first) throws IOException {
         if (owner == null) {
             throw new IllegalStateException("Nobody owns " + disk.locate(""));
         }
-        new RecoveryFile(owner, log.index().lastEntry(), term).create(writable);
+        new RecoveryFile(owner, log.index().lastEntry(), term, first).create(writable);
     }
 
     private void inspect() throws IOException {
@@ -164,6 +172,7 @@ public final class DirectoryInspector implements Closeable {
     private StorageInspection inspectAll(List<String> names) throws IOException {
         IdentityFile identity = identity(names);
         owner = identity == null ? null : identity.owner();
+        cluster = identity == null ? null : identity.cluster();
         HardState state = new HardStateInspector(disk, findings).inspect(names, owner);
         long term = state == null ? Long.MAX_VALUE : state.term();
         snapshots.read(names, owner);

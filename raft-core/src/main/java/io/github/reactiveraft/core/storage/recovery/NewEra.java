@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.storage.recovery;
 
+import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Era;
@@ -20,14 +21,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Carries out what a {@link RecoveryFile} says: an entry at the end of the log makes the node the only voter, in the
- * first term of a new {@link Era}. As the only voter, it then commits its whole log.
+ * first term of a new {@link Era}. Its whole log then counts as committed. Before the node runs, it turns that log into
+ * the first snapshot of a cluster with a new id.
  */
 final class NewEra {
 
@@ -71,10 +72,8 @@ final class NewEra {
                     directory, 0, "its log has lost entries since it was chosen for the cluster to go on from");
         }
         NodeId self = NodeId.of(decision.owner().node());
-        SortedMap<NodeId, Member> alone = new TreeMap<>();
-        Member before = membership(found).members().getOrDefault(self, Member.UNKNOWN);
-        alone.put(self, new Member(before.address(), found.incarnation().drawn()));
-        Proposal change = Proposal.membership(new Membership(new TreeSet<>(alone.keySet()), alone));
+        Membership named = decision.membership();
+        Proposal change = Proposal.membership(named != null ? named : alone(self, found));
         EntryBatch entry =
                 EntryBatch.encode(found.lastIndex() + 1, decision.term(), found.lastTimestamp(), List.of(change));
         List<LogWrite> writes = List.of(new LogWrite(found.hardState().inTerm(decision.term(), self), 0, entry));
@@ -82,6 +81,12 @@ final class NewEra {
         log.write(writes);
         LOG.warn("From now on, {} is the only voter: {}. Its directory is {}", self, decision, directory);
         return log.recovered();
+    }
+
+    private static Membership alone(NodeId self, Recovered found) {
+        Member before = membership(found).members().getOrDefault(self, Member.UNKNOWN);
+        Members alone = Members.of(self.value()).at(self.value(), before.address());
+        return FirstMembership.of(self, found.incarnation().drawn(), alone);
     }
 
     private static long lastTerm(Recovered found) {

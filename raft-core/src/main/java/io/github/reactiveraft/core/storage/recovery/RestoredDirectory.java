@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.storage.recovery;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.HardState;
 import io.github.reactiveraft.api.model.Membership;
@@ -41,7 +42,8 @@ public final class RestoredDirectory {
         void writeTo(SnapshotWriter writer) throws IOException;
     }
 
-    public static void create(Disk disk, OwnerStamp owner, SnapshotMeta meta, Content content) throws IOException {
+    public static void create(Disk disk, OwnerStamp owner, ClusterIdentity cluster, SnapshotMeta meta, Content content)
+            throws IOException {
         disk.createDirectories("");
         // Also before the lock, whose file would stay in a directory that was named by mistake.
         leftovers(disk);
@@ -54,8 +56,8 @@ public final class RestoredDirectory {
             disk.forceDirectory("");
             writeSnapshot(disk, owner, meta, content);
             writeLog(disk, owner, meta.lastIncluded());
-            new IdentityFile(owner, new Membership(meta.membership().voters()))
-                    .atLeast(IdentityFile.CHANGED_MEMBERS)
+            new IdentityFile(owner, new Membership(meta.membership().end().voters()))
+                    .boundTo(cluster)
                     .create(disk);
             disk.forceDirectory("");
             disk.delete(MARKER);

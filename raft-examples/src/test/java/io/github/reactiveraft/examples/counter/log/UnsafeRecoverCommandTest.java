@@ -98,6 +98,9 @@ class UnsafeRecoverCommandTest {
                         "Its entries 1 to 6 may or may not have been acknowledged. All of them will count.",
                         "Entries that only missing members had are gone, even if they were acknowledged.",
                         "Members that come back later are refused. They have to start anew in empty directories.",
+                        "If any of [n3, n4, n5] still has its directory on another machine, run this command there too.",
+                        "If a majority of the voters is left with the same cluster id, only start them: nothing is lost.",
+                        "Otherwise recover on one machine only: the one with the highest term, and then the highest entry.",
                         "Nothing was changed. To go on from n2 alone, add --accept-data-loss.");
         assertThat(err.toString()).isEmpty();
         assertThat(decision()).doesNotExist();
