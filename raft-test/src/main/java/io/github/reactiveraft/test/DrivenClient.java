@@ -1,6 +1,7 @@
 package io.github.reactiveraft.test;
 
 import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.LeaderChange;
@@ -71,6 +72,11 @@ final class DrivenClient<C, Q, R> implements RaftClient<C, Q, R> {
     @Override
     public Flux<LeaderChange> leaders() {
         return driven(client.leaders());
+    }
+
+    @Override
+    public Flux<ClusterId> clusterIds() {
+        return driven(client.clusterIds());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.api.session;
 
 import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.CommandVersions;
@@ -16,14 +17,13 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.ClientGateway;
-import io.github.reactiveraft.api.spi.TopicEvent;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -55,40 +55,92 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     private final Supplier<Codec<C>> commandCodec;
     private final Supplier<Codec<Q>> queryCodec;
     private final Supplier<Codec<R>> resultCodec;
-    private final ClientGateway cluster;
-    private final CommandSession session;
+    private final Codecs<C, Q, R> codecs;
+    private final ClusterBinding binding;
+    private final Function<ClusterTie, ClientGateway> gateways;
     private final Retries retries;
-    private final VersionGate<C> versions;
     private final Admission admission;
     private final PayloadCodec payloads;
     private final Duration patience;
     private final Scheduler timers;
     private final Sinks.Empty<Void> closing = Sinks.empty();
     private final Mono<Void> close;
+    private volatile @Nullable Attachment<C> latest;
+    private volatile boolean isClosed;
+
+    /** What belongs to one cluster, and is dropped when another one replaces it. */
+    private record Attachment<C>(
+            ClusterTie tie, ClientGateway gateway, CommandSession session, VersionGate<C> versions) {}
 
     /**
      * @param codecs called on any thread
      * @param cluster sends each request once, to one member; and to another one after a failure. If no answer comes, a
      *     command fails with {@link RaftException.OutcomeUnknown}, everything else with
-     *     {@link RaftException.Unavailable}
+     *     {@link RaftException.Unavailable}. It tells by {@link ClientGateway#clusterIds} when it changes the cluster
      * @param timers measures pauses
      * @param ways closes the connections to the members, with all their requests; subscribed to once at most
      */
     public GatewayClient(
             Codecs<C, Q, R> codecs, ClientGateway cluster, ClientBounds bounds, Scheduler timers, Mono<Void> ways) {
+        this(codecs, ClusterBinding.following(cluster.clusterIds(), timers), tie -> cluster, bounds, timers, ways);
+    }
+
+    /**
+     * A client whose requests are tied to the cluster that a binding chooses; otherwise as above.
+     *
+     * @param binding is closed with this client
+     * @param gateways creates the gateway of a tie, which sends each request through {@link ClusterTie#call} or
+     *     {@link ClusterTie#stream}, and with the tie's id
+     */
+    public GatewayClient(
+            Codecs<C, Q, R> codecs,
+            ClusterBinding binding,
+            Function<ClusterTie, ClientGateway> gateways,
+            ClientBounds bounds,
+            Scheduler timers,
+            Mono<Void> ways) {
+        this.codecs = codecs;
         this.commandCodec = codecs::commandCodec;
         this.queryCodec = codecs::queryCodec;
         this.resultCodec = codecs::resultCodec;
-        this.cluster = cluster;
+        this.binding = binding;
+        this.gateways = gateways;
         this.patience = bounds.patience();
         this.timers = timers;
-        this.session = new CommandSession(cluster.openSession(), () -> pauses(electionPause()), patience, timers);
         this.retries = new Retries(
                 () -> pauses(FIRST_PAUSE), patience, () -> timers.now(TimeUnit.NANOSECONDS), GatewayClient::mayPass);
-        this.versions = new VersionGate<>(codecs, Mono.defer(this::commandVersions));
         this.payloads = new PayloadCodec(bounds.entryBytes());
         this.admission = new Admission("this client", bounds.maxCount(), bounds.maxBytes());
         this.close = Mono.defer(() -> closeAll(ways)).cache();
+    }
+
+    private Attachment<C> attachment() {
+        Attachment<C> last = latest;
+        return last != null && last.tie() == binding.tie() ? last : attach();
+    }
+
+    private synchronized Attachment<C> attach() {
+        Attachment<C> last = latest;
+        ClusterTie tie = binding.tie();
+        if (last != null && last.tie() == tie) {
+            return last;
+        }
+        ClientGateway gateway = gateways.apply(tie);
+        CommandSession session =
+                new CommandSession(Mono.defer(gateway::openSession), () -> pauses(electionPause()), patience, timers);
+        Attachment<C> next =
+                new Attachment<>(tie, gateway, session, new VersionGate<>(codecs, Mono.defer(this::commandVersions)));
+        latest = next;
+        // The next cluster cannot tell what became of a command in this one.
+        tie.ended().subscribe(end -> session.close(new RaftException.Unavailable(end.message())));
+        if (isClosed) {
+            session.close(closedError());
+        }
+        return next;
+    }
+
+    private ClientGateway gateway() {
+        return attachment().gateway();
     }
 
     /** Shorter for a client with little patience, which could not ask again otherwise. */
@@ -98,7 +150,11 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     }
 
     private Pauses pauses(Duration first) {
-        return new Pauses(first, LAST_PAUSE, cluster.leaders(), false, timers);
+        return new Pauses(first, LAST_PAUSE, leadersOfAllClusters(), false, timers);
+    }
+
+    private Flux<LeaderChange> leadersOfAllClusters() {
+        return binding.ties().switchMap(tie -> gateway().leaders().onErrorComplete(failure -> tie.end() != null));
     }
 
     private static boolean mayPass(Throwable failure) {
@@ -112,21 +168,39 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
 
     @Override
     public Mono<R> submit(C command) {
-        return versions.before(command, submission(command));
+        Attachment<C> first = attachment();
+        return first.versions().before(command, submission(command, first));
     }
 
-    private Mono<R> submission(C command) {
+    /** A command that was definitely not executed may go to the next cluster, if its version is in force there. */
+    private Mono<R> submission(C command, Attachment<C> first) {
         return Submission.once(submission -> {
             Bytes payload = payloads.encode(commandCodec, command);
             admit(payload);
-            Attempt<R> attempt = ticket -> submission.taken()
-                    ? cluster.submit(ticket, payload).map(result -> payloads.decodeDone(resultCodec, result))
-                    : Mono.empty();
             return retries.work(
-                    left -> session.send(attempt, left),
+                    left -> Mono.defer(() -> {
+                        Attachment<C> now = attachment();
+                        Mono<R> sent = now.session().send(ticket -> attempt(now, submission, ticket, payload), left);
+                        return now == first ? sent : now.versions().before(command, sent);
+                    }),
                     submission::refused,
                     () -> admission.release(payload.length()));
         });
+    }
+
+    private Mono<R> attempt(Attachment<C> to, Submission<R> submission, Ticket ticket, Bytes payload) {
+        ClusterTie.End end = to.tie().end();
+        if (end != null) {
+            return Mono.error(new RaftException.Unavailable(end.message()));
+        }
+        if (!submission.taken()) {
+            return Mono.empty();
+        }
+        Mono<Bytes> result = to.gateway().submit(ticket, payload);
+        return (binding.isGatewayTied() || to.tie().id() == null
+                        ? result
+                        : to.tie().untilEnded(result))
+                .map(bytes -> payloads.decodeDone(resultCodec, bytes));
     }
 
     private void admit(Bytes payload) {
@@ -141,7 +215,7 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
         return UserCodeGuard.around(Mono.defer(() -> {
             Bytes payload = payloads.encode(queryCodec, query);
             admit(payload);
-            Mono<R> once = Mono.defer(() -> cluster.read(payload, mode))
+            Mono<R> once = Mono.defer(() -> gateway().read(payload, mode))
                     .map(answer -> payloads.decodeResult(resultCodec, answer));
             return retries.work(left -> once, () -> {}, () -> admission.release(payload.length()));
         }));
@@ -150,7 +224,7 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     /** Fails when the watched member is lost, because it may have applied changes that were never sent. */
     @Override
     public Flux<Change<R>> watch() {
-        return decoded(Flux.defer(() -> new WatchProgress(cluster, cluster.watch(), null).remaining()));
+        return watched(ClusterWatches::fromNow);
     }
 
     /** Continues with another member when one is lost. */
@@ -159,104 +233,113 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
         if (fromIndex < 1) {
             return Flux.error(new IllegalArgumentException("A watch begins at index 1 or later, not at " + fromIndex));
         }
-        return decoded(continued(cluster.watch(fromIndex), null));
+        return watched(watches -> watches.from(fromIndex));
     }
 
     /** Continues with another member when one is lost. */
     @Override
     public Flux<Change<R>> watch(WatchPosition position) {
-        return decoded(continued(Flux.empty(), position));
+        return watched(watches -> watches.after(position));
     }
 
     /** Continues with another member when one is lost, after the latest change or bookmark. */
     @Override
     public Flux<Change<R>> watch(String topic, WatchPosition position) {
-        return decoded(Flux.defer(() -> {
-            AtomicReference<WatchPosition> last = new AtomicReference<>(position);
-            return Flux.defer(() -> cluster.watch(Topics.checked(topic), Objects.requireNonNull(last.get())))
-                    .doOnNext(event -> last.set(event.position()))
-                    .retryWhen(retries.whileItMayPass())
-                    .mapNotNull(TopicEvent::change);
-        }));
+        return watched(watches -> watches.topic(topic, position));
     }
 
-    private Flux<Change<Bytes>> continued(Flux<Change<Bytes>> beginning, @Nullable WatchPosition last) {
-        return Flux.defer(
-                () -> new WatchProgress(cluster, beginning, last).remaining().retryWhen(retries.whileItMayPass()));
-    }
-
-    private Flux<Change<R>> decoded(Flux<Change<Bytes>> changes) {
+    private Flux<Change<R>> watched(Function<ClusterWatches, Flux<Change<Bytes>>> watch) {
+        Flux<Change<Bytes>> changes = Flux.defer(() -> {
+            Attachment<C> now = attachment();
+            return now.tie().within(watch.apply(new ClusterWatches(now.gateway(), retries)), this::endOfWatch);
+        });
         return UserCodeGuard.around(untilClosed(changes)
                 .map(change -> new Change<>(
                         change.index(), payloads.decodeResult(resultCodec, change.value()), change.position())));
     }
 
+    private Mono<RaftException> endOfWatch(ClusterTie.End end) {
+        return new ClusterWatches(gateway(), retries).failureAfter(end, timers);
+    }
+
     @Override
     public Flux<LeaderChange> leaders() {
-        return UserCodeGuard.around(untilClosed(cluster.leaders().distinctUntilChanged()));
+        return UserCodeGuard.around(untilClosed(leadersOfAllClusters().distinctUntilChanged()));
+    }
+
+    /** Fails with {@link RaftException.Rejected} if the client is pinned to an id, and finds only another cluster. */
+    @Override
+    public Flux<ClusterId> clusterIds() {
+        return UserCodeGuard.around(untilClosed(binding.ids().doOnSubscribe(any -> binding.checkUnlessSettled())));
     }
 
     @Override
     public Mono<CommandVersions> commandVersions() {
-        return UserCodeGuard.around(asked(cluster.commandVersions()));
+        return UserCodeGuard.around(asked(cluster -> cluster.commandVersions()));
     }
 
     @Override
     public Mono<Members> members() {
-        return UserCodeGuard.around(asked(cluster.members()));
+        return UserCodeGuard.around(asked(cluster -> cluster.members()));
     }
 
     /** Continues with another member when one is lost. */
     @Override
     public Flux<MemberStep> members(Members wanted) {
-        return UserCodeGuard.around(untilClosed(asked(cluster.members())
-                .flatMapMany(now ->
-                        new FollowedChange(cluster, now, wanted).remaining().retryWhen(retries.whileItMayPass()))));
+        return UserCodeGuard.around(untilClosed(Flux.defer(() -> {
+            Attachment<C> to = attachment();
+            Flux<MemberStep> steps = asked(any -> to.gateway().members())
+                    .flatMapMany(now -> new FollowedChange(to.gateway(), now, wanted)
+                            .remaining()
+                            .retryWhen(retries.whileItMayPass()));
+            return to.tie().within(steps, end -> Mono.just(new RaftException.Rejected(end.message(), null)));
+        })));
     }
 
     @Override
     public Flux<PlannedStep> plan(Members wanted) {
-        return UserCodeGuard.around(asked(cluster.plan(wanted).collectList()).flatMapIterable(steps -> steps));
+        return UserCodeGuard.around(
+                asked(cluster -> cluster.plan(wanted).collectList()).flatMapIterable(steps -> steps));
     }
 
     @Override
     public Mono<List<MemberStatus>> cluster() {
-        return UserCodeGuard.around(asked(cluster.cluster()));
+        return UserCodeGuard.around(asked(cluster -> cluster.cluster()));
     }
 
     @Override
     public Mono<Diagnosis> diagnose() {
-        return UserCodeGuard.around(asked(cluster.diagnose()));
+        return UserCodeGuard.around(asked(cluster -> cluster.diagnose()));
     }
 
     @Override
     public Mono<NodeId> transferLeadership() {
-        return UserCodeGuard.around(asked(cluster.transferLeadership(null)));
+        return UserCodeGuard.around(asked(cluster -> cluster.transferLeadership(null)));
     }
 
     @Override
     public Mono<NodeId> transferLeadership(NodeId voter) {
-        return UserCodeGuard.around(asked(cluster.transferLeadership(voter)));
+        return UserCodeGuard.around(asked(cluster -> cluster.transferLeadership(voter)));
     }
 
     @Override
     public Mono<Long> snapshot() {
-        return UserCodeGuard.around(asked(cluster.snapshot(null)));
+        return UserCodeGuard.around(asked(cluster -> cluster.snapshot(null)));
     }
 
     @Override
     public Mono<Long> snapshot(NodeId member) {
-        return UserCodeGuard.around(asked(cluster.snapshot(member)));
+        return UserCodeGuard.around(asked(cluster -> cluster.snapshot(member)));
     }
 
     @Override
     public Flux<ByteBuffer> backup() {
-        return oneFile(cluster.backup(null));
+        return oneFile(Flux.defer(() -> gateway().backup(null)));
     }
 
     @Override
     public Flux<ByteBuffer> backup(NodeId member) {
-        return oneFile(cluster.backup(member));
+        return oneFile(Flux.defer(() -> gateway().backup(member)));
     }
 
     /** Asks again only until the first piece has come: another attempt would send another file. */
@@ -269,7 +352,8 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     }
 
     /** For questions, which can be asked again at any member. */
-    private <T> Mono<T> asked(Mono<T> once) {
+    private <T> Mono<T> asked(Function<ClientGateway, Mono<T>> question) {
+        Mono<T> once = Mono.defer(() -> question.apply(gateway()));
         return Mono.defer(() -> retries.work(left -> once, () -> {}, () -> {}));
     }
 
@@ -291,45 +375,11 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     }
 
     private Mono<Void> closeAll(Mono<Void> ways) {
-        session.close(closedError());
+        isClosed = true;
+        attachment().session().close(closedError());
         retries.close(GatewayClient::closedError);
         closing.emitEmpty(EmitFailureHandler.FAIL_FAST);
+        binding.close();
         return ways;
-    }
-
-    /** The progress of a watch, which may have to continue on another member. Used by one thread at a time. */
-    private static final class WatchProgress {
-
-        private final Flux<Change<Bytes>> beginning;
-        private final ClientGateway cluster;
-        private @Nullable WatchPosition last;
-
-        /**
-         * @param beginning to watch until the first change has come
-         * @param last the position before that, if known
-         */
-        WatchProgress(ClientGateway cluster, Flux<Change<Bytes>> beginning, @Nullable WatchPosition last) {
-            this.cluster = cluster;
-            this.beginning = beginning;
-            this.last = last;
-        }
-
-        /** The changes after the latest one. */
-        Flux<Change<Bytes>> remaining() {
-            return Flux.defer(() -> last == null ? beginning : cluster.watch(last))
-                    .map(this::withPosition);
-        }
-
-        /** Members of earlier releases do not number the changes of a command, so they are counted here. */
-        private Change<Bytes> withPosition(Change<Bytes> change) {
-            WatchPosition before = last;
-            WatchPosition position = change.position();
-            if (!position.isOfKnownLog()) {
-                int count = before != null && before.index() == change.index() ? before.count() : 0;
-                position = new WatchPosition(change.index(), count + 1, 0, 0, 0);
-            }
-            last = position;
-            return new Change<>(change.index(), change.value(), position);
-        }
     }
 }

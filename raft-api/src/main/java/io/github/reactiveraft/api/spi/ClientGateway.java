@@ -2,6 +2,7 @@ package io.github.reactiveraft.api.spi;
 
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.LeaderChange;
@@ -16,6 +17,7 @@ import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -66,9 +68,17 @@ public interface ClientGateway {
     /** The leader, now and at every change. */
     Flux<LeaderChange> leaders();
 
-    /** The id of the cluster, now and at every change. Emits nothing while none is known. */
+    /**
+     * The id of the cluster, now and at every change. Emits nothing while none is known. A node emits an id that it
+     * knows during the subscription, and never a second one.
+     */
     default Flux<ClusterId> clusterIds() {
         return Flux.empty();
+    }
+
+    /** The same id with its origin, by which clients tell a restored cluster from one that was started by mistake. */
+    default Optional<ClusterIdentity> clusterIdentity() {
+        return Optional.empty();
     }
 
     /** The members, as the leader knows them. */

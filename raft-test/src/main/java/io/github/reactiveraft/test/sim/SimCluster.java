@@ -7,7 +7,6 @@ import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.session.ClientBounds;
-import io.github.reactiveraft.api.session.GatewayClient;
 import io.github.reactiveraft.test.replicas.ReplicaComparison;
 import io.github.reactiveraft.test.sim.check.SafetyChecks;
 import java.time.Duration;
@@ -19,8 +18,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Scheduler;
 
 /**
  * A cluster of production nodes in virtual time. The safety rules of Raft are checked after every step. Nothing happens
@@ -359,10 +356,8 @@ public final class SimCluster<C, Q, R> {
     public RaftClient<C, Q, R> client(String name, Duration patience, int... members) {
         int[] known = members.length == 0 ? IntStream.range(0, size()).toArray() : members;
         List<NodeId> ids = IntStream.of(known).mapToObj(this::id).toList();
-        Scheduler world = simulation().scheduler();
-        SimGateway gateway = new SimGateway(network, NodeId.of(name), ids, world);
         ClientBounds bounds = ClientBounds.defaults().withPatience(patience);
-        return new GatewayClient<>(machines.get(), gateway, bounds, world, Mono.empty());
+        return SimGateway.client(machines.get(), network, NodeId.of(name), ids, bounds);
     }
 
     /** Submits a command to a member. The member handles it when time moves. */

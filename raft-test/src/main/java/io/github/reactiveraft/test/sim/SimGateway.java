@@ -1,6 +1,8 @@
 package io.github.reactiveraft.test.sim;
 
 import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.LeaderChange;
@@ -9,12 +11,16 @@ import io.github.reactiveraft.api.MemberStep;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.PlannedStep;
+import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
+import io.github.reactiveraft.api.session.ClientBounds;
+import io.github.reactiveraft.api.session.ClusterTie;
+import io.github.reactiveraft.api.session.GatewayClient;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.TopicEvent;
 import io.github.reactiveraft.test.sim.ClientCall.Question;
@@ -24,7 +30,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -42,23 +47,23 @@ final class SimGateway implements ClientGateway {
     /** A call without an answer is given up after this time. */
     private static final Duration SILENCE = Duration.ofSeconds(3);
 
-    private static final int STAY_QUESTION_COUNT = 50;
-
-    private final SimNetwork network;
-    private final NodeId client;
-    private final List<NodeId> members;
+    private final SimClientLinks links;
+    private final ClusterTie tie;
     private final Scheduler world;
-    private final RandomGenerator random;
-    private int turn;
 
-    SimGateway(SimNetwork network, NodeId client, List<NodeId> members, Scheduler world) {
-        this.network = network;
-        this.client = client;
-        this.members = members;
+    private SimGateway(SimClientLinks links, ClusterTie tie, Scheduler world) {
+        this.links = links;
+        this.tie = tie;
         this.world = world;
-        this.random = network.simulation().random("links of " + client);
-        this.turn = random.nextInt(members.size());
-        network.join(client, members);
+    }
+
+    /** A production client that knows these nodes. */
+    static <C, Q, R> RaftClient<C, Q, R> client(
+            Codecs<C, Q, R> codecs, SimNetwork network, NodeId client, List<NodeId> members, ClientBounds bounds) {
+        Scheduler world = network.simulation().scheduler();
+        SimClientLinks links = new SimClientLinks(network, client, members);
+        return new GatewayClient<>(
+                codecs, links.binding(), tie -> new SimGateway(links, tie, world), bounds, world, Mono.empty());
     }
 
     @Override
@@ -142,12 +147,12 @@ final class SimGateway implements ClientGateway {
 
     @Override
     public Mono<List<MemberStatus>> cluster() {
-        return query("cluster", ClientGateway::cluster);
+        return inquire("cluster", ClientGateway::cluster);
     }
 
     @Override
     public Mono<Diagnosis> diagnose() {
-        return query("diagnose", ClientGateway::diagnose);
+        return inquire("diagnose", ClientGateway::diagnose);
     }
 
     @Override
@@ -179,18 +184,30 @@ final class SimGateway implements ClientGateway {
         return ask(what, asking).onErrorMap(RaftException.class, SimGateway::ofQuestion);
     }
 
-    /** Asks one member once. If no answer comes, the outcome is unknown. */
+    /** Asks a member if one answers, and else a node that is none. */
+    private <T> Mono<T> inquire(String what, Function<ClientGateway, Mono<T>> asking) {
+        Mono<T> informed = links.binding().bestInformed().flatMap(best -> ask(NodeId.of(best.address()), what, asking));
+        return tie.call(informed)
+                .switchIfEmpty(ask(what, asking))
+                .onErrorMap(RaftException.class, SimGateway::ofQuestion);
+    }
+
     private <T> Mono<T> ask(String what, Function<ClientGateway, Mono<T>> asking) {
-        Question<T> question = new Question<>(what, true, door -> asking.apply(door.clients()));
-        return Mono.defer(() -> {
-            int chosen = choose();
-            return call(chosen, question)
-                    .timeout(SILENCE, world)
-                    .onErrorMap(
-                            TimeoutException.class,
-                            silence -> new RaftException.OutcomeUnknown(members.get(chosen) + " did not answer", null))
-                    .doOnError(failure -> passOver(chosen, failure));
-        });
+        return tie.call(Mono.defer(() -> {
+            NodeId chosen = links.choose();
+            ClusterId id = tie.id();
+            return ask(chosen, what, gateway -> Mono.defer(() -> asking.apply(links.admitted(chosen, gateway, id))));
+        }));
+    }
+
+    /** Asks one node once. If no answer comes, the outcome is unknown. */
+    private <T> Mono<T> ask(NodeId chosen, String what, Function<ClientGateway, Mono<T>> asking) {
+        return links.call(chosen, new Question<>(what, true, door -> asking.apply(door.clients())))
+                .timeout(SILENCE, world)
+                .onErrorMap(
+                        TimeoutException.class,
+                        silence -> new RaftException.OutcomeUnknown(chosen + " did not answer", null))
+                .doOnError(failure -> links.passOver(chosen, failure));
     }
 
     /** What one member tells, until a message is lost: a connection has no gaps. */
@@ -200,34 +217,17 @@ final class SimGateway implements ClientGateway {
 
     private <T> Flux<T> listen(String what, @Nullable NodeId member, Function<ClientGateway, Flux<T>> source) {
         Flux<T> told = Flux.defer(() -> {
-            int chosen = member != null && members.contains(member) ? members.indexOf(member) : choose();
-            SimLink there = network.link(client, members.get(chosen));
-            ClientSubscription<T> subscription = new ClientSubscription<>(source);
-            return call(chosen, new Question<>(what, false, subscription::next))
+            NodeId chosen = member != null && links.knows(member) ? member : links.choose();
+            ClusterId id = tie.id();
+            SimLink there = links.linkTo(chosen);
+            ClientSubscription<T> subscription = new ClientSubscription<>(
+                    gateway -> Flux.defer(() -> source.apply(links.admitted(chosen, gateway, id))));
+            return links.call(chosen, new Question<>(what, false, subscription::next))
                     .repeat()
                     .doFinally(end -> there.carry(subscription::leave, 0, there.latency()))
-                    .doOnError(failure -> passOver(chosen, failure));
+                    .doOnError(failure -> links.passOver(chosen, failure));
         });
-        return told.onErrorMap(RaftException.class, SimGateway::ofQuestion);
-    }
-
-    private <T> Mono<T> call(int chosen, Question<T> question) {
-        return Mono.create(sink -> new ClientCall<>(network, client, members.get(chosen), question, sink).start());
-    }
-
-    private int choose() {
-        if (random.nextInt(STAY_QUESTION_COUNT) == 0) {
-            turn = random.nextInt(members.size());
-        }
-        return turn;
-    }
-
-    private void passOver(int chosen, Throwable failure) {
-        boolean isOfNoUse =
-                failure instanceof RaftException.Unavailable || failure instanceof RaftException.OutcomeUnknown;
-        if (isOfNoUse && turn == chosen) {
-            turn = (chosen + 1) % members.size();
-        }
+        return tie.stream(told).onErrorMap(RaftException.class, SimGateway::ofQuestion);
     }
 
     /** What only asks has changed nothing, whether or not it was received. */

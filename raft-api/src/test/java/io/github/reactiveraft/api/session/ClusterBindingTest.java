@@ -1,0 +1,221 @@
+package io.github.reactiveraft.api.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.RaftException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Mono;
+import reactor.test.scheduler.VirtualTimeScheduler;
+
+/** Which cluster a client chooses among four addresses, in virtual time. */
+class ClusterBindingTest implements ClusterBinding.Nodes {
+
+    private static final ClusterId OWN = ClusterId.of(1, 1);
+    private static final ClusterId OTHER = ClusterId.of(2, 2);
+
+    private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
+    private final Map<String, Mono<NodeReport>> nodes = new HashMap<>();
+    private final List<ClusterId> ids = new ArrayList<>();
+    private final List<Throwable> failures = new ArrayList<>();
+    private ClusterBinding binding = new ClusterBinding(this, null, clock);
+
+    @AfterEach
+    void stop() {
+        clock.dispose();
+    }
+
+    @Test
+    void freshClientPrefersTheClusterOfMostSeeds() {
+        run(OTHER, "1 member led", "a");
+        run(OWN, "3 member", "b", "c");
+
+        connect();
+
+        assertThat(ids).containsExactly(OWN);
+    }
+
+    @Test
+    void largerClusterWinsATie() {
+        run(OTHER, "1 member led", "a");
+        run(OWN, "3 member led", "b");
+
+        connect();
+
+        assertThat(ids).containsExactly(OWN);
+    }
+
+    @Test
+    void silentSeedDoesNotDelayAMajority() {
+        nodes.put("a", Mono.never());
+        run(OWN, "3 member led", "b", "c", "d");
+
+        connect();
+
+        assertThat(ids).containsExactly(OWN);
+    }
+
+    @Test
+    void strayIsNeverFollowed() {
+        run(OTHER, "1 member led", "d");
+        connectToOwn();
+
+        stop("a", "b", "c");
+        surveyFor(Duration.ofMinutes(2));
+
+        assertThat(ids).containsExactly(OWN);
+    }
+
+    @Test
+    void wipedMemberThatLeadsAloneIsNotFollowedWhileAMemberAnswers() {
+        connectToOwn();
+
+        stop("a");
+        run(OWN, "3 member", "b");
+        run(OTHER, "1 member led", "c");
+        surveyFor(Duration.ofMinutes(2));
+
+        assertThat(ids).containsExactly(OWN);
+    }
+
+    @Test
+    void rehearsalIsFollowedOnlyAfterALongOutage() {
+        run(OTHER, "1 member led restored", "d");
+        connectToOwn();
+
+        stop("a", "b", "c");
+        surveyFor(Duration.ofSeconds(25));
+        run(OWN, "3 member led", "a", "b");
+        surveyFor(Duration.ofSeconds(1));
+        stop("a", "b");
+        surveyFor(Duration.ofSeconds(25));
+        assertThat(ids).containsExactly(OWN);
+
+        surveyFor(Duration.ofSeconds(10));
+        assertThat(ids).containsExactly(OWN, OTHER);
+    }
+
+    @Test
+    void recoveredMemberIsFollowedAfterAShortWait() {
+        connectToOwn();
+
+        stop("a", "b");
+        run(OTHER, "1 member led restored", "c");
+        surveyFor(Duration.ofSeconds(4));
+        assertThat(ids).containsExactly(OWN);
+
+        surveyFor(Duration.ofSeconds(2));
+        assertThat(ids).containsExactly(OWN, OTHER);
+    }
+
+    @Test
+    void clusterAtTheSameAddressesIsFollowedAtOnce() {
+        connectToOwn();
+        ClusterTie first = binding.tie();
+
+        run(OTHER, "3 member led", "a", "b", "c");
+        surveyFor(Duration.ofSeconds(1));
+
+        assertThat(ids).containsExactly(OWN, OTHER);
+        assertThat(first.id()).isEqualTo(OWN);
+        assertThat(first.end().message()).contains(OWN.toString(), OTHER.toString());
+    }
+
+    @Test
+    void firstIdIsNoChangeAndIsNotTakenFromAStray() {
+        run(null, "3 member led", "a", "b", "c");
+        run(OTHER, "1 member led", "d");
+        connect();
+        ClusterTie first = binding.tie();
+
+        stop("a", "b", "c");
+        surveyFor(Duration.ofMinutes(1));
+        run(OWN, "3 member led", "a");
+        surveyFor(Duration.ofSeconds(1));
+
+        assertThat(ids).containsExactly(OWN);
+        assertThat(binding.tie()).isSameAs(first);
+    }
+
+    @Test
+    void pinnedClientFailsWithBothIdsUntilItsClusterIsBack() {
+        binding = new ClusterBinding(this, OWN, clock);
+        connectToOwn();
+
+        run(OTHER, "3 member led", "a", "b", "c");
+        surveyFor(Duration.ofSeconds(1));
+        binding.settled().subscribe(null, failures::add);
+        clock.advanceTimeBy(Duration.ofSeconds(1));
+        run(OWN, "3 member led", "a", "b", "c");
+        surveyFor(Duration.ofSeconds(1));
+
+        assertThat(failures).hasSize(2).allSatisfy(failure -> assertThat(failure)
+                .isInstanceOf(RaftException.Rejected.class)
+                .hasMessageContainingAll(OWN.toString(), OTHER.toString()));
+        assertThat(binding.isBoundTo(OWN)).isTrue();
+    }
+
+    @Test
+    void memberIsBetterInformedThanANodeThatIsNone() {
+        run(null, "0", "a");
+        run(OWN, "3", "b");
+        run(OWN, "3 member", "c");
+        List<String> asked = new ArrayList<>();
+
+        binding.bestInformed().map(NodeReport::address).subscribe(asked::add);
+        clock.advanceTimeBy(Duration.ofSeconds(1));
+        stop("b", "c");
+        binding.bestInformed().map(NodeReport::address).subscribe(asked::add);
+        clock.advanceTimeBy(Duration.ofSeconds(1));
+
+        assertThat(asked).containsExactly("c", "a");
+    }
+
+    @Override
+    public Mono<List<String>> addresses() {
+        return Mono.just(List.of("a", "b", "c", "d"));
+    }
+
+    @Override
+    public Mono<NodeReport> report(String address) {
+        return nodes.getOrDefault(address, Mono.empty());
+    }
+
+    private void run(@Nullable ClusterId id, String rest, String... addresses) {
+        for (String address : addresses) {
+            nodes.put(
+                    address,
+                    Mono.just(NodeReport.parse(address, address + " " + (id == null ? "-" : id) + " " + rest)));
+        }
+    }
+
+    private void stop(String... addresses) {
+        List.of(addresses).forEach(nodes::remove);
+    }
+
+    private void connectToOwn() {
+        run(OWN, "3 member led", "a", "b", "c");
+        connect();
+    }
+
+    private void connect() {
+        binding.ids().subscribe(ids::add, failures::add);
+        binding.check();
+        clock.advanceTime();
+    }
+
+    private void surveyFor(Duration time) {
+        for (long second = 0; second < time.toSeconds(); second++) {
+            clock.advanceTimeBy(Duration.ofSeconds(1));
+            binding.check();
+            clock.advanceTime();
+        }
+    }
+}

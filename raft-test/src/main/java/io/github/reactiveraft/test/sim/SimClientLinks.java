@@ -1,0 +1,96 @@
+package io.github.reactiveraft.test.sim;
+
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.session.ClusterBinding;
+import io.github.reactiveraft.api.session.ClusterTie;
+import io.github.reactiveraft.api.session.NodeReport;
+import io.github.reactiveraft.api.spi.ClientGateway;
+import io.github.reactiveraft.test.sim.ClientCall.Question;
+import java.util.List;
+import java.util.Objects;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/** The nodes that a simulated client knows, and the one that it asks next. They outlast a change of its cluster. */
+final class SimClientLinks implements ClusterBinding.Nodes {
+
+    private static final int STAY_QUESTION_COUNT = 50;
+
+    /** Starts the message of a node that refuses a request for another cluster, as a code does on the wire. */
+    private static final String OTHER_CLUSTER = "Other cluster: ";
+
+    private final SimNetwork network;
+    private final NodeId client;
+    private final List<NodeId> members;
+    private final RandomGenerator random;
+    private final ClusterBinding binding;
+    private int turn;
+
+    SimClientLinks(SimNetwork network, NodeId client, List<NodeId> members) {
+        this.network = network;
+        this.client = client;
+        this.members = members;
+        this.random = network.simulation().random("links of " + client);
+        this.turn = random.nextInt(members.size());
+        this.binding = new ClusterBinding(this, null, network.simulation().scheduler());
+        network.join(client, members);
+    }
+
+    ClusterBinding binding() {
+        return binding;
+    }
+
+    @Override
+    public Mono<List<String>> addresses() {
+        return Mono.just(members.stream().map(NodeId::value).toList());
+    }
+
+    @Override
+    public Mono<NodeReport> report(String address) {
+        NodeId node = NodeId.of(address);
+        return call(node, new Question<>("identity", true, door -> NodeReport.of(node, door.clients())))
+                .onErrorComplete(RaftException.class);
+    }
+
+    /** At the node's end: returns its gateway, or throws if the request is tied to another cluster. */
+    ClientGateway admitted(NodeId node, ClientGateway gateway, @Nullable ClusterId wanted) {
+        ClusterId own = NodeReport.clusterIdOf(gateway);
+        if (!Objects.equals(own, wanted)) {
+            throw new RaftException.Unavailable(OTHER_CLUSTER + ClusterTie.refusal(node.value(), own, wanted));
+        }
+        return gateway;
+    }
+
+    <T> Mono<T> call(NodeId node, Question<T> question) {
+        return Mono.create(sink -> new ClientCall<>(network, client, node, question, sink).start());
+    }
+
+    boolean knows(NodeId node) {
+        return members.contains(node);
+    }
+
+    SimLink linkTo(NodeId node) {
+        return network.link(client, node);
+    }
+
+    NodeId choose() {
+        if (random.nextInt(STAY_QUESTION_COUNT) == 0) {
+            turn = random.nextInt(members.size());
+        }
+        return members.get(turn);
+    }
+
+    void passOver(NodeId chosen, Throwable failure) {
+        boolean isOfNoUse =
+                failure instanceof RaftException.Unavailable || failure instanceof RaftException.OutcomeUnknown;
+        if (isOfNoUse && members.get(turn).equals(chosen)) {
+            turn = (turn + 1) % members.size();
+        }
+        if (isOfNoUse && String.valueOf(failure.getMessage()).startsWith(OTHER_CLUSTER)) {
+            binding.check();
+        }
+    }
+}
