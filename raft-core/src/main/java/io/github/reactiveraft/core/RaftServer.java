@@ -13,11 +13,14 @@ import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.api.spi.StorageIdentity;
 import io.github.reactiveraft.core.history.ForcedRecovery;
+import io.github.reactiveraft.core.protocol.Binding;
 import io.github.reactiveraft.core.rehearsal.Rehearsal;
 import io.github.reactiveraft.core.runtime.ClusterOptions;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.runtime.StepObserver;
+import io.github.reactiveraft.core.runtime.compat.SnapshotMembersGuard;
+import io.github.reactiveraft.core.runtime.identity.StoredBinding;
 import io.github.reactiveraft.core.runtime.log.LogMemberships;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import java.nio.file.Path;
@@ -144,7 +147,7 @@ public final class RaftServer<C, Q, R> {
     public Mono<RaftNode<C, Q, R>> start() {
         return UserCodeGuard.around(Mono.defer(() -> {
             RaftTransport transport = required(setup.transport, "transport");
-            LogStorage storage = required(setup.storage, "storage");
+            LogStorage storage = SnapshotMembersGuard.around(required(setup.storage, "storage"), settings.node());
             Lanes lanes;
             try {
                 lanes = setup.lanes != null ? setup.lanes : Lanes.of(settings.node(), transport);
@@ -182,13 +185,14 @@ public final class RaftServer<C, Q, R> {
         return rehearsed
                 .then(parts.onIo(() -> LogMemberships.complete(parts.storage().open(identity), parts.storage())))
                 .flatMap(found -> ForcedRecovery.complete(parts, found, machine, options))
-                .flatMap(recovered -> start(parts, recovered));
+                .flatMap(recovered -> parts.onIo(() -> StoredBinding.read(parts, recovered, options))
+                        .flatMap(binding -> start(parts, recovered, binding)));
     }
 
     /** Catches Throwable: the state machine's codecs may throw an Error, which not all operators handle. */
-    private Mono<RaftNode<C, Q, R>> start(NodeParts parts, Recovered recovered) {
+    private Mono<RaftNode<C, Q, R>> start(NodeParts parts, Recovered recovered, Binding binding) {
         try {
-            return new RunningNode<>(parts, recovered, machine).start();
+            return new RunningNode<>(parts, recovered, binding, machine).start();
         } catch (Throwable thrown) {
             return Mono.error(fatal(thrown));
         }

@@ -7,7 +7,8 @@ import java.util.Objects;
  *
  * @param address where it can be reached, as the transport writes it; empty if only the settings of each member say so
  * @param data the number of its data, {@link Incarnation#drawn}: a node of the same name with other data is not this
- *     member. 0 if the first data count that are met under this name, as for founding members
+ *     member. 0 if none is named yet. In a cluster with an id, the member then does not count; in one without, the
+ *     first data count that are met under this name
  * @param isPreferred whether it shall lead, if it can
  */
 public record Member(String address, long data, boolean isPreferred) {
@@ -42,9 +43,14 @@ public record Member(String address, long data, boolean isPreferred) {
         return new Member(address, newData, isPreferred);
     }
 
+    /** Whether a member can have this text as its address. */
+    public static boolean isAddress(String text) {
+        return text.length() <= MAX_ADDRESS_LENGTH && text.chars().allMatch(c -> c > ' ' && c < 127);
+    }
+
     static void requireAddress(String address) {
         Objects.requireNonNull(address, "address");
-        if (address.length() > MAX_ADDRESS_LENGTH || !address.chars().allMatch(c -> c > ' ' && c < 127)) {
+        if (!isAddress(address)) {
             throw new IllegalArgumentException("An address takes up to " + MAX_ADDRESS_LENGTH
                     + " visible ASCII characters, but is '" + address + "'");
         }

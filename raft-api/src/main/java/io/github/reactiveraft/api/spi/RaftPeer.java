@@ -1,6 +1,7 @@
 package io.github.reactiveraft.api.spi;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.model.PeerMessage;
 import io.github.reactiveraft.api.model.RaftRequest;
 import reactor.core.publisher.Mono;
 
@@ -31,4 +32,12 @@ public interface RaftPeer {
      * with a message for people.
      */
     Mono<PeerReply> call(RaftRequest request);
+
+    /**
+     * Sends a message like {@link #call}, for {@link RequestHandler#receive} on the peer. The default sends it within a
+     * request that transports of release 0.2 know.
+     */
+    default Mono<PeerReply> send(PeerMessage message) {
+        return call(message.toRequest());
+    }
 }

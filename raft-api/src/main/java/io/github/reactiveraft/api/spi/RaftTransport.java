@@ -35,7 +35,8 @@ public interface RaftTransport {
     String address();
 
     /**
-     * The member with this id, always the same object. Usable after {@link #start}; connects when first needed.
+     * The member with this id, the same object until {@link #forget}. Usable after {@link #start}; connects when first
+     * needed.
      *
      * @throws IllegalArgumentException if the transport has no address for it
      */
@@ -58,6 +59,28 @@ public interface RaftTransport {
      * @throws IllegalArgumentException if this is no address
      */
     default void locate(NodeId id, String address) {}
+
+    /**
+     * Like {@link #locate}, but closes the connection to the node and tries this address first. Calls under way may
+     * fail.
+     *
+     * @throws IllegalArgumentException if this is no address
+     */
+    default void prefer(NodeId id, String address) {
+        locate(id, address);
+    }
+
+    /** A node is no member any more: its connection, and the addresses that {@link #locate} has told, can go. */
+    default void forget(NodeId id) {}
+
+    /**
+     * Whether {@link RaftPeer#send} reaches the peers. If not, which is the default, this node does not give its
+     * cluster an id. A transport that carries every {@link io.github.reactiveraft.api.model.RaftRequest} only has to
+     * return true.
+     */
+    default boolean carriesMessages() {
+        return false;
+    }
 
     /**
      * All nodes that this transport has an address for, members or not, perhaps with the local node. A node that was

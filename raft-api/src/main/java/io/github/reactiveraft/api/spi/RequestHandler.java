@@ -1,5 +1,6 @@
 package io.github.reactiveraft.api.spi;
 
+import io.github.reactiveraft.api.model.PeerMessage;
 import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.Sender;
@@ -15,6 +16,11 @@ public interface RequestHandler {
      * the connection of the caller has ended.
      */
     Mono<RaftResponse> handle(Sender from, RaftRequest request);
+
+    /** Answers a message of {@link RaftPeer#send}, like {@link #handle}. */
+    default Mono<RaftResponse> receive(Sender from, PeerMessage message) {
+        return handle(from, message.toRequest());
+    }
 
     /**
      * Reports the end of a connection over which a member sent requests. If the member's process has ended, this comes

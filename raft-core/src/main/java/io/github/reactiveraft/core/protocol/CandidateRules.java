@@ -33,6 +33,7 @@ final class CandidateRules {
         }
         if (event.mayStand()
                 && !state.isDoubtful()
+                && BootstrapRules.obstacle(state.view()) == null
                 && state.memberships()
                         .mayLead(state::votesIn, state.commitment().knownIndex())) {
             roles.becomePreCandidate();
@@ -51,7 +52,7 @@ final class CandidateRules {
         if (follower.follows(event.rpcId(), event.from(), refusal, request.term(), request.leader())) {
             long term = state.term();
             boolean isAble = !state.isDoubtful()
-                    && state.membership().hasVoter(state.self())
+                    && state.votesIn(state.membership())
                     && state.isTermDurable()
                     && state.log().lastEntry().compareTo(request.lastEntry()) >= 0;
             if (isAble) {
@@ -74,7 +75,7 @@ final class CandidateRules {
         }
         if (highestTerm > state.term()) {
             roles.becomeFollower(highestTerm);
-        } else if (state.isCurrent(event.epoch()) && tally.isWon()) {
+        } else if (state.isCurrent(event.epoch()) && tally.isWon() && mayGoOn()) {
             advance();
         }
     }
@@ -86,6 +87,12 @@ final class CandidateRules {
         // A pre-vote is no promise. So it counts from a voter of any term up to this one, and even if the voter's
         // incarnation is not on disk here. (A later term has ended the round already.)
         return ballot.isGranted();
+    }
+
+    /** A node that was empty when it began may have heard of a cluster since, or have been bound to one. */
+    private boolean mayGoOn() {
+        boolean isBoundWithoutLog = state.binding().hasId() && state.log().lastIndex() == 0;
+        return !isBoundWithoutLog && BootstrapRules.obstacle(state.view()) == null;
     }
 
     private void advance() {

@@ -54,19 +54,12 @@ final class Commitment {
                 .orElse(null);
     }
 
-    /**
-     * Counts durable copies, including the one on the leader's own disk. Only entries of the leader's own term are
-     * committed by counting; earlier ones are committed with them (§5.4.2).
-     */
-    void count(Quorum quorum, NodeId self, long durableIndex, LogTerms log, long term) {
-        long agreed =
-                quorum.agreedIndex(node -> node.equals(self) ? durableIndex : matchIndexes.getOrDefault(node, 0L));
-        if (log.termAt(agreed) == term) {
-            knownIndex = Math.max(knownIndex, agreed);
-        }
+    /** The index up to which a majority has the log on disk, the leader's own disk included. */
+    long agreed(Quorum quorum, NodeId self, long durableIndex) {
+        return quorum.agreedIndex(node -> node.equals(self) ? durableIndex : matchIndexes.getOrDefault(node, 0L));
     }
 
-    /** The leader says that this index is committed; this node's log is verified to match the leader's up to there. */
+    /** This index is committed, and this node's log is verified to match the leader's up to there. */
     void learn(long index) {
         knownIndex = Math.max(knownIndex, index);
     }

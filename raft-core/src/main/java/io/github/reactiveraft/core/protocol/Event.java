@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.protocol;
 
+import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryId;
@@ -14,6 +15,7 @@ import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import java.util.List;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -289,6 +291,35 @@ public sealed interface Event {
         }
     }
 
+    /** A node has said which cluster it belongs to, in a request or in its answer to one. */
+    record HandshakeReceived(Sender from, Handshake handshake) implements Event {
+        @Override
+        public void dispatch(Handler handler) {
+            handler.onHandshake(this);
+        }
+    }
+
+    /**
+     * A new random id for a cluster that has none. A leader proposes it now if all members allow that; any other node
+     * keeps it for the case that it bootstraps the cluster.
+     *
+     * @param addresses where this node reaches the members
+     */
+    record IdentityOffered(ClusterId id, SortedMap<NodeId, String> addresses) implements Event {
+        @Override
+        public void dispatch(Handler handler) {
+            handler.onIdentityOffered(this);
+        }
+    }
+
+    /** The storage has the cluster id that {@link Binding.Stage#WRITING} has asked for. */
+    record Bound() implements Event {
+        @Override
+        public void dispatch(Handler handler) {
+            handler.onBound(this);
+        }
+    }
+
     interface Handler {
         void onContactLapsed(ContactLapsed event);
 
@@ -337,5 +368,11 @@ public sealed interface Event {
         void onRelativeMet(RelativeMet event);
 
         void onMembershipTold(MembershipTold event);
+
+        void onHandshake(HandshakeReceived event);
+
+        void onIdentityOffered(IdentityOffered event);
+
+        void onBound(Bound event);
     }
 }

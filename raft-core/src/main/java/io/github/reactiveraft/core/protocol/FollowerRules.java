@@ -24,8 +24,10 @@ final class FollowerRules {
     private final NodeState state;
     private final RoleTransitions roles;
     private final PeerIdentities identities;
+    private final BindingRules bindings;
 
-    FollowerRules(NodeState state, RoleTransitions roles, PeerIdentities identities) {
+    FollowerRules(NodeState state, RoleTransitions roles, PeerIdentities identities, BindingRules bindings) {
+        this.bindings = bindings;
         this.state = state;
         this.roles = roles;
         this.identities = identities;
@@ -40,7 +42,9 @@ final class FollowerRules {
     void onAppendEntries(AppendReceived event) {
         AppendEntries request = event.request();
         if (follows(event.rpcId(), event.from(), refusal(event), request.term(), request.leader())) {
-            state.reply(event.rpcId(), append(request));
+            Handshake told = state.binding().handshakes().of(event.from());
+            boolean isOtherBootstrap = told != null && bindings.hasOtherBootstrap(told.cluster());
+            state.reply(event.rpcId(), isOtherBootstrap ? startAgain() : append(request));
         }
     }
 
@@ -128,6 +132,14 @@ final class FollowerRules {
         }
         state.followLeader(leader);
         state.stepEffects().add(new RestartElectionTimer());
+    }
+
+    /**
+     * Two bootstraps can have the same term, if a voter has lost its disk in between. So terms do not tell them apart.
+     */
+    private RaftResponse startAgain() {
+        state.replaceLog(1, EntryBatch.empty());
+        return new AppendRejected(state.term(), 0, 0, 1);
     }
 
     private RaftResponse append(AppendEntries request) {

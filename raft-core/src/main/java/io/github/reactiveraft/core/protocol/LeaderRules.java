@@ -25,8 +25,10 @@ final class LeaderRules {
     private final NodeState state;
     private final RoleTransitions roles;
     private final PeerIdentities identities;
+    private final BindingRules bindings;
 
-    LeaderRules(NodeState state, RoleTransitions roles, PeerIdentities identities) {
+    LeaderRules(NodeState state, RoleTransitions roles, PeerIdentities identities, BindingRules bindings) {
+        this.bindings = bindings;
         this.state = state;
         this.roles = roles;
         this.identities = identities;
@@ -115,7 +117,19 @@ final class LeaderRules {
     /** Counts the durable copies again, after a peer's disk or this node's own has written more. */
     void countCopies() {
         if (state.role() == Role.LEADER) {
-            state.commitment().count(state.quorum(), state.self(), state.durableIndex(), state.log(), state.term());
+            long agreed = state.commitment().agreed(state.quorum(), state.self(), state.durableIndex());
+            // Only entries of the leader's own term are committed by counting; earlier ones with them (§5.4.2).
+            if (state.log().termAt(agreed) == state.term() && bindings.onAgreed(agreed)) {
+                state.commitment().learn(agreed);
+            }
+        }
+    }
+
+    /** Other voters decide now. Nobody else has to answer if this node is a majority by itself. */
+    void onQuorumChanged() {
+        if (state.role() == Role.LEADER) {
+            countCopies();
+            confirmRounds();
         }
     }
 

@@ -69,6 +69,11 @@ public final class MembershipHistory {
         return votesIn.test(current()) || (index() > committed && before != null && votesIn.test(before.getValue()));
     }
 
+    /** Whether any of these memberships up to an index names this directory. */
+    public boolean hasNamed(NodeId node, long directory, long upTo) {
+        return byIndex.headMap(upTo, true).values().stream().anyMatch(members -> members.dataOf(node) == directory);
+    }
+
     /** The index of the entry since which a member has had its present data. */
     long admittedAt(NodeId node) {
         Member now = current().members().get(node);

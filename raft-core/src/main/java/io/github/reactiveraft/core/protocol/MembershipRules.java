@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.protocol;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.EntryBatch;
@@ -10,6 +11,7 @@ import io.github.reactiveraft.core.protocol.Event.MembershipProposed;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which changes of the membership a leader may append (thesis §4). Voters change in two steps: first a majority of the
@@ -29,22 +31,58 @@ final class MembershipRules {
     void onMembershipProposed(MembershipProposed event) {
         Membership now = state.membership();
         Membership next = event.next();
+        boolean hasId = state.binding().hasId();
         if (state.isCurrent(event.epoch())
                 && state.role() == Role.LEADER
                 && !state.transfer().isUnderWay()
                 && !next.equals(now)
                 && isInTurn(now, next)
                 && isStep(now, next)
-                && keepsData(now, next)) {
-            long index = state.log().lastIndex() + 1;
-            Proposal change = Proposal.membership(now.isJoint() || !next.isJoint() ? next : withKnownData(next));
-            state.replaceLog(0, EntryBatch.encode(index, state.term(), state.lastTimestamp(), List.of(change)));
+                && (keepsData(now, next) || (hasId && isReplacement(now, next)))) {
+            append(Proposal.membership(hasId || now.isJoint() || !next.isJoint() ? next : withKnownData(next)));
         }
     }
 
     /**
-     * Names the data of founders too, before there are voters that have not met them: these would take the vote of a
-     * founder that has lost its data.
+     * Appends the entry that gives a running cluster its id, if there is one. It waits for its turn like any change.
+     */
+    void onSwitchProposed(@Nullable Proposal entry) {
+        if (entry != null && !state.transfer().isUnderWay() && isInTurn(state.membership(), state.membership())) {
+            append(entry);
+        }
+    }
+
+    private void append(Proposal change) {
+        long index = state.log().lastIndex() + 1;
+        state.replaceLog(0, EntryBatch.encode(index, state.term(), state.lastTimestamp(), List.of(change)));
+    }
+
+    /**
+     * One voter loses its directory, or gets one while it has none. The majority keeps its size. The first step only
+     * takes majorities away; once it is committed, the other voters have a majority for everything before it. So the
+     * new directory needs to know nothing, and any majority with it meets any without it.
+     */
+    private boolean isReplacement(Membership now, Membership next) {
+        ClusterIdentity cluster = state.binding().bound();
+        for (NodeId node : now.members().keySet()) {
+            long before = now.dataOf(node);
+            long after = next.dataOf(node);
+            if (before != after) {
+                Handshake told = state.binding().handshakes().of(node, after);
+                boolean isSafe = after == 0
+                        ? !node.equals(state.self())
+                        : before == 0 && told != null && cluster != null && told.fits(cluster);
+                return isSafe
+                        && next.equals(MembershipSteps.withMember(now, node, member -> member.withData(after)))
+                        && new Quorum(next).isReached(voter -> next.dataOf(voter) != 0);
+            }
+        }
+        return false;
+    }
+
+    /**
+     * In a cluster without an id, names the data of founders too, before there are voters that have not met them: these
+     * would take the vote of a founder that has lost its data.
      */
     private Membership withKnownData(Membership next) {
         SortedMap<NodeId, Member> members = new TreeMap<>(next.members());
@@ -82,7 +120,13 @@ final class MembershipRules {
     private boolean isKnown(NodeId voter) {
         long data = state.membership().dataOf(voter);
         long known = identities.data(voter);
-        return state.membership().hasVoter(voter) || (known != 0 && (data == 0 || data == known));
+        if (state.membership().hasVoter(voter)) {
+            return true;
+        }
+        return state.binding().hasId()
+                ? data != 0
+                : (known != 0 && (data == 0 || data == known))
+                        || (data != 0 && state.commitment().matchIndex(voter) > 0);
     }
 
     /** A voter keeps its data, because others count on what it has promised. They may be written down, if known. */
@@ -92,7 +136,8 @@ final class MembershipRules {
                 .allMatch(member -> {
                     long before = now.dataOf(member.getKey());
                     long after = member.getValue().data();
-                    return after == before || (before == 0 && after == identities.data(member.getKey()));
+                    return after == before
+                            || (before == 0 && !state.binding().hasId() && after == identities.data(member.getKey()));
                 });
     }
 }

@@ -9,6 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,15 @@ public final class MembershipSteps {
     /** From a joint membership back to its old voters, on the way to this target. */
     public static Membership back(Membership joint, @Nullable Membership target) {
         return new Membership(joint.outgoing(), NOBODY, joint.members(), target);
+    }
+
+    /** The same membership with one member changed, also in what a change under way leads to. */
+    public static Membership withMember(Membership now, NodeId node, UnaryOperator<Member> change) {
+        SortedMap<NodeId, Member> members = new TreeMap<>(now.members());
+        members.computeIfPresent(node, (name, member) -> change.apply(member));
+        Membership target = now.target();
+        return new Membership(
+                now.voters(), now.outgoing(), members, target == null ? null : withMember(target, node, change));
     }
 
     /** The wanted voters, without those that vote with other data now: these must stop first. */

@@ -10,7 +10,6 @@ import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftRequest.TimeoutNow;
 import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.Recovered;
-import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.model.SnapshotAdoption;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import java.util.List;
@@ -24,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 final class NodeState {
 
     private final NodeId self;
-    /** The number of this node's own data, see {@link Incarnation#drawn}. */
-    private final long data;
 
     private final boolean isFounder;
 
@@ -37,6 +34,7 @@ final class NodeState {
 
     private MembershipHistory memberships;
     private Quorum quorum;
+    private Binding binding;
     private HardState hardState;
     private boolean isHardStateChanged;
     private LogTerms log;
@@ -60,9 +58,9 @@ final class NodeState {
     /** Whether the previous leader asked for this candidacy. */
     private boolean isHandover;
 
-    NodeState(NodeId self, Recovered recovered) {
+    NodeState(NodeId self, Recovered recovered, Binding binding) {
         this.self = self;
-        this.data = recovered.incarnation().drawn();
+        this.binding = binding;
         this.isFounder = recovered.membership().hasMember(self);
         this.hardState = recovered.hardState();
         this.log = new LogTerms(recovered.base(), recovered.termRuns(), recovered.lastIndex());
@@ -84,17 +82,16 @@ final class NodeState {
         return self;
     }
 
-    long data() {
-        return data;
+    Binding binding() {
+        return binding;
     }
 
-    /**
-     * Whether this very node votes in a membership. A new member gets the log from the start, so it can come across a
-     * former voter of its name. Only founders are named without their data.
-     */
+    void bind(Binding next) {
+        binding = next;
+    }
+
     boolean votesIn(Membership membership) {
-        long named = membership.dataOf(self);
-        return membership.hasVoter(self) && (named == 0 ? isFounder : named == data);
+        return binding.votesIn(membership, self, isFounder);
     }
 
     Membership membership() {
@@ -235,8 +232,8 @@ final class NodeState {
         isHardStateChanged = true;
     }
 
-    void learnIncarnation(Sender sender) {
-        hardState = hardState.knowing(sender.node(), sender.incarnation());
+    void record(HardState withOtherStarts) {
+        hardState = withOtherStarts;
         isHardStateChanged = true;
     }
 
@@ -291,6 +288,7 @@ final class NodeState {
             writes.forgetFrom(truncateFrom);
         }
         log = log.append(entries);
+        binding = binding.after(truncateFrom, entries);
         use(memberships.append(entries));
         if (!entries.isEmpty()) {
             lastTimestamp = entries.timestamp(entries.lastIndex());
@@ -304,6 +302,7 @@ final class NodeState {
         Invariants.check(role != Role.LEADER, "A leader would replace its log by a snapshot", snapshot);
         Invariants.check(last.index() > commitment.knownIndex(), "A committed entry would be removed", snapshot);
         log = LogTerms.behind(last);
+        binding = binding.after(1, EntryBatch.empty());
         use(MembershipHistory.of(last.index(), snapshot.membership()));
         lastTimestamp = snapshot.timestamp();
         writes.forgetFrom(commitment.commitIndex() + 1);
@@ -328,9 +327,11 @@ final class NodeState {
         stepEffects.reply(rpcId, response);
     }
 
-    void persisted(long writeId) {
+    /** Returns whether all writes are on disk now. */
+    boolean persisted(long writeId) {
         writes.persisted(writeId);
         clearLastKnownIfRecovered();
+        return writes.isEmpty();
     }
 
     /** Damage removed no entries after this one. */
@@ -386,6 +387,7 @@ final class NodeState {
                 hardState.incarnations(),
                 rounds.latest(),
                 isHandover,
-                lastKnown);
+                lastKnown,
+                binding);
     }
 }

@@ -59,6 +59,10 @@ final class PendingWrites {
         }
     }
 
+    boolean isEmpty() {
+        return pending.isEmpty();
+    }
+
     /** Whether the newest hard state is on disk. */
     boolean isHardStateDurable() {
         return lastHardStateId <= persistedId;

@@ -1,6 +1,8 @@
 package io.github.reactiveraft.core.protocol;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.core.protocol.Event.AppendAnswered;
 import io.github.reactiveraft.core.protocol.Event.AppendReceived;
@@ -38,9 +40,14 @@ public final class RaftCore {
     private final NodeState state;
     private final Steps steps;
 
-    /** @throws InvariantViolation if a correct node cannot have written the recovered state */
+    /** A node of a cluster that has no id, and gets none. */
     public RaftCore(NodeId self, Recovered recovered) {
-        this.state = new NodeState(self, recovered);
+        this(self, recovered, Binding.unbound(recovered.incarnation().drawn(), IdentityOptions.WITHOUT_ID));
+    }
+
+    /** @throws InvariantViolation if a correct node cannot have written the recovered state */
+    public RaftCore(NodeId self, Recovered recovered, Binding binding) {
+        this.state = new NodeState(self, recovered, binding);
         this.steps = new Steps(state);
     }
 
@@ -84,15 +91,17 @@ public final class RaftCore {
         private final SnapshotRules snapshots;
         private final VoteRules votes;
         private final PeerIdentities identities;
+        private final BindingRules bindings;
 
         Steps(NodeState state) {
             this.identities = new PeerIdentities(state);
             this.state = state;
-            this.roles = new RoleTransitions(state);
-            this.follower = new FollowerRules(state, roles, identities);
+            this.bindings = new BindingRules(state, identities);
+            this.roles = new RoleTransitions(state, bindings);
+            this.follower = new FollowerRules(state, roles, identities, bindings);
             this.snapshots = new SnapshotRules(state, follower);
             this.candidate = new CandidateRules(state, roles, identities, follower);
-            this.leader = new LeaderRules(state, roles, identities);
+            this.leader = new LeaderRules(state, roles, identities, bindings);
             this.memberships = new MembershipRules(state, identities);
             this.votes = new VoteRules(state, roles, identities);
         }
@@ -115,7 +124,7 @@ public final class RaftCore {
         @Override
         public void onMembershipProposed(MembershipProposed event) {
             memberships.onMembershipProposed(event);
-            leader.countCopies();
+            leader.onQuorumChanged();
         }
 
         @Override
@@ -195,7 +204,9 @@ public final class RaftCore {
 
         @Override
         public void onPersisted(Persisted event) {
-            state.persisted(event.writeId());
+            if (state.persisted(event.writeId())) {
+                bindings.onAllPersisted();
+            }
             roles.enterIfDurable();
             leader.countCopies();
         }
@@ -218,6 +229,33 @@ public final class RaftCore {
         @Override
         public void onMembershipTold(MembershipTold event) {
             identities.onMembershipTold(event);
+        }
+
+        @Override
+        public void onHandshake(Event.HandshakeReceived event) {
+            ClusterIdentity admitting = bindings.onHandshake(event);
+            if (admitting != null) {
+                if (bindings.hasOtherBootstrap(admitting)) {
+                    state.forgetLeader();
+                    roles.becomeFollower();
+                }
+                bindings.begin(admitting);
+            }
+        }
+
+        @Override
+        public void onIdentityOffered(Event.IdentityOffered event) {
+            if (state.role() == Role.LEADER) {
+                memberships.onSwitchProposed(bindings.switchEntry(event));
+            } else {
+                bindings.prepareBootstrap(event);
+            }
+        }
+
+        @Override
+        public void onBound(Event.Bound event) {
+            bindings.onBound();
+            leader.countCopies();
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.protocol;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.EntryId;
@@ -7,6 +8,8 @@ import io.github.reactiveraft.api.model.Incarnation;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.Sender;
+import io.github.reactiveraft.core.protocol.compat.FirstContactRules;
+import java.util.Collections;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param readRound the latest round of reads, 0 if there was none; answers to requests that are built now confirm it
  * @param isHandover whether the previous leader asked for this candidacy
  * @param lastKnown the last entry that the log had before it was damaged; {@link EntryId#NONE} if none is missing
+ * @param binding which cluster this node and its peers belong to
  */
 public record RaftView(
         NodeId self,
@@ -39,9 +43,10 @@ public record RaftView(
         SortedMap<NodeId, Incarnation> incarnations,
         long readRound,
         boolean isHandover,
-        EntryId lastKnown) {
+        EntryId lastKnown,
+        Binding binding) {
 
-    /** The view of a node whose membership is the founding one. */
+    /** The view of a node that has its initial members, and no cluster id. */
     public RaftView(
             NodeId self,
             Role role,
@@ -69,7 +74,8 @@ public record RaftView(
                 incarnations,
                 readRound,
                 isHandover,
-                lastKnown);
+                lastKnown,
+                Binding.unbound(0, IdentityOptions.WITHOUT_ID));
     }
 
     /** The membership that counts, though its entry may still be replaced by that of another leader. */
@@ -87,9 +93,59 @@ public record RaftView(
         return refusal(from) == null;
     }
 
-    /** Why a sender is not the member that was known under this name, or null if it can be. */
+    /** Why a sender is not the member of its name, or null if it can be. */
     public @Nullable Refused refusal(Sender from) {
-        return PeerIdentities.refusal(from, membership(), incarnations.get(from.node()));
+        Incarnation met = incarnations.get(from.node());
+        Refused oldCopy = PeerIdentities.oldCopy(from, met);
+        if (oldCopy != null || !binding.hasId()) {
+            return oldCopy != null ? oldCopy : FirstContactRules.otherDirectory(from, membership(), met);
+        }
+        boolean isNamed = !membership().hasMember(from.node())
+                || membership().dataOf(from.node()) == from.incarnation().drawn();
+        return isNamed
+                ? null
+                : new Refused(
+                        Refused.Reason.INCARNATION,
+                        from.node() + " does not have the directory that the membership names");
+    }
+
+    /** Why a sender's requests must change nothing here, or null if it belongs to the same cluster. */
+    public @Nullable Refused strangerRefusal(Sender from) {
+        return binding.refusal(from, membership());
+    }
+
+    /** Why a handshake is refused: it comes from an old copy of a directory of this cluster. Else null. */
+    public @Nullable Refused handshakeRefusal(Sender from, Handshake told) {
+        ClusterIdentity own = binding.bound();
+        return own != null && told.isBoundTo(own) ? PeerIdentities.oldCopy(from, incarnations.get(from.node())) : null;
+    }
+
+    /** Whether the node has nothing to lose: it is not bound, and its log is empty or begins with a bootstrap. */
+    public boolean isEmpty() {
+        return binding.isEmpty(isDoubtful() ? lastKnown : log.lastEntry());
+    }
+
+    /** What this node tells a peer about itself. */
+    public Handshake handshakeFor(NodeId peer) {
+        IdentityOptions options = binding.options();
+        return new Handshake(
+                binding.cluster(),
+                binding.isBound(),
+                !isEmpty(),
+                options.supportedLevel(),
+                options.allowedLevel(),
+                isEmpty() ? membership().voters() : Collections.emptySortedSet(),
+                listing(peer));
+    }
+
+    /** How the latest membership lists a node. */
+    public Handshake.Listing listing(NodeId node) {
+        long index = memberships.index();
+        return new Handshake.Listing(
+                Math.max(index, commitIndex),
+                index > 0 && index <= commitIndex,
+                membership().hasMember(node),
+                membership().dataOf(node));
     }
 
     /** Whether this node knows the sender's current incarnation. */

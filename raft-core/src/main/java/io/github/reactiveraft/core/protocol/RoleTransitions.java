@@ -2,7 +2,6 @@ package io.github.reactiveraft.core.protocol;
 
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.EntryBatch;
-import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.core.protocol.Effect.EnterRole;
 import java.util.List;
 
@@ -14,8 +13,10 @@ import java.util.List;
 final class RoleTransitions {
 
     private final NodeState state;
+    private final BindingRules bindings;
 
-    RoleTransitions(NodeState state) {
+    RoleTransitions(NodeState state, BindingRules bindings) {
+        this.bindings = bindings;
         this.state = state;
     }
 
@@ -61,7 +62,10 @@ final class RoleTransitions {
         state.replaceLog(
                 0,
                 EntryBatch.encode(
-                        state.log().lastIndex() + 1, state.term(), state.lastTimestamp(), List.of(Proposal.noop())));
+                        state.log().lastIndex() + 1,
+                        state.term(),
+                        state.lastTimestamp(),
+                        List.of(bindings.firstEntry())));
         state.stepEffects().add(new EnterRole(Role.LEADER, state.epoch()));
     }
 

@@ -8,6 +8,7 @@ import io.github.reactiveraft.api.model.RaftRequest.RequestVote;
 import io.github.reactiveraft.api.model.RaftResponse.PreVoteReply;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.RaftResponse.VoteReply;
+import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.core.protocol.Effect.RestartElectionTimer;
 import io.github.reactiveraft.core.protocol.Event.PreVoteReceived;
 import io.github.reactiveraft.core.protocol.Event.VoteReceived;
@@ -35,7 +36,8 @@ final class VoteRules {
             return;
         }
         identities.learn(event.from());
-        boolean isGranted = request.term() > state.term() && isUpToDate(request.lastEntry()) && !state.isSticky();
+        boolean isGranted =
+                request.term() > state.term() && isEligible(event.from(), request.lastEntry()) && !state.isSticky();
         state.reply(event.rpcId(), new PreVoteReply(state.term(), isGranted));
     }
 
@@ -52,8 +54,9 @@ final class VoteRules {
         if (request.term() > state.term() && (request.isHandover() || !state.isSticky())) {
             roles.becomeFollower(request.term());
         }
-        boolean isGranted =
-                request.term() == state.term() && isVoteFreeFor(request.candidate()) && isUpToDate(request.lastEntry());
+        boolean isGranted = request.term() == state.term()
+                && isVoteFreeFor(request.candidate())
+                && isEligible(event.from(), request.lastEntry());
         if (isGranted) {
             grantVote(request.candidate());
         }
@@ -63,6 +66,10 @@ final class VoteRules {
     private boolean isVoteFreeFor(NodeId candidate) {
         NodeId votedFor = state.hardState().votedFor();
         return votedFor == null ? state.role() == Role.FOLLOWER : votedFor.equals(candidate);
+    }
+
+    private boolean isEligible(Sender candidate, EntryId lastEntry) {
+        return isUpToDate(lastEntry) && BootstrapRules.mayVoteFor(candidate, lastEntry, state.view());
     }
 
     /** The later last term wins, then the longer log (§5.4.1). Own entries lost to damage count as present. */

@@ -71,6 +71,11 @@ final class MemoryNetwork {
         }
 
         @Override
+        public boolean carriesMessages() {
+            return true;
+        }
+
+        @Override
         public Mono<Void> stop() {
             return Mono.fromRunnable(() -> disconnect(self));
         }

@@ -14,8 +14,10 @@ import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.StorageIdentity;
+import io.github.reactiveraft.core.runtime.ClusterOptions;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.StepObserver;
+import io.github.reactiveraft.core.runtime.identity.StoredBinding;
 import io.github.reactiveraft.core.runtime.node.NodeRuntime;
 import io.github.reactiveraft.core.storage.MemoryStorage;
 import java.nio.ByteBuffer;
@@ -83,7 +85,13 @@ public final class Rehearsal {
                 RaftLimits.MOST_ENTRY_BYTES));
         NodeParts parts =
                 new NodeParts(settings, network.transport(node), storage, lane, lane, lane, random, StepObserver.NONE);
-        return new NodeRuntime<>(parts, recovered, new Echo(), new NOPLoggerFactory()).start();
+        return new NodeRuntime<>(
+                        parts,
+                        recovered,
+                        StoredBinding.read(parts, recovered, ClusterOptions.DEFAULTS),
+                        new Echo(),
+                        new NOPLoggerFactory())
+                .start();
     }
 
     private Mono<LeaderChange> nextLeader(NodeId asked, long afterTerm) {

@@ -1,6 +1,8 @@
 package io.github.reactiveraft.core.runtime;
 
 import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.Health;
@@ -21,8 +23,10 @@ import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.session.UserCodeGuard;
+import io.github.reactiveraft.core.protocol.Binding;
 import io.github.reactiveraft.core.runtime.admin.Administration.Caller;
 import io.github.reactiveraft.core.runtime.client.ClientFrontend;
+import io.github.reactiveraft.core.runtime.identity.StoredBinding;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.node.NodeRuntime;
 import java.nio.ByteBuffer;
@@ -40,10 +44,15 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
     private final NodeRuntime<C, Q, R> runtime;
     private final ClientFrontend<C, Q, R> frontend;
 
-    /** Builds a node from what its storage held; nothing runs yet. */
+    /** Builds a node from what its storage held; nothing runs yet. Blocks, because it reads the cluster id. */
     public RunningNode(NodeParts parts, Recovered recovered, StateMachine<C, Q, R> machine) {
+        this(parts, recovered, StoredBinding.read(parts, recovered, ClusterOptions.DEFAULTS), machine);
+    }
+
+    /** Builds a node from what its storage held; nothing runs yet. */
+    public RunningNode(NodeParts parts, Recovered recovered, Binding binding, StateMachine<C, Q, R> machine) {
         id = parts.self();
-        runtime = new NodeRuntime<>(parts, recovered, machine, LoggerFactory.getILoggerFactory());
+        runtime = new NodeRuntime<>(parts, recovered, binding, machine, LoggerFactory.getILoggerFactory());
         frontend = runtime.frontend();
     }
 
@@ -110,6 +119,16 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
     @Override
     public Flux<LeaderChange> leaders() {
         return UserCodeGuard.around(runtime.publisher().leaders());
+    }
+
+    @Override
+    public Flux<ClusterId> clusterIds() {
+        return UserCodeGuard.around(runtime.publisher().clusterIds());
+    }
+
+    @Override
+    public Optional<ClusterIdentity> clusterIdentity() {
+        return runtime.cluster();
     }
 
     @Override

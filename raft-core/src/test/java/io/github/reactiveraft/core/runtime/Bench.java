@@ -89,7 +89,7 @@ public final class Bench {
 
     /** The same two, as long as these views name them. */
     public PeerClients clients(Supplier<RaftView> views) {
-        return new PeerClients(parts(), views, verdict -> {});
+        return new PeerClients(parts(), views, verdict -> {}, null);
     }
 
     /** A cursor in front of so much of a log. */

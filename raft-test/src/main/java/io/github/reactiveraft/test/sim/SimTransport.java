@@ -96,6 +96,11 @@ final class SimTransport implements RaftTransport {
     }
 
     @Override
+    public boolean carriesMessages() {
+        return true;
+    }
+
+    @Override
     public RaftPeer peer(NodeId id) {
         if (!network.hasNode(id)) {
             throw new IllegalArgumentException("The network has no node " + id);

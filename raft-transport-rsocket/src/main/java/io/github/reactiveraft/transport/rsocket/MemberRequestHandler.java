@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException.Denied;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.PeerMessage;
 import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
@@ -19,6 +20,7 @@ import io.rsocket.RSocket;
 import io.rsocket.frame.FrameHeaderCodec;
 import io.rsocket.frame.PayloadFrameCodec;
 import io.rsocket.util.ByteBufPayload;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -139,11 +141,17 @@ final class MemberRequestHandler implements RSocket {
             return Mono.error(ClientErrors.encode(denied));
         }
         caller = sender;
-        return Mono.defer(() -> handler.handle(sender, request))
+        return Mono.defer(() -> dispatch(sender, request))
                 .map(response -> withinLimits(request, response))
                 .onErrorResume(error -> Mono.just(unanswered(sender, request, error)))
                 .switchIfEmpty(Mono.fromSupplier(
                         () -> unanswered(sender, request, new IllegalStateException("The handler gave no answer"))));
+    }
+
+    /** {@link Received} is a closed type, so a message comes within a request. */
+    private Mono<RaftResponse> dispatch(Sender sender, RaftRequest request) {
+        Optional<PeerMessage> message = PeerMessage.in(request);
+        return message.isPresent() ? handler.receive(sender, message.get()) : handler.handle(sender, request);
     }
 
     /** A bug, because handlers always answer. A command must not look as if it was not executed. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The addresses under which one peer may be reached, each with its own link. The settings, the log and the peer itself
@@ -26,7 +27,7 @@ final class PeerAddresses {
     record Located(Endpoint endpoint, PeerLink link) {}
 
     private final Function<Endpoint, PeerLink> links;
-    /** As they became known; that of the settings is the first. */
+    /** In the order in which they are tried: that of the settings is the first, unless another was preferred. */
     private final AtomicReference<List<Located>> all;
 
     /** @param links creates the link to an address */
@@ -51,6 +52,26 @@ final class PeerAddresses {
         } else if (oldest != null) {
             oldest.link.disconnect();
         }
+    }
+
+    /** Replaces all links by new ones, with this address as the first. */
+    void prefer(Endpoint endpoint) {
+        List<Located> before = all();
+        List<Located> after = Stream.concat(Stream.of(endpoint), before.stream().map(Located::endpoint))
+                .distinct()
+                .limit(MAX_COUNT)
+                .map(each -> new Located(each, links.apply(each)))
+                .toList();
+        if (all.compareAndSet(before, after)) {
+            before.forEach(located -> located.link.disconnect());
+        } else {
+            prefer(endpoint);
+        }
+    }
+
+    /** Gives up all addresses, while the transport goes on. */
+    void disconnect() {
+        all().forEach(located -> located.link.disconnect());
     }
 
     /** The one with the fewest failures since it last worked. */

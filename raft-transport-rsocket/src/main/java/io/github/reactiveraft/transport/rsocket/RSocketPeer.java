@@ -1,16 +1,19 @@
 package io.github.reactiveraft.transport.rsocket;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.model.PeerMessage;
 import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.PeerException;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftPeer;
+import io.netty.buffer.ByteBuf;
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import io.rsocket.util.ByteBufPayload;
 import java.util.Set;
+import java.util.function.Supplier;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
@@ -60,12 +63,21 @@ final class RSocketPeer implements RaftPeer {
         return Mono.defer(() -> {
             String problem = RequestCodec.sizeProblem(request, local);
             return problem == null
-                    ? addresses.best().link().connection().flatMap(open -> exchange(open, request))
+                    ? exchange(() -> RequestCodec.encode(WireFormat.BUFFERS, header, request))
                     : Mono.error(new PeerException("Not sent to " + this + ": " + problem, false, null));
         });
     }
 
-    private Mono<PeerReply> exchange(PeerLink.Open open, RaftRequest request) {
+    @Override
+    public Mono<PeerReply> send(PeerMessage message) {
+        return Mono.defer(() -> exchange(() -> RequestCodec.encode(WireFormat.BUFFERS, header, message)));
+    }
+
+    private Mono<PeerReply> exchange(Supplier<ByteBuf> request) {
+        return addresses.best().link().connection().flatMap(open -> exchange(open, request));
+    }
+
+    private Mono<PeerReply> exchange(PeerLink.Open open, Supplier<ByteBuf> request) {
         return Mono.deferContextual(
                         context -> send(open.socket(), request, context).map(payload -> receive(open, payload)))
                 .onErrorMap(error -> !(error instanceof PeerException), this::unanswered)
@@ -73,9 +85,8 @@ final class RSocketPeer implements RaftPeer {
     }
 
     /** Encodes the request for each subscription, because RSocket releases a payload however the call ends. */
-    private Mono<Payload> send(RSocket socket, RaftRequest request, ContextView context) {
-        return socket.requestResponse(ByteBufPayload.create(
-                RequestCodec.encode(WireFormat.BUFFERS, header, request), TraceMetadata.encode(context)));
+    private Mono<Payload> send(RSocket socket, Supplier<ByteBuf> request, ContextView context) {
+        return socket.requestResponse(ByteBufPayload.create(request.get(), TraceMetadata.encode(context)));
     }
 
     private PeerReply receive(PeerLink.Open open, Payload payload) {
@@ -112,6 +123,14 @@ final class RSocketPeer implements RaftPeer {
 
     void locate(Endpoint endpoint) {
         addresses.add(endpoint);
+    }
+
+    void prefer(Endpoint endpoint) {
+        addresses.prefer(endpoint);
+    }
+
+    void disconnect() {
+        addresses.disconnect();
     }
 
     void close() {

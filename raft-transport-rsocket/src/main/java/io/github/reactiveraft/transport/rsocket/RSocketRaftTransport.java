@@ -234,6 +234,21 @@ public final class RSocketRaftTransport implements RaftTransport {
         running().locate(id, Endpoint.toReach(address));
     }
 
+    @Override
+    public void prefer(NodeId id, String address) {
+        running().prefer(id, Endpoint.toReach(address));
+    }
+
+    @Override
+    public void forget(NodeId id) {
+        running().forget(id);
+    }
+
+    @Override
+    public boolean carriesMessages() {
+        return true;
+    }
+
     /**
      * The address it listens on; if that stands for all of a machine, the one that {@link #peers} has for this node.
      */

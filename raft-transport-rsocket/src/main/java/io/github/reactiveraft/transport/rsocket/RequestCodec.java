@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Founding;
 import io.github.reactiveraft.api.model.MalformedEntriesException;
+import io.github.reactiveraft.api.model.PeerMessage;
 import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.model.RaftRequest.AppendEntries;
 import io.github.reactiveraft.api.model.RaftRequest.FetchSnapshot;
@@ -44,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * GetEntries            after term i64, after index i64, maxBytes u32, count u8, for each term i64 and index i64
  * GetDigest             index i64
  * Introduce             founding, address name
+ * PeerMessage           type u8, payload to the end
  * InstallSnapshot, FetchSnapshot, founding  see {@link SnapshotCodec}
  * </pre>
  */
@@ -91,6 +93,14 @@ final class RequestCodec {
         int entriesLength =
                 request instanceof AppendEntries append ? append.entries().byteCount() : 0;
         return FrameChecksum.seal(unsealed(allocator, header, request), entriesLength);
+    }
+
+    /** Likewise for a message. */
+    static ByteBuf encode(ByteBufAllocator allocator, byte[] header, PeerMessage message) {
+        ByteBuf out = start(
+                allocator, header, WireFormat.MESSAGE, 1 + message.payload().length());
+        return FrameChecksum.seal(
+                out.writeByte(message.type()).writeBytes(message.payload().buffer()), 0);
     }
 
     private static ByteBuf unsealed(ByteBufAllocator allocator, byte[] header, RaftRequest request) {
@@ -220,6 +230,8 @@ final class RequestCodec {
             case WireFormat.INTRODUCE -> introduction(in);
             case WireFormat.INSTALL_SNAPSHOT -> SnapshotCodec.readInstall(in);
             case WireFormat.FETCH_SNAPSHOT -> SnapshotCodec.readFetch(in);
+            case WireFormat.MESSAGE ->
+                new PeerMessage(in.u8("type"), in.rest(RaftLimits.MOST_ENTRY_BYTES, "payload")).toRequest();
             default -> throw new MalformedFrameException("Request type " + type + " is not known");
         };
     }

@@ -187,6 +187,19 @@ final class RunningTransport {
                 .locate(endpoint);
     }
 
+    /** Connects to a node anew, at this address first. */
+    void prefer(NodeId id, Endpoint endpoint) {
+        peers.computeIfAbsent(id, unknown -> newPeer(id, settings.peers().getOrDefault(id, endpoint)))
+                .prefer(endpoint);
+    }
+
+    void forget(NodeId id) {
+        RSocketPeer forgotten = peers.remove(id);
+        if (forgotten != null) {
+            forgotten.disconnect();
+        }
+    }
+
     private RSocketPeer newPeer(NodeId id, Endpoint first) {
         long seed = local.self().incarnation().drawn() * 31 + id.value().hashCode();
         TlsDialer dialer = gatekeeper == null ? null : gatekeeper.dialer(id);

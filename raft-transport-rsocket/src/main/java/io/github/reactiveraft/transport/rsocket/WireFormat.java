@@ -48,6 +48,7 @@ final class WireFormat {
     static final int REQUEST_VOTE_HANDED_OVER = 0x0A;
     static final int GET_ENTRIES = 0x0B;
     static final int INTRODUCE = 0x0C;
+    static final int MESSAGE = 0x0D;
 
     static final int PRE_VOTE_REPLY = 0x81;
     static final int VOTE_REPLY = 0x82;

@@ -3,8 +3,6 @@ package io.github.reactiveraft.core.runtime.admin;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.model.Bytes;
-import io.github.reactiveraft.api.model.RaftRequest.Forward;
-import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
@@ -65,12 +63,9 @@ public final class Administration {
                 .single();
     }
 
-    public static boolean isTransfer(Forward request) {
-        return Handovers.isRequest(request);
-    }
-
-    public Mono<RaftResponse> answerTransfer(Forward request) {
-        return handovers.answer(request);
+    /** Answers another member once the transfer to this successor has begun; to any if the name is empty. */
+    public Mono<Bytes> answerTransfer(Bytes successor) {
+        return handovers.answer(successor);
     }
 
     public Mono<Long> snapshot(@Nullable NodeId member, Caller caller) {

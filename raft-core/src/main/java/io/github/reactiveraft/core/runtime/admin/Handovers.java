@@ -5,8 +5,6 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Membership;
-import io.github.reactiveraft.api.model.RaftRequest.Forward;
-import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.RaftView;
@@ -14,6 +12,7 @@ import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.client.LeaderForwarding;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
+import io.github.reactiveraft.core.runtime.peer.MessageType;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -29,9 +28,6 @@ import reactor.core.publisher.Mono;
  * Transfers the leadership for an operator (thesis §3.10): the caller's node asks the leader, and sees who leads next.
  */
 final class Handovers {
-
-    /** The first byte of a {@link Forward.Kind#MEMBERS} that asks for a transfer. The successor's name may follow. */
-    private static final byte TRANSFER = 'T';
 
     /** In election timeouts: one for the successor to be ready, one for it to stand, and one for messages. */
     private static final int TIMEOUTS = 3;
@@ -53,12 +49,6 @@ final class Handovers {
         this.peers = peers;
         this.isReady = isReady;
         this.timeout = parts.timing().electionTimeoutMax();
-    }
-
-    static boolean isRequest(Forward request) {
-        return request.kind() == Forward.Kind.MEMBERS
-                && request.payload().length() > 0
-                && request.payload().buffer().get(0) == TRANSFER;
     }
 
     /** On the loop only, when the leader was just confirmed. */
@@ -86,9 +76,9 @@ final class Handovers {
     }
 
     private Mono<Bytes> ask(NodeId leader, String name) {
-        Bytes payload = Bytes.of(((char) TRANSFER + name).getBytes(StandardCharsets.UTF_8));
+        Bytes payload = Bytes.of(name.getBytes(StandardCharsets.UTF_8));
         return peers.client(leader)
-                .call(new Forward(Forward.Kind.MEMBERS, payload), timeout.multipliedBy(TIMEOUTS))
+                .send(MessageType.TRANSFER.message(payload), timeout.multipliedBy(TIMEOUTS))
                 .onErrorMap(failure -> new RaftException.Unavailable(
                         "The leader, " + leader + ", does not answer: " + failure.getMessage()))
                 .map(reply -> {
@@ -101,12 +91,9 @@ final class Handovers {
     }
 
     /** Answers another member once the transfer has begun; from any thread. */
-    Mono<RaftResponse> answer(Forward request) {
-        return begin(StandardCharsets.UTF_8
-                        .decode(request.payload().buffer().position(1))
-                        .toString())
-                .<RaftResponse>thenReturn(LeaderForwarding.done(Bytes.empty()))
-                .onErrorResume(RaftException.class, refused -> Mono.just(LeaderForwarding.failed(refused)));
+    Mono<Bytes> answer(Bytes successor) {
+        return begin(StandardCharsets.UTF_8.decode(successor.buffer()).toString())
+                .thenReturn(Bytes.empty());
     }
 
     /** The leader serves until a successor is ready, so one that is down costs no pause. */

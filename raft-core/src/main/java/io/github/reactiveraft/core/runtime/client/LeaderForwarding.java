@@ -141,6 +141,12 @@ public final class LeaderForwarding {
         return new RaftException.Unavailable("The leader, " + leader + ", cannot be reached: " + failure.getMessage());
     }
 
+    /** The answer to a request of another member, whether the work succeeds or is refused. */
+    public static Mono<RaftResponse> answer(Mono<Bytes> work) {
+        return work.<RaftResponse>map(LeaderForwarding::done)
+                .onErrorResume(RaftException.class, refused -> Mono.just(failed(refused)));
+    }
+
     /** The answer to a forwarded request that succeeded. */
     public static Forwarded done(Bytes result) {
         return new Forwarded(Outcome.DONE, result, "", null);

@@ -22,14 +22,17 @@ final class MemberTroubles {
     private final MemberFacts member;
     private final PeerFacts contact;
 
-    private MemberTroubles(MemberFacts member) {
+    private final boolean hasLeader;
+
+    private MemberTroubles(MemberFacts member, boolean hasLeader) {
+        this.hasLeader = hasLeader;
         this.member = member;
         this.contact = member.contact();
     }
 
     /** Null if nothing is known to be wrong. */
     static @Nullable Trouble of(MemberFacts member, NodeFacts facts) {
-        MemberTroubles troubles = new MemberTroubles(member);
+        MemberTroubles troubles = new MemberTroubles(member, facts.hasLeader());
         Trouble found = troubles.find();
         return found == null && !facts.hasLeader() ? troubles.withoutVote(facts.isPatienceOver()) : found;
     }
@@ -40,26 +43,55 @@ final class MemberTroubles {
             return unreachable(silence, contact.failure());
         }
         Refused refusal = contact.refusal();
+        Refused objection = member.objection();
+        if (objection != null && (refusal == null || refusal.reason() != Reason.OVERLOADED)) {
+            return objected(objection);
+        }
         if (refusal != null) {
             return refused(refusal);
-        }
-        Refused objection = member.objection();
-        if (objection != null) {
-            return objection.reason() == Reason.SUPERSEDED
-                    ? trouble(
-                            Cause.DATA_OUTDATED,
-                            "does not count, because of outdated data",
-                            "start %s in the directory that it had last")
-                    : trouble(
-                            Cause.DATA_LOST,
-                            "does not count, because of lost data or another directory",
-                            "start %s in the directory that it had before, or replace it if that is lost");
         }
         Refused entriesRefusal = contact.entriesRefusal();
         if (entriesRefusal != null) {
             return overloaded(entriesRefusal);
         }
         return null;
+    }
+
+    /** Without a leader, this node may be the odd one, and its data may still be the only good copy. */
+    private Trouble objected(Refused objection) {
+        return switch (objection.reason()) {
+            case SUPERSEDED ->
+                trouble(
+                        Cause.DATA_OUTDATED,
+                        "does not count, because of outdated data",
+                        "start %s in the directory that it had last");
+            case CLUSTER ->
+                trouble(
+                        Cause.OTHER_CLUSTER,
+                        objection.message(),
+                        "does not count, because of data of another cluster",
+                        hasLeader
+                                ? "if this is the cluster to keep, move the directory of %s aside and start it empty"
+                                : "decide which cluster to keep; move the directories of the other one aside, and start its nodes empty");
+            case VERSION ->
+                trouble(
+                        Cause.OTHER_VERSION,
+                        objection.message(),
+                        "does not count, because of an earlier release",
+                        "upgrade %s");
+            case SENDER ->
+                trouble(
+                        Cause.NOT_ADDED,
+                        "does not count before a leader has admitted its empty directory",
+                        hasLeader
+                                ? "wait a moment for %s"
+                                : "start the members that have run before; %s cannot stand in for them yet");
+            default ->
+                trouble(
+                        Cause.DATA_LOST,
+                        "does not count, because of lost data or another directory",
+                        "start %s in the directory that it had before, or replace it if that is lost");
+        };
     }
 
     /** @param isElectionOver whether a member with newer entries would have stood for election by now */

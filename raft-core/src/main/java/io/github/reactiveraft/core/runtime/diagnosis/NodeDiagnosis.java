@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.peer.Objections;
 import io.github.reactiveraft.core.runtime.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.peer.PeerFacts;
 import java.time.Duration;
@@ -48,6 +49,7 @@ public final class NodeDiagnosis {
     /** What other parts have found out; supplied on any thread. */
     public record Problems(
             Supplier<RaftStatus> status,
+            Supplier<@Nullable Diagnosis> identity,
             Supplier<@Nullable RaftException> wrongMembers,
             Supplier<@Nullable RaftException> lostData,
             Supplier<@Nullable String> wrongClock,
@@ -69,7 +71,10 @@ public final class NodeDiagnosis {
 
     /** From any thread; never blocks. */
     public Diagnosis diagnose() {
-        return DiagnosisRules.diagnose(facts());
+        NodeFacts facts = facts();
+        Diagnosis identity =
+                facts.status().hasEnded() ? null : problems.identity().get();
+        return identity != null ? identity : DiagnosisRules.diagnose(facts);
     }
 
     private NodeFacts facts() {
@@ -99,9 +104,13 @@ public final class NodeDiagnosis {
     private static MemberFacts member(PeerClient peer, RaftView view) {
         PeerFacts contact = peer.contact().facts();
         Sender sender = contact.sender();
-        Refused objection = sender != null && sender.node().equals(peer.id()) ? view.refusal(sender) : null;
-        return new MemberFacts(
-                peer.id(), peer.address(), view.incarnations().containsKey(peer.id()), objection, contact);
+        Refused found = sender != null && sender.node().equals(peer.id()) ? Objections.to(sender, view) : null;
+        boolean isAboutData = found != null
+                && (found.reason() == Refused.Reason.SUPERSEDED || found.reason() == Refused.Reason.INCARNATION);
+        Refused objection = isAboutData && !peer.contact().wasUnrecognised() ? null : found;
+        boolean wasMet =
+                view.incarnations().containsKey(peer.id()) || view.membership().dataOf(peer.id()) != 0;
+        return new MemberFacts(peer.id(), peer.address(), wasMet, objection, contact);
     }
 
     /** Emits what was logged. Also asks members without a leader what keeps them from voting. */

@@ -53,6 +53,16 @@ public final class EntryTimestamps implements StepObserver {
         return now;
     }
 
+    /** What to tell other members of the time. */
+    public LogClock.Reading reading() {
+        return logClock.reading(parts.time().nanos());
+    }
+
+    /** A member of the same cluster has just told its time. */
+    public void heard(LogClock.Reading other) {
+        logClock.follow(other, parts.time().nanos());
+    }
+
     @Override
     public void onStep(Event event, List<Effect> effects, RaftView view) {
         for (Effect effect : effects) {
@@ -85,12 +95,11 @@ public final class EntryTimestamps implements StepObserver {
         boolean isRepeated = entries.type(last) == EntryType.NOOP || entries.type(last) == EntryType.MEMBERSHIP;
         if (!isRepeated
                 && event instanceof AppendReceived received
-                && received.request().term() == entries.term(last)) {
+                && received.request().term() == entries.term(last)
+                && received.request().commitIndex() < last) {
+            // Not committed yet: so the entry is new, and its timestamp is the present time.
             logClock.followLeader(timestamp, parts.time().nanos());
-            if (received.request().commitIndex() < last) {
-                // Not committed yet: so the entry is new, and its timestamp is the present time.
-                compare(timestamp, parts.time().wallMillis());
-            }
+            compare(timestamp, parts.time().wallMillis());
         } else {
             logClock.advanceTo(timestamp, parts.time().nanos());
         }

@@ -29,12 +29,24 @@ public final class LogClock {
     /** Whether the time comes only from the wall clock, or from entries that were removed. */
     private boolean isUncertain = true;
 
+    /** When the time was taken from a wall clock, here or on the member that has told it. */
+    private long runningSince;
+
+    /**
+     * The time as one member keeps it.
+     *
+     * @param ageMillis for how long it has run since it was taken from a wall clock; {@link Long#MAX_VALUE} if a leader
+     *     has used it, and -1 if the log has no time yet
+     */
+    public record Reading(long millis, long ageMillis) {}
+
     /** @param lastTimestamp of the last entry, 0 if there is none; only the wall clock knows how long ago that was */
     public LogClock(long lastTimestamp, long nanos, long wallMillis) {
         boolean isCredible = wallMillis - lastTimestamp <= LONGEST_STOP;
         this.isEmpty = lastTimestamp == 0;
         this.time = toNanos(isCredible ? Math.max(lastTimestamp, wallMillis) : lastTimestamp);
         this.updatedAt = nanos;
+        this.runningSince = nanos;
     }
 
     /** Dates after the year 2262 count as the last one that fits. */
@@ -60,6 +72,28 @@ public final class LogClock {
         updatedAt = nanos;
         time += passed;
         return passed;
+    }
+
+    /** What to tell other members. */
+    Reading reading(long nanos) {
+        return new Reading(TimeUnit.NANOSECONDS.toMillis(time + nanos - updatedAt), ageMillis(nanos));
+    }
+
+    private long ageMillis(long nanos) {
+        return isEmpty ? -1 : isUncertain ? TimeUnit.NANOSECONDS.toMillis(nanos - runningSince) : Long.MAX_VALUE;
+    }
+
+    /**
+     * Takes over the time of a member that has kept it for longer: wall clocks need not agree, and that one has run on.
+     */
+    void follow(Reading other, long nanos) {
+        if (other.ageMillis() > ageMillis(nanos)) {
+            time = toNanos(other.millis());
+            updatedAt = nanos;
+            isEmpty = false;
+            isUncertain = other.ageMillis() != Long.MAX_VALUE;
+            runningSince = isUncertain ? nanos - toNanos(other.ageMillis()) : runningSince;
+        }
     }
 
     /** This member leads, and a new entry got the latest result of {@link #now}. */

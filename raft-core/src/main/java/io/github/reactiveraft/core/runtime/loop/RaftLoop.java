@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.runtime.loop;
 
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.RaftCore;
@@ -13,6 +14,7 @@ import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.slf4j.Logger;
@@ -20,6 +22,7 @@ import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
 import reactor.util.concurrent.Queues;
@@ -84,8 +87,8 @@ public final class RaftLoop {
     }
 
     /**
-     * Like {@link #views}, but only when role, leader or members change, or the latest membership is committed.
-     * Ordinary commands and reads cost its subscribers nothing.
+     * Like {@link #views}, but only when role, leader, members or binding change, or the latest membership is
+     * committed. Ordinary commands and reads cost its subscribers nothing.
      */
     public Flux<RaftView> milestones() {
         return Flux.defer(() -> milestones.asFlux().startWith(view)).onBackpressureLatest();
@@ -97,6 +100,23 @@ public final class RaftLoop {
         if (workInProgress.getAndIncrement() == 0) {
             scheduleDrain();
         }
+    }
+
+    /**
+     * Does work in a task of its own, on subscription from any thread. Empty if it returns null. Fails with the
+     * {@link RaftException} that it throws, or as unavailable once the node has stopped.
+     */
+    public <T> Mono<T> call(Supplier<@Nullable T> work) {
+        return Mono.create(sink -> execute(() -> {
+            try {
+                if (isClosed) {
+                    throw new RaftException.Unavailable(view.self() + " is stopping");
+                }
+                sink.success(work.get());
+            } catch (RaftException refused) {
+                sink.error(refused);
+            }
+        }));
     }
 
     /** Queues an event; from any thread. */
@@ -202,6 +222,7 @@ public final class RaftLoop {
         long membersAt = after.memberships().index();
         return before.role() != after.role()
                 || !Objects.equals(before.leader(), after.leader())
+                || !Objects.equals(before.binding(), after.binding())
                 || !Objects.equals(before.memberships(), after.memberships())
                 || (before.commitIndex() < membersAt && after.commitIndex() >= membersAt);
     }

@@ -2,6 +2,8 @@ package io.github.reactiveraft.core.runtime.loop;
 
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftStatus;
@@ -28,13 +30,17 @@ public final class StatusPublisher {
     private final Sinks.Many<RaftStatus> statuses = Sinks.many().replay().latest();
     private final Sinks.Many<RoleChange> roles = Sinks.many().replay().latest();
     private final Sinks.Many<LeaderChange> leaders = Sinks.many().replay().latest();
+    private final Sinks.One<ClusterId> clusterId = Sinks.one();
+
     private volatile RaftStatus status;
     private RaftView view;
     private long lastApplied;
     private StorageHealth disk = StorageHealth.OK;
+    private @Nullable RaftException identityProblem;
     private @Nullable RaftException objection;
     private @Nullable RaftException wrongMembers;
     private @Nullable RaftException removal;
+    private boolean isBound;
     private RoleChange role;
     private LeaderChange leader;
 
@@ -44,6 +50,7 @@ public final class StatusPublisher {
         status = toStatus();
         role = new RoleChange(view.term(), view.role());
         leader = new LeaderChange(view.term(), Optional.ofNullable(view.leader()));
+        cluster(view.binding().bound());
         statuses.emitNext(status, FAIL_FAST);
         roles.emitNext(role, FAIL_FAST);
         leaders.emitNext(leader, FAIL_FAST);
@@ -62,6 +69,26 @@ public final class StatusPublisher {
     public void disk(StorageHealth health) {
         disk = health;
         publish();
+    }
+
+    /** Sets why this node does not serve as a member of its cluster; null if it does. */
+    public void identityProblem(@Nullable RaftException why) {
+        identityProblem = why;
+        publish();
+    }
+
+    /** Sets the cluster that the node is bound to, or null while there is none. It is bound only once. */
+    public void cluster(@Nullable ClusterIdentity cluster) {
+        if (cluster != null && !isBound) {
+            isBound = true;
+            clusterId.emitValue(cluster.id(), FAIL_FAST);
+        }
+    }
+
+    /** The id of the cluster as soon as there is one. Ends with the node, as its leaders do. */
+    public Flux<ClusterId> clusterIds() {
+        Mono<ClusterId> ended = leaders().then(Mono.empty());
+        return clusterId.asMono().or(ended).concatWith(ended);
     }
 
     /** Sets why members do not count this node, though it runs; null if none objects. */
@@ -179,7 +206,12 @@ public final class StatusPublisher {
                 view.commitIndex(),
                 lastApplied,
                 isDamaged ? StorageHealth.DAMAGED : disk,
-                Optional.ofNullable(removal != null ? removal : objection != null ? objection : wrongMembers));
+                Optional.ofNullable(problem()));
+    }
+
+    private @Nullable RaftException problem() {
+        RaftException ofMember = identityProblem != null ? identityProblem : removal;
+        return ofMember != null ? ofMember : objection != null ? objection : wrongMembers;
     }
 
     /** Fails work when the node ends: its lanes end with it, and with them everything that waits there. */

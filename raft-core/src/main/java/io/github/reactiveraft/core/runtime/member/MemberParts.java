@@ -1,14 +1,16 @@
 package io.github.reactiveraft.core.runtime.member;
 
 import io.github.reactiveraft.api.CommandVersions;
-import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.client.ClientFrontend;
+import io.github.reactiveraft.core.runtime.compat.FirstReleaseCheck;
+import io.github.reactiveraft.core.runtime.compat.ReadmissionWithoutId;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
 import io.github.reactiveraft.core.runtime.role.RoleFlows;
+import java.util.Set;
 import reactor.core.publisher.Mono;
 
 /** Builds the parts of this package for one node. */
@@ -18,6 +20,7 @@ public final class MemberParts {
     private final MembershipRequests requests;
     private final MembershipUpkeep upkeep;
     private final VersionSwitch versions;
+    private final Mono<Void> readmissionsWithoutId;
 
     public MemberParts(
             NodeParts parts,
@@ -27,13 +30,20 @@ public final class MemberParts {
             StatusPublisher publisher,
             Replica<?, ?> replica,
             ClientFrontend<?, ?, ?> frontend,
-            Recovered recovered) {
-        MembershipProposer proposer = new MembershipProposer(
-                parts, loop, peers, roles, recovered.incarnation().drawn());
-        versions = new VersionSwitch(parts, loop, peers, proposer, replica, frontend);
-        upkeep = new MembershipUpkeep(parts, loop, proposer, roles);
-        answers = new MembershipAnswers(parts, loop, peers, proposer, versions);
+            FirstReleaseCheck firstRelease) {
+        MembershipProposer proposer = new MembershipProposer(parts, loop, peers, roles);
+        versions = new VersionSwitch(parts, loop, peers, proposer, firstRelease, replica, frontend);
+        Newcomers newcomers = new Newcomers(parts, loop, peers, versions);
+        upkeep = new MembershipUpkeep(parts, loop, peers, roles, firstRelease);
+        answers = new MembershipAnswers(parts, loop, proposer, versions, newcomers, firstRelease);
         requests = new MembershipRequests(parts, publisher, peers, answers);
+        readmissionsWithoutId = new ReadmissionWithoutId(
+                        parts,
+                        loop,
+                        firstRelease,
+                        node -> newcomers.ask(node, "", 0).map(Newcomers.Newcomer::sender),
+                        (wanted, node) -> proposer.begin(0, wanted, Set.of(node)))
+                .run(roles.otherData());
     }
 
     public MembershipAnswers answers() {
@@ -49,8 +59,12 @@ public final class MemberParts {
         return versions.reached().switchIfEmpty(requests.commandVersions());
     }
 
-    /** What a leader does unasked; runs as long as the node. */
-    public Mono<Void> run() {
-        return Mono.when(upkeep.run(), versions.attempts());
+    /**
+     * What a leader does unasked; runs as long as the node.
+     *
+     * @param offerId gives the core an id for a cluster that has none
+     */
+    public Mono<Void> run(Runnable offerId) {
+        return Mono.when(upkeep.run(offerId), readmissionsWithoutId, versions.attempts());
     }
 }

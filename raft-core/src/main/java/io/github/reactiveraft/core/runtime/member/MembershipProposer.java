@@ -3,12 +3,8 @@ package io.github.reactiveraft.core.runtime.member;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.Role;
-import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Member;
 import io.github.reactiveraft.api.model.Membership;
-import io.github.reactiveraft.api.model.RaftRequest.Forward;
-import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
-import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.protocol.Event.MembershipProposed;
 import io.github.reactiveraft.core.protocol.MembershipSteps;
 import io.github.reactiveraft.core.protocol.RaftView;
@@ -16,45 +12,26 @@ import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
 import io.github.reactiveraft.core.runtime.role.RoleFlows;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
-import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
+import org.jspecify.annotations.Nullable;
 
 /** Begins changes of the membership on the leader: checks a target, and proposes it to the core. */
 final class MembershipProposer {
-
-    /** Members of the first release refuse it; others answer, whether they lead or not. */
-    private static final Forward PROBE = new Forward(Forward.Kind.MEMBERS, Bytes.empty());
 
     private final NodeParts parts;
     private final RaftLoop loop;
     private final PeerClients peers;
     private final RoleFlows roles;
-    private final long ownData;
 
-    /** @param ownData the number of this node's data */
-    MembershipProposer(NodeParts parts, RaftLoop loop, PeerClients peers, RoleFlows roles, long ownData) {
+    MembershipProposer(NodeParts parts, RaftLoop loop, PeerClients peers, RoleFlows roles) {
         this.parts = parts;
         this.loop = loop;
         this.peers = peers;
         this.roles = roles;
-        this.ownData = ownData;
-    }
-
-    <T> Mono<T> onLoop(Supplier<T> work) {
-        return Mono.create(sink -> loop.execute(() -> {
-            try {
-                sink.success(work.get());
-            } catch (RaftException refused) {
-                sink.error(refused);
-            }
-        }));
     }
 
     RaftView leading() {
@@ -85,62 +62,6 @@ final class MembershipProposer {
                 .toList();
     }
 
-    /**
-     * A member of the first release would refuse the log from the first change on. So while there is no trace of one,
-     * all members that stay have to show that they know what it is.
-     */
-    Mono<Void> requireRelease(RaftView view, Membership wanted) {
-        return Flux.fromIterable(view.membership().members().keySet())
-                .filter(node -> view.membership().isPlain() && wanted.hasMember(node) && !node.equals(parts.self()))
-                .flatMap(this::requireRelease, Membership.MAX_MEMBERS)
-                .then();
-    }
-
-    private Mono<PeerReply> requireRelease(NodeId node) {
-        return Mono.defer(() -> peers.client(node).call(PROBE, parts.timing().electionTimeoutMax()))
-                .onErrorMap(failure -> new RaftException.Rejected(
-                        node + " does not answer, and its release may not know changes of the members: start it, or"
-                                + " leave it out",
-                        failure))
-                .doOnNext(reply -> {
-                    if (!(reply.response() instanceof Forwarded)) {
-                        throw new RaftException.Rejected(
-                                node + " runs a release that does not know changes of the members: upgrade it first",
-                                null);
-                    }
-                });
-    }
-
-    /**
-     * Makes sure that the log has a membership, because the first release refuses such a log and its directory. It
-     * would pass over the entry that switches the command version.
-     */
-    void shutOutFirstRelease() {
-        RaftView view = leading();
-        if (view.membership().isPlain()) {
-            loop.step(new MembershipProposed(
-                    view.epoch(), withData(view.membership(), Collections.singletonMap(parts.self(), ownData))));
-            if (loop.view().membership().isPlain()) {
-                throw new RaftException.Unavailable(parts.self() + " is handing over its leadership");
-            }
-        }
-    }
-
-    /** With the addresses at which members answer that have moved, unless the request names another one. */
-    Membership located(Membership wanted, Membership now) {
-        SortedMap<NodeId, Member> members = new TreeMap<>(wanted.members());
-        members.replaceAll((node, member) -> {
-            Member known = now.members().get(node);
-            boolean isNamed = !member.address().isEmpty()
-                    && (known == null || !member.address().equals(known.address()));
-            String address = isNamed ? null : peers.movedTo(node, member.data());
-            return address == null ? member : member.at(address);
-        });
-        return members.equals(wanted.members())
-                ? wanted
-                : new Membership(wanted.voters(), wanted.outgoing(), members, wanted.target());
-    }
-
     /** @param data of those that are new, or have lost theirs */
     static Membership withData(Membership wanted, Map<NodeId, Long> data) {
         SortedMap<NodeId, Member> members = new TreeMap<>(wanted.members());
@@ -148,14 +69,28 @@ final class MembershipProposer {
         return new Membership(wanted.voters(), members);
     }
 
-    MembershipReport begin(long expected, Membership asked, Set<NodeId> newcomers) {
-        RaftView view = leading();
-        Membership now = view.membership();
-        Membership wanted = located(asked, now);
-        if (isUnderWay(wanted, now)) {
-            return report();
+    /** Begins a change, unless it is under way or refused. */
+    MembershipReport begin(long expected, Membership wanted, Set<NodeId> newcomers) {
+        Membership next = firstStep(expected, wanted, newcomers);
+        if (next != null) {
+            requireAddresses(wanted);
+            loop.step(new MembershipProposed(leading().epoch(), next));
+            if (!loop.view().membership().equals(next)) {
+                throw new RaftException.Unavailable("An earlier change of the members is not committed yet");
+            }
         }
-        if (expected != 0 && !isUnderWay(asked, now)) {
+        return report();
+    }
+
+    /** The entry that begins a change; null if none is needed. Changes nothing, and throws if the change is refused. */
+    @Nullable
+    Membership firstStep(long expected, Membership asked, Set<NodeId> newcomers) {
+        Membership now = leading().membership();
+        Membership wanted = asked;
+        if (isUnderWay(wanted, now)) {
+            return null;
+        }
+        if (expected != 0) {
             requireAsRead(expected, wanted, now);
         }
         List<NodeId> silent = silent(wanted, newcomers);
@@ -178,14 +113,7 @@ final class MembershipProposer {
                 ? MembershipSteps.back(now, wanted)
                 : now.towards(wanted);
         boolean isThere = now.equals(MembershipSteps.next(now.towards(wanted), node -> false));
-        if (!isThere && !next.equals(now)) {
-            requireAddresses(wanted);
-            loop.step(new MembershipProposed(view.epoch(), next));
-            if (!loop.view().membership().equals(next)) {
-                throw new RaftException.Unavailable("An earlier change of the members is not committed yet");
-            }
-        }
-        return report();
+        return isThere || next.equals(now) ? null : next;
     }
 
     /** Members that were read during a change list future voters as learners. Nobody has asked that they stay so. */

@@ -18,6 +18,8 @@ import io.github.reactiveraft.core.protocol.MembershipSteps;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.client.LeaderForwarding;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
+import io.github.reactiveraft.core.runtime.peer.MessageType;
+import io.github.reactiveraft.core.runtime.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +29,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
@@ -80,8 +83,14 @@ public final class MembershipRequests {
     }
 
     public Flux<MemberStep> change(Members wanted) {
-        Mono<MembershipReport> begun = Mono.defer(() -> ask(new Forward(
-                Forward.Kind.CHANGE_MEMBERS, MembershipAnswers.encode(wanted.version(), membership(wanted)))));
+        Mono<MembershipReport> begun = Mono.defer(() -> {
+            Bytes request = MembershipAnswers.encode(wanted.version(), membership(wanted));
+            Forward forward = new Forward(Forward.Kind.CHANGE_MEMBERS, request);
+            return ask(
+                    own.change(request),
+                    leader -> leader.call(forward, timeouts(MembershipAnswers.BEGIN_TIMEOUTS)),
+                    MembershipRequests::report);
+        });
         return report().flatMapMany(before -> begun.concatWith(later())
                 .startWith(before)
                 .buffer(2, 1)
@@ -90,9 +99,19 @@ public final class MembershipRequests {
                 .concatMapIterable(pair -> steps(pair.get(0), pair.get(1), wanted)));
     }
 
-    /** Takes the steps of a leader whose new members are all ready. */
+    /** Takes the steps of a leader whose new members are all ready. Fails if the leader would refuse the change. */
     public Flux<PlannedStep> plan(Members wanted) {
-        return report().flatMapIterable(now -> {
+        Mono<Bytes> checked = Mono.defer(() -> {
+            Bytes request = MembershipAnswers.encode(wanted.version(), membership(wanted));
+            return ask(
+                    own.check(request),
+                    leader -> leader.send(
+                            MessageType.CHECK_CHANGE.message(request), timeouts(MembershipAnswers.BEGIN_TIMEOUTS)),
+                    // A leader of an earlier release cannot check a change without making it.
+                    (leader, response) ->
+                            PeerClient.isUnknown(response) ? Bytes.empty() : LeaderForwarding.result(leader, response));
+        });
+        return checked.then(report()).flatMapIterable(now -> {
             List<PlannedStep> steps = new ArrayList<>();
             Membership next = MembershipSteps.next(now.membership().towards(membership(wanted)), ready -> true);
             while (next != null && !next.equals(now.membership())) {
@@ -134,13 +153,17 @@ public final class MembershipRequests {
     }
 
     private Mono<MembershipReport> report() {
-        return ask(new Forward(Forward.Kind.MEMBERS, Bytes.empty()));
+        return ask(
+                own.report(),
+                leader -> leader.send(MessageType.MEMBERS_REPORT.message(), timeouts(REPORT_TIMEOUTS)),
+                MembershipRequests::report);
     }
 
     /** The command versions, after the leader has switched if it can. */
     public Mono<CommandVersions> commandVersions() {
         return ask(
-                VersionSwitch.IN_FORCE,
+                own.versionsInForce(),
+                leader -> leader.send(MessageType.VERSIONS_IN_FORCE.message(), timeouts(REPORT_TIMEOUTS)),
                 (leader, response) ->
                         response instanceof Refused refused && refused.reason() == Refused.Reason.MALFORMED
                                 // The first release leads.
@@ -150,29 +173,32 @@ public final class MembershipRequests {
                                                 .buffer())));
     }
 
-    private Mono<MembershipReport> ask(Forward request) {
-        return ask(request, (leader, response) -> MembershipReport.decode(LeaderForwarding.result(leader, response)));
+    private static MembershipReport report(NodeId leader, RaftResponse response) {
+        return MembershipReport.decode(LeaderForwarding.result(leader, response));
+    }
+
+    private Duration timeouts(int count) {
+        return parts.timing().electionTimeoutMax().multipliedBy(count);
     }
 
     /** All requests can be repeated without harm, so a missing answer is no different from a missing leader. */
-    private <T> Mono<T> ask(Forward request, BiFunction<NodeId, RaftResponse, T> decoder) {
+    private <T> Mono<T> ask(
+            Mono<Bytes> here,
+            Function<PeerClient, Mono<PeerReply>> elsewhere,
+            BiFunction<NodeId, RaftResponse, T> decoder) {
         Duration pause = parts.timing().heartbeat();
         long attempts = patience.isZero() ? 0 : Math.max(1, patience.dividedBy(pause));
-        int timeouts = request.kind() == Forward.Kind.MEMBERS ? REPORT_TIMEOUTS : MembershipAnswers.BEGIN_TIMEOUTS;
+
         return Mono.defer(() -> {
                     NodeId leader = publisher
                             .status()
                             .leader()
                             .orElseThrow(() -> new RaftException.Unavailable(
                                     parts.self() + " knows no leader, who alone changes the members"));
-                    return leader.equals(parts.self())
-                            ? own.answer(request).map(response -> decoder.apply(leader, response))
-                            : peers.client(leader)
-                                    .call(
-                                            request,
-                                            parts.timing().electionTimeoutMax().multipliedBy(timeouts))
-                                    .map(PeerReply::response)
-                                    .map(response -> decoder.apply(leader, response));
+                    Mono<RaftResponse> answer = leader.equals(parts.self())
+                            ? LeaderForwarding.answer(here)
+                            : elsewhere.apply(peers.client(leader)).map(PeerReply::response);
+                    return answer.map(response -> decoder.apply(leader, response));
                 })
                 .onErrorMap(
                         failure -> !(failure instanceof RaftException),

@@ -1,126 +1,153 @@
 package io.github.reactiveraft.core.runtime.member;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.model.Member;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.Sender;
+import io.github.reactiveraft.core.protocol.Event.MembershipProposed;
+import io.github.reactiveraft.core.protocol.Handshake;
+import io.github.reactiveraft.core.protocol.MembershipSteps;
+import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.compat.FirstReleaseCheck;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
+import io.github.reactiveraft.core.runtime.peer.PeerClient;
+import io.github.reactiveraft.core.runtime.peer.PeerClients;
 import io.github.reactiveraft.core.runtime.role.RoleFlows;
-import java.time.Duration;
-import java.util.Collections;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The changes that a leader begins by itself: for members that have moved, or have lost their data. */
+/** The changes that a leader makes by itself: it admits empty nodes, notes moves, and gives its cluster an id. */
 final class MembershipUpkeep {
 
     private static final Logger LOG = LoggerFactory.getLogger(MembershipUpkeep.class);
 
-    /** The new address of a member is written down if it was in use after so many election timeouts. */
-    private static final int MOVE_TIMEOUTS = 3;
+    /** A new address is written down if it is in use so many election timeouts after the old one was tried again. */
+    private static final int MOVE_TIMEOUTS = 2;
 
     private final NodeParts parts;
     private final RaftLoop loop;
-    private final MembershipProposer proposer;
+    private final PeerClients peers;
     private final RoleFlows roles;
+    private final FirstReleaseCheck firstRelease;
 
-    MembershipUpkeep(NodeParts parts, RaftLoop loop, MembershipProposer proposer, RoleFlows roles) {
+    MembershipUpkeep(
+            NodeParts parts, RaftLoop loop, PeerClients peers, RoleFlows roles, FirstReleaseCheck firstRelease) {
         this.parts = parts;
         this.loop = loop;
-        this.proposer = proposer;
+        this.peers = peers;
         this.roles = roles;
-    }
-
-    /** Runs as long as the node. */
-    Mono<Void> run() {
-        return Mono.when(moves(), parts.settings().readmitsEmptyMembers() ? readmissions() : Flux.empty());
+        this.firstRelease = firstRelease;
     }
 
     /**
-     * Writes the new addresses of members that have moved into the log, so that nodes that start later find them. Emits
-     * the memberships that led to it.
+     * Runs as long as the node.
+     *
+     * @param offerId gives the core an id, which it proposes if all members allow that
      */
-    private Flux<RaftView> moves() {
-        Duration interval = parts.timing().electionTimeoutMax().multipliedBy(MOVE_TIMEOUTS);
-        return loop.milestones()
+    Mono<Void> run(Runnable offerId) {
+        Flux<Long> leading = loop.milestones()
                 .map(view -> view.role() == Role.LEADER)
                 .distinctUntilChanged()
-                .switchMap(isLeading -> isLeading
-                        ? Mono.delay(interval, parts.loop())
-                                .map(waited -> loop.view())
-                                .filter(view -> !proposer.located(view.membership(), view.membership())
-                                        .equals(view.membership()))
-                                .flatMap(this::move)
-                                .repeat()
-                        : Flux.empty());
+                .switchMap(isLeading ->
+                        isLeading ? Flux.interval(parts.timing().electionTimeoutMax(), parts.loop()) : Flux.empty())
+                .onBackpressureDrop();
+        return Mono.when(
+                roles.otherData().doOnNext(from -> loop.execute(() -> admit(from))),
+                leading.doOnNext(tick -> switchFeatures(offerId))
+                        .onBackpressureDrop()
+                        .concatMap(tick -> moves(), 0));
     }
 
-    private Mono<RaftView> move(RaftView view) {
-        Membership members = view.membership();
-        if (members.target() != null) {
-            return Mono.empty();
+    /** A member that is down may be about to come back with an earlier release. */
+    private void switchFeatures(Runnable offerId) {
+        if (loop.view().membership().members().keySet().stream().allMatch(roles::isAnswering)) {
+            offerId.run();
         }
-        return proposer.requireRelease(view, members)
-                .then(proposer.onLoop(() -> proposer.begin(0, members, Collections.emptySet())))
-                .doOnNext(begun -> LOG.info(
-                        "node={} members have moved: {}",
-                        parts.self(),
-                        MembershipRequests.members(begun.membership().end()).addresses()))
-                .thenReturn(view)
-                .onErrorResume(RaftException.class, refused -> {
-                    LOG.debug("node={} cannot write down who has moved: {}", parts.self(), refused.getMessage());
-                    return Mono.empty();
-                });
     }
 
     /**
-     * Takes members in again that have lost their data, one at a time: each has to vote again before the next one may
-     * lose its vote. Emits the names.
+     * A node answers under the name of a member, but not with its directory. A voter first loses the old directory, and
+     * gets the new one with the next answer. No step waits for a change of the voters, nor holds one up.
      */
-    private Flux<NodeId> readmissions() {
-        return roles.otherData()
-                .filter(this::mayBeReadmitted)
-                .onBackpressureLatest()
-                .concatMap(this::readmit, 1);
-    }
-
-    /** During a change, only one that has no vote: the change may be waiting for it. */
-    private boolean mayBeReadmitted(Sender from) {
-        Membership now = loop.view().membership();
-        return now.target() == null || !now.hasVoter(from.node());
-    }
-
-    private Mono<NodeId> readmit(Sender from) {
+    private void admit(Sender from) {
+        RaftView view = loop.view();
+        Membership now = view.membership();
         NodeId node = from.node();
-        SortedMap<NodeId, Long> data = new TreeMap<>();
-        data.put(node, from.incarnation().drawn());
-        return proposer.onLoop(proposer::leading)
-                .filter(view ->
-                        view.membership().dataOf(node) != from.incarnation().drawn())
-                .flatMap(view -> proposer.requireRelease(view, view.membership())
-                        .then(proposer.onLoop(() -> proposer.begin(
-                                0,
-                                MembershipProposer.withData(
-                                        loop.view().membership().end(), data),
-                                data.keySet()))))
-                .doOnNext(begun -> LOG.warn(
-                        "node={} {} has lost its data, and is taken in again as a new member", parts.self(), node))
+        ClusterIdentity cluster = view.binding().bound();
+        Handshake told = view.binding().handshakes().of(from);
+        long named = now.dataOf(node);
+        long directory = from.incarnation().drawn();
+        if (view.role() != Role.LEADER
+                || cluster == null
+                || told == null
+                || !told.fits(cluster)
+                || !now.hasMember(node)
+                || named == directory) {
+            return;
+        }
+        // Without a majority of the others, the step could not be committed, and the old directory would not count
+        // again.
+        boolean mayReplace = parts.settings().readmitsEmptyMembers()
+                && new Quorum(now).isReached(voter -> !voter.equals(node) && roles.isAnswering(voter));
+        if (named == 0 || mayReplace) {
+            long next = named != 0 && now.hasVoter(node) ? 0 : directory;
+            if (propose(node, member -> member.withData(next)) && named != 0) {
+                LOG.warn("node={} {} has lost its data, and is re-added with its new directory", parts.self(), node);
+            }
+        }
+    }
+
+    /** Writes the new addresses of members into the log, so that nodes that start later find them. */
+    private Flux<NodeId> moves() {
+        return Flux.fromIterable(peers.members())
+                .map(PeerClient::id)
+                .filter(node -> peers.movedTo(node) != null)
+                .flatMap(this::confirmMove, Membership.MAX_MEMBERS);
+    }
+
+    /**
+     * After an outage, the transport may have got through at another address first. So it tries the known one again.
+     */
+    private Mono<NodeId> confirmMove(NodeId node) {
+        Member member = loop.view().membership().members().get(node);
+        peers.tryFirst(node, member == null ? "" : member.address());
+        return Mono.delay(parts.timing().electionTimeoutMax().multipliedBy(MOVE_TIMEOUTS), parts.loop())
+                .then(Mono.defer(
+                        () -> firstRelease.require(loop.view(), loop.view().membership())))
+                .then(loop.call(() -> move(node)))
                 .onErrorResume(RaftException.class, refused -> {
-                    LOG.warn(
-                            "node={} {} has lost its data, and cannot be taken in again: {}",
+                    LOG.debug(
+                            "node={} cannot write down that {} has moved: {}",
                             parts.self(),
                             node,
                             refused.getMessage());
                     return Mono.empty();
-                })
-                .then(Mono.delay(parts.timing().electionTimeoutMax(), parts.loop()))
-                .thenReturn(node);
+                });
+    }
+
+    private @Nullable NodeId move(NodeId node) {
+        String address = peers.movedTo(node);
+        if (address == null || !roles.isAnswering(node) || !propose(node, member -> member.at(address))) {
+            return null;
+        }
+        LOG.info("node={} {} has moved to {}", parts.self(), node, address);
+        return node;
+    }
+
+    /** Changes one member of the present membership; false if the core does not allow that now. */
+    private boolean propose(NodeId node, UnaryOperator<Member> change) {
+        RaftView view = loop.view();
+        Membership next = MembershipSteps.withMember(view.membership(), node, change);
+        loop.step(new MembershipProposed(view.epoch(), next));
+        return loop.view().membership().equals(next);
     }
 }

@@ -6,14 +6,15 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Membership;
-import io.github.reactiveraft.api.model.RaftRequest.Forward;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.replicated.VersionEntry;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.client.ClientFrontend;
+import io.github.reactiveraft.core.runtime.compat.FirstReleaseCheck;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
+import io.github.reactiveraft.core.runtime.peer.MessageType;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -29,18 +30,13 @@ import reactor.core.publisher.Mono;
 /** Puts a command version in force when all members understand it, if this node leads. On the loop only. */
 final class VersionSwitch {
 
-    /** Asks any member for the newest version that it understands. */
-    static final Forward UNDERSTOOD = new Forward(Forward.Kind.MEMBERS, Bytes.of(new byte[] {2}));
-
-    /** Asks the leader for the versions, after it has switched if it can. */
-    static final Forward IN_FORCE = new Forward(Forward.Kind.MEMBERS, Bytes.of(new byte[] {3}));
-
     private static final Logger LOG = LoggerFactory.getLogger(VersionSwitch.class);
 
     private final NodeParts parts;
     private final RaftLoop loop;
     private final PeerClients peers;
     private final MembershipProposer proposer;
+    private final FirstReleaseCheck firstRelease;
     private final Replica<?, ?> replica;
     private final ClientFrontend<?, ?, ?> frontend;
     /** The newest version that this node has proposed, which may be in force before it is applied here. */
@@ -51,12 +47,14 @@ final class VersionSwitch {
             RaftLoop loop,
             PeerClients peers,
             MembershipProposer proposer,
+            FirstReleaseCheck firstRelease,
             Replica<?, ?> replica,
             ClientFrontend<?, ?, ?> frontend) {
         this.parts = parts;
         this.loop = loop;
         this.peers = peers;
         this.proposer = proposer;
+        this.firstRelease = firstRelease;
         this.replica = replica;
         this.frontend = frontend;
     }
@@ -77,16 +75,19 @@ final class VersionSwitch {
         return replica.understoodVersion() > replica.commandVersion();
     }
 
-    /** The answer to {@link #UNDERSTOOD}; from any thread. */
+    /** The answer to {@link MessageType#UNDERSTOOD_VERSION}; from any thread. */
     Bytes understood() {
         return Bytes.of(ByteBuffer.allocate(Integer.BYTES)
                 .putInt(replica.understoodVersion())
                 .array());
     }
 
-    /** The answer to {@link #IN_FORCE}; from any thread. It first applies what earlier leaders have committed. */
+    /**
+     * The answer to {@link MessageType#VERSIONS_IN_FORCE}; from any thread. It first applies what earlier leaders have
+     * committed.
+     */
     Mono<CommandVersions> raise() {
-        return proposer.onLoop(proposer::leading)
+        return loop.call(proposer::leading)
                 .delayUntil(view -> frontend.reads().caughtUpOnce())
                 .flatMapIterable(view -> everybody(view.membership()))
                 .flatMap(node -> understoodBy(node).map(version -> Map.entry(node, version)), Membership.MAX_MEMBERS)
@@ -94,7 +95,7 @@ final class VersionSwitch {
 
                 // In a task of its own: without peers, all of this happens within a step of the core.
                 .delayUntil(understood ->
-                        proposer.onLoop(() -> switchTo(understood)).flatMap(applied -> applied))
+                        loop.<Mono<?>>call(() -> switchTo(understood)).flatMap(applied -> applied))
                 .map(understood -> new CommandVersions(replica.commandVersion(), understood));
     }
 
@@ -114,7 +115,7 @@ final class VersionSwitch {
         if (common <= replica.commandVersion()) {
             return Mono.empty();
         }
-        proposer.shutOutFirstRelease();
+        firstRelease.shutOut();
         proposed = Math.max(proposed, common);
         return frontend.proposals()
                 .append(VersionEntry.of(common), () -> {})
@@ -131,7 +132,7 @@ final class VersionSwitch {
             return Mono.just(replica.understoodVersion());
         }
         return peers.client(node)
-                .ask(UNDERSTOOD, parts.timing().electionTimeoutMax())
+                .ask(MessageType.UNDERSTOOD_VERSION.message(), parts.timing().electionTimeoutMax())
                 .map(reply -> {
                     if (reply.response() instanceof Forwarded answer
                             && answer.payload().length() == Integer.BYTES) {

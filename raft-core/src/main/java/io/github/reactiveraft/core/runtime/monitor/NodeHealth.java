@@ -7,8 +7,8 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.StorageHealth;
-import io.github.reactiveraft.api.model.Incarnation;
 import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.core.protocol.Binding;
 import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.RaftView;
@@ -27,16 +27,16 @@ public final class NodeHealth implements StepObserver {
     private static final Duration DEAD_AFTER = Duration.ofSeconds(30);
 
     private final NodeId self;
-    private final long data;
+
     private final Duration timeout;
     private final QuorumContact contact;
     private final CatchUp catchUp;
     private final StepObserver next;
 
     /** @param next sees every step, too */
-    public NodeHealth(NodeParts parts, Incarnation incarnation, StepObserver next) {
+    public NodeHealth(NodeParts parts, StepObserver next) {
         this.self = parts.self();
-        this.data = incarnation.drawn();
+
         this.timeout = parts.timing().electionTimeoutMax();
         this.contact = new QuorumContact(parts.time());
         this.catchUp = new CatchUp(parts);
@@ -122,10 +122,13 @@ public final class NodeHealth implements StepObserver {
                                     : " is behind, with entries to apply: " + lag));
         }
         if (!view.membership().hasMember(self)) {
-            return live(Readiness.DEGRADED, self + " is no member of the cluster: add it, or stop it");
+            return live(
+                    diagnosis.cause() == Diagnosis.Cause.CHANGING_MEMBERS ? Readiness.CATCHING_UP : Readiness.DEGRADED,
+                    diagnosis.sentence());
         }
         // The latest membership may still be lost with its leader.
-        if (!counts(view.membership()) || !counts(view.memberships().at(view.commitIndex()))) {
+        if (!counts(view.membership(), view.binding())
+                || !counts(view.memberships().at(view.commitIndex()), view.binding())) {
             return live(
                     Readiness.CATCHING_UP,
                     self + " has the log, but does not count yet: the members are being changed");
@@ -134,9 +137,10 @@ public final class NodeHealth implements StepObserver {
     }
 
     /** While two sets of voters decide, one that is only in the new set cannot stand in for a member that stops. */
-    private boolean counts(Membership members) {
+    private boolean counts(Membership members, Binding binding) {
         boolean votes = (members.isJoint() ? members.outgoing() : members.voters()).contains(self);
-        boolean hasItsData = members.dataOf(self) == 0 || members.dataOf(self) == data;
+        boolean hasItsData =
+                members.dataOf(self) == binding.directory() || (members.dataOf(self) == 0 && !binding.hasId());
         return members.hasMember(self) && hasItsData && (votes || !members.end().hasVoter(self));
     }
 

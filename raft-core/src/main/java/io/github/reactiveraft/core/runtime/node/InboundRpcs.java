@@ -3,11 +3,11 @@ package io.github.reactiveraft.core.runtime.node;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.api.model.EntryBatch;
+import io.github.reactiveraft.api.model.PeerMessage;
 import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.model.RaftRequest.AppendEntries;
 import io.github.reactiveraft.api.model.RaftRequest.GetStatus;
 import io.github.reactiveraft.api.model.RaftRequest.InstallSnapshot;
-import io.github.reactiveraft.api.model.RaftRequest.Introduce;
 import io.github.reactiveraft.api.model.RaftRequest.PreVote;
 import io.github.reactiveraft.api.model.RaftRequest.RequestVote;
 import io.github.reactiveraft.api.model.RaftRequest.TimeoutNow;
@@ -25,7 +25,6 @@ import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.diagnosis.DiskRefusal;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
-import io.github.reactiveraft.core.runtime.peer.FoundingCheck;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -46,7 +45,7 @@ public final class InboundRpcs implements RequestHandler {
 
     private final RaftLoop loop;
     private final StatusPublisher publisher;
-    private final FoundingCheck foundingCheck;
+
     private final BiConsumer<PreVote, Boolean> preVotes;
     private final RequestHandler others;
     private final SortedMap<Long, MonoSink<RaftResponse>> waiting = new TreeMap<>();
@@ -59,21 +58,23 @@ public final class InboundRpcs implements RequestHandler {
      * @param others handles the requests that are not for the core
      */
     InboundRpcs(
-            RaftLoop loop,
-            StatusPublisher publisher,
-            FoundingCheck foundingCheck,
-            BiConsumer<PreVote, Boolean> preVotes,
-            RequestHandler others) {
+            RaftLoop loop, StatusPublisher publisher, BiConsumer<PreVote, Boolean> preVotes, RequestHandler others) {
+
         this.preVotes = preVotes;
         this.loop = loop;
         this.publisher = publisher;
-        this.foundingCheck = foundingCheck;
+
         this.others = others;
     }
 
     @Override
     public Mono<RaftResponse> handle(Sender from, RaftRequest request) {
         return UserCodeGuard.around(answer(from, request));
+    }
+
+    @Override
+    public Mono<RaftResponse> receive(Sender from, PeerMessage message) {
+        return UserCodeGuard.around(others.receive(from, message));
     }
 
     @Override
@@ -90,13 +91,7 @@ public final class InboundRpcs implements RequestHandler {
         if (request instanceof GetStatus) {
             return status(from);
         }
-        if (request instanceof Introduce introduction) {
-            return foundingCheck.answer(from, introduction);
-        }
-        // Not after GetStatus: its sender introduces itself, too, unless its release does not know that request.
-        if (!loop.view().membership().hasMember(from.node())) {
-            loop.execute(() -> foundingCheck.contacted(from.node()));
-        }
+
         if (request instanceof AppendEntries append) {
             return append(from, append);
         }
@@ -125,7 +120,10 @@ public final class InboundRpcs implements RequestHandler {
         return Mono.defer(() -> {
             RaftView view = loop.view();
             Refused refusal = view.refusal(from);
-            if (refusal != null) {
+            // With an id, another directory may have been admitted by entries that this node does not have yet.
+            if (refusal != null
+                    && (refusal.reason() == Refused.Reason.SUPERSEDED
+                            || !view.binding().hasId())) {
                 return Mono.just(refusal);
             }
             Mono<RaftResponse> answer = Mono.fromSupplier(() -> toResponse(loop.view(), publisher.status()));

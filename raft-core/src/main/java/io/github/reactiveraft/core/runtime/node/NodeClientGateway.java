@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.runtime.node;
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
 import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.LeaderChange;
@@ -116,6 +117,11 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
     @Override
     public Flux<LeaderChange> leaders() {
         return UserCodeGuard.around(publisher.leaders());
+    }
+
+    @Override
+    public Flux<ClusterId> clusterIds() {
+        return UserCodeGuard.around(publisher.clusterIds());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.runtime.node;
 
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Health;
 import io.github.reactiveraft.api.NodeId;
@@ -15,6 +16,7 @@ import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.core.protocol.Binding;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.DiskStalled;
 import io.github.reactiveraft.core.protocol.Event.ElectionTimeout;
@@ -28,8 +30,10 @@ import io.github.reactiveraft.core.runtime.admin.Administration;
 import io.github.reactiveraft.core.runtime.client.ChangeRing;
 import io.github.reactiveraft.core.runtime.client.ClientFrontend;
 import io.github.reactiveraft.core.runtime.client.WatchRegistry;
+import io.github.reactiveraft.core.runtime.compat.ChecksWithoutId;
 import io.github.reactiveraft.core.runtime.diagnosis.InboundContacts;
 import io.github.reactiveraft.core.runtime.diagnosis.NodeDiagnosis;
+import io.github.reactiveraft.core.runtime.identity.NodeIdentity;
 import io.github.reactiveraft.core.runtime.log.DiskHealth;
 import io.github.reactiveraft.core.runtime.log.EntryTimestamps;
 import io.github.reactiveraft.core.runtime.log.LogCache;
@@ -42,10 +46,9 @@ import io.github.reactiveraft.core.runtime.monitor.Measurement;
 import io.github.reactiveraft.core.runtime.monitor.NodeHealth;
 import io.github.reactiveraft.core.runtime.monitor.NodeMeters;
 import io.github.reactiveraft.core.runtime.peer.ClusterSurvey;
-import io.github.reactiveraft.core.runtime.peer.IdentityChecks;
+import io.github.reactiveraft.core.runtime.peer.Handshaker;
 import io.github.reactiveraft.core.runtime.peer.LogRepair;
 import io.github.reactiveraft.core.runtime.peer.MissingTailProbe;
-import io.github.reactiveraft.core.runtime.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
 import io.github.reactiveraft.core.runtime.peer.RepairEntrySource;
 import io.github.reactiveraft.core.runtime.role.RoleFlows;
@@ -56,9 +59,10 @@ import io.github.reactiveraft.core.runtime.state.SnapshotFetcher;
 import io.github.reactiveraft.core.runtime.state.SnapshotRequests;
 import io.github.reactiveraft.core.runtime.state.SnapshotTaker;
 import io.github.reactiveraft.core.runtime.state.StateDigests;
+import java.util.Objects;
+import java.util.Optional;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.Logger;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
@@ -79,7 +83,7 @@ public final class NodeRuntime<C, Q, R> {
     private final RoleFlows roles;
     private final EffectRunner effects;
     private final PeerClients peers;
-    private final IdentityChecks identityChecks;
+    private final PeerParts identity;
     private final MemberParts members;
     private final ClusterSurvey survey;
     private final NodeDiagnosis diagnosis;
@@ -96,18 +100,24 @@ public final class NodeRuntime<C, Q, R> {
     private boolean isStopping;
 
     /** Builds a node from what its storage held; nothing runs yet. */
-    public NodeRuntime(NodeParts parts, Recovered recovered, StateMachine<C, Q, R> machine, ILoggerFactory loggers) {
+    public NodeRuntime(
+            NodeParts parts,
+            Recovered recovered,
+            Binding binding,
+            StateMachine<C, Q, R> machine,
+            ILoggerFactory loggers) {
         this.logger = loggers.getLogger(NodeRuntime.class.getName());
         this.parts = parts;
         this.recovered = recovered;
         RaftSettings settings = parts.settings();
         NodeId self = settings.node();
         EntryTimestamps logClock = new EntryTimestamps(parts, recovered.lastTimestamp());
-        peers = new PeerClients(parts, this::view, this::heard);
+        Handshaker handshaker = new Handshaker(parts, this::loop, logClock, this::introduced);
+        peers = new PeerClients(parts, () -> loop().view(), this::heard, handshaker);
         InboundContacts contacts = new InboundContacts(parts, peers, logClock);
-        health = new NodeHealth(parts, recovered.incarnation(), contacts);
+        health = new NodeHealth(parts, contacts);
         meters = new NodeMeters(parts, health);
-        loop = new RaftLoop(new RaftCore(self, recovered), parts.loop(), meters);
+        loop = new RaftLoop(new RaftCore(self, recovered, binding), parts.loop(), meters);
         disk = new DiskHealth(parts);
         writer = new LogWriter(
                 parts.storage(), new IoLane(parts.io()), parts.loop(), cause -> loop.execute(() -> full(cause)));
@@ -125,14 +135,28 @@ public final class NodeRuntime<C, Q, R> {
         digests = new StateDigests<>(parts, replica, machine.resultCodec());
         snapshots = new SnapshotCatalog(parts, snapshot, log.throttle());
         applier = new Applier<>(parts, log, replica, snapshots, digests, this::publish);
-        identityChecks = new IdentityChecks(parts, loop, log, recovered, publisher, peers);
+        identity = new PeerParts(
+                parts,
+                loop,
+                handshaker,
+                new NodeIdentity(parts, loop, peers, publisher, loggers),
+                new ChecksWithoutId(parts, loop, log, recovered, publisher, peers));
         roles = new RoleFlows(parts, peers, loop::view, loop.views(), loop.milestones(), log, snapshots, disk);
         taker = new SnapshotTaker(
                 parts, replica, index -> loop.view().memberships().at(index), roles::lowestOffer, log.throttle());
         fetcher = new SnapshotFetcher(parts);
-        members = new MemberParts(parts, loop, peers, roles, publisher, replica, frontend, recovered);
+        members = new MemberParts(
+                parts,
+                loop,
+                peers,
+                roles,
+                publisher,
+                replica,
+                frontend,
+                identity.withoutId().firstRelease());
         survey = new ClusterSurvey(parts, peers::members, loop::view, publisher);
-        diagnosis = diagnosis(contacts, logClock);
+        diagnosis = new NodeDiagnosis(
+                parts, peers::members, loop::view, contacts, identity.problems(publisher::status, logClock::problem));
         administration = newAdministration();
         clients = new NodeClientGateway<>(
                 machine,
@@ -142,7 +166,7 @@ public final class NodeRuntime<C, Q, R> {
                 settings.limits().entryBytes(),
                 meters,
                 new NodeClientGateway.Cluster(members.requests().once(), survey, diagnosis, administration));
-        rpcs = new InboundRpcs(loop, publisher, identityChecks.founding(), roles::preVoted, router(log));
+        rpcs = new InboundRpcs(loop, publisher, roles::preVoted, router(log));
         effects = new EffectRunner(parts, loop, log, writer, disk, rpcs, roles, frontend, applier, taker, fetcher);
     }
 
@@ -166,35 +190,16 @@ public final class NodeRuntime<C, Q, R> {
                 parts, loop, publisher, peers, roles::isReady, frontend.reads().caughtUp(), requests);
     }
 
-    private NodeDiagnosis diagnosis(InboundContacts contacts, EntryTimestamps logClock) {
-        return new NodeDiagnosis(
-                parts,
-                peers::members,
-                loop::view,
-                contacts,
-                new NodeDiagnosis.Problems(
-                        publisher::status,
-                        identityChecks::wrongMembers,
-                        identityChecks::lostData,
-                        logClock::problem,
-                        identityChecks::removal));
-    }
-
     private Mono<CommandVersions> versions() {
         return members.versionInForce();
     }
 
-    private RaftView view() {
-        return loop.view();
+    private RaftLoop loop() {
+        return loop;
     }
 
-    /** All members, and the nodes that the transport can reach though they are none as far as this node knows. */
-    private Flux<PeerClient> reachable() {
-        Flux<PeerClient> strangers = Flux.fromIterable(parts.transport().known())
-                .filter(node ->
-                        !node.equals(parts.self()) && !loop.view().membership().hasMember(node))
-                .map(node -> new PeerClient(parts, node, verdict -> {}));
-        return Flux.merge(strangers, peers.arrivals(loop.milestones()));
+    private void introduced(Sender from, String address) {
+        peers.introduced(from, address);
     }
 
     /** Starts the transport, then the node. If the transport cannot start, this fails and nothing runs. */
@@ -206,15 +211,18 @@ public final class NodeRuntime<C, Q, R> {
                 new Sender(settings.node(), recovered.incarnation()),
                 settings.limits().entryBytes(),
                 settings.limits().batchBytes());
-        return identityChecks
+        return identity.withoutId()
                 .read()
                 .then(Mono.defer(() -> {
                     loop.connect(effects, this::failed);
-                    return parts.transport().start(local, rpcs);
+                    return parts.transport().start(local, identity.gate(rpcs));
                 }))
                 .then(Mono.fromRunnable(() -> {
                     peers.locate(loop.view());
-                    peers.members().forEach(PeerClient::address);
+                    if (loop.view().membership().isPlain() && !parts.settings().isJoining()) {
+                        // Nobody else will tell the address of an initial member.
+                        peers.members().forEach(peer -> parts.transport().peer(peer.id()));
+                    }
                 }))
                 .then(Mono.create(sink -> loop.execute(() -> {
                     run();
@@ -246,16 +254,17 @@ public final class NodeRuntime<C, Q, R> {
         loop.follow(new LogRepair(parts, peers::members, loop::view, recovered.stranded()).found(), loop::emit);
         loop.follow(new MissingTailProbe(parts, peers::members, loop::view).answers(), loop::emit);
         loop.follow(roles.events(), this::onRoleEvent);
-        loop.follow(members.run().flux(), never -> {});
-        loop.follow(identityChecks.events(reachable()), loop::emit);
+        loop.follow(members.run(identity::offerId).flux(), never -> {});
+        loop.follow(identity.events(), loop::emit);
         loop.follow(diagnosis.reports(), report -> {});
         roles.enter(loop.view());
         logger.info(
-                "node={} term={} lastIndex={} started cluster={} members={}",
+                "node={} term={} lastIndex={} started cluster={} id={} members={}",
                 parts.self(),
                 loop.view().term(),
                 recovered.lastIndex(),
                 parts.settings().cluster(),
+                Objects.toString(loop.view().binding().bound(), "none"),
                 loop.view().membership());
     }
 
@@ -265,10 +274,7 @@ public final class NodeRuntime<C, Q, R> {
     }
 
     private void onRoleEvent(Event event) {
-        loop.emit(
-                event instanceof ElectionTimeout timeout && !identityChecks.mayStand(loop.view())
-                        ? new ElectionTimeout(timeout.epoch(), false)
-                        : event);
+        loop.emit(event instanceof ElectionTimeout timeout ? identity.checked(timeout) : event);
         shutdown.onRoleEvent(event);
     }
 
@@ -300,7 +306,7 @@ public final class NodeRuntime<C, Q, R> {
     private void heard(PeerReply reply) {
         loop.execute(() -> {
             if (!isStopping) {
-                identityChecks.heard(reply);
+                identity.heard(reply);
             }
         });
     }
@@ -365,6 +371,10 @@ public final class NodeRuntime<C, Q, R> {
 
     public MembershipRequests memberships() {
         return members.requests();
+    }
+
+    public Optional<ClusterIdentity> cluster() {
+        return Optional.ofNullable(loop.view().binding().bound());
     }
 
     public ClusterSurvey survey() {

@@ -1,5 +1,8 @@
 package io.github.reactiveraft.core.runtime.node;
 
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.PeerMessage;
 import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.model.RaftRequest.FetchSnapshot;
 import io.github.reactiveraft.api.model.RaftRequest.Forward;
@@ -11,9 +14,12 @@ import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.RequestHandler;
 import io.github.reactiveraft.core.runtime.admin.Administration;
 import io.github.reactiveraft.core.runtime.client.ClientFrontend;
+import io.github.reactiveraft.core.runtime.client.LeaderForwarding;
+import io.github.reactiveraft.core.runtime.compat.MissedAdmissions;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.member.MembershipAnswers;
 import io.github.reactiveraft.core.runtime.monitor.NodeMeters;
+import io.github.reactiveraft.core.runtime.peer.MessageType;
 import io.github.reactiveraft.core.runtime.peer.RepairEntrySource;
 import io.github.reactiveraft.core.runtime.role.RoleFlows;
 import io.github.reactiveraft.core.runtime.state.SnapshotCatalog;
@@ -36,14 +42,10 @@ record RequestRouter(
 
     @Override
     public Mono<RaftResponse> handle(Sender from, RaftRequest request) {
-        if (request instanceof Forward forward && Administration.isTransfer(forward)) {
-            return administration.answerTransfer(forward);
-        }
         if (request instanceof Forward forward) {
-            return switch (forward.kind()) {
-                case MEMBERS, CHANGE_MEMBERS -> memberships.answer(forward);
-                default -> frontend.forwarded(forward);
-            };
+            return forward.kind() == Forward.Kind.CHANGE_MEMBERS
+                    ? LeaderForwarding.answer(memberships.change(forward.payload()))
+                    : frontend.forwarded(forward);
         }
         if (request instanceof FetchSnapshot fetch) {
             return snapshots.piece(fetch).doOnNext(meters::fetchAnswered);
@@ -55,6 +57,27 @@ record RequestRouter(
             return Mono.fromSupplier(() -> digests.answer(digest));
         }
         throw new IllegalArgumentException("Nobody answers " + request);
+    }
+
+    @Override
+    public Mono<RaftResponse> receive(Sender from, PeerMessage message) {
+        return LeaderForwarding.answer(Mono.defer(() -> answer(message)));
+    }
+
+    private Mono<Bytes> answer(PeerMessage message) {
+        MessageType type = MessageType.of(message);
+        if (type == null) {
+            throw new RaftException.Rejected(loop.view().self() + " does not know this question: upgrade it", null);
+        }
+        return switch (type) {
+            case MEMBERS_REPORT -> memberships.report();
+            case COMMITTED_MEMBERS -> Mono.just(MissedAdmissions.answer(loop.view()));
+            case UNDERSTOOD_VERSION -> memberships.understoodVersion();
+            case VERSIONS_IN_FORCE -> memberships.versionsInForce();
+            case CHECK_CHANGE -> memberships.check(message.payload());
+            case TRANSFER -> administration.answerTransfer(message.payload());
+            case HANDSHAKE -> throw new IllegalArgumentException("A handshake is answered before any check");
+        };
     }
 
     @Override

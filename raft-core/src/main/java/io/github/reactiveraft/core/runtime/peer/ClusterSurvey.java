@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftRequest;
+import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.RaftResponse.Status;
 import io.github.reactiveraft.api.spi.PeerReply;
@@ -61,14 +62,16 @@ public final class ClusterSurvey {
 
     private MemberStatus status(PeerClient peer, PeerReply reply) {
         if (reply.response() instanceof Status status) {
-            Refused refusal = views.get().refusal(reply.from());
+            Refused refusal = Objections.to(reply.from(), views.get());
             return new MemberStatus(
                     peer.id(),
                     peer.address(),
                     Optional.of(toStatus(peer, status)),
                     Optional.ofNullable(refusal).map(Refused::message));
         }
-        return without(peer, reply.response() instanceof Refused refused ? refused.message() : "No status");
+        Refused objection = reply.from().node().equals(peer.id()) ? Objections.to(reply.from(), views.get()) : null;
+        RaftResponse why = objection == null ? reply.response() : objection;
+        return without(peer, why instanceof Refused refused ? refused.message() : "No status");
     }
 
     private static MemberStatus without(PeerClient peer, @Nullable String problem) {

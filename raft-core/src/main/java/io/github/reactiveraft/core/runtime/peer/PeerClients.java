@@ -5,11 +5,13 @@ import io.github.reactiveraft.api.model.Member;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.PeerReply;
+import io.github.reactiveraft.core.protocol.Handshake;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -27,17 +29,29 @@ public final class PeerClients {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerClients.class);
 
+    /** A removed member is still sent the log for a moment, and one that is to be added is asked first. */
+    private static final int UNUSED_LIMIT = 5;
+
     private final NodeParts parts;
     private final Supplier<RaftView> views;
     private final Consumer<PeerReply> onVerdict;
+    private final @Nullable Handshaker handshaker;
     private final Map<NodeId, PeerClient> clients = new ConcurrentSkipListMap<>();
-    /** The addresses that nodes have told of themselves, unless they were known before. */
+    /** For how many calls of {@link #prune} a node has been of no use; on the loop only. */
+    private final Map<NodeId, Integer> unused = new TreeMap<>();
+
+    /** The addresses that nodes have told of themselves. */
     private final Map<NodeId, Told> told = new ConcurrentSkipListMap<>();
 
     private record Told(Sender by, String address) {}
 
-    /** @param onVerdict see {@link PeerClient} */
-    public PeerClients(NodeParts parts, Supplier<RaftView> views, Consumer<PeerReply> onVerdict) {
+    /**
+     * @param onVerdict see {@link PeerClient}
+     * @param handshaker null for clients without handshakes
+     */
+    public PeerClients(
+            NodeParts parts, Supplier<RaftView> views, Consumer<PeerReply> onVerdict, @Nullable Handshaker handshaker) {
+        this.handshaker = handshaker;
         this.parts = parts;
         this.views = views;
         this.onVerdict = onVerdict;
@@ -78,8 +92,12 @@ public final class PeerClients {
     }
 
     private void locateIfUsable(NodeId node, String address) {
+        ifUsable(node, () -> locate(node, address));
+    }
+
+    private void ifUsable(NodeId node, Runnable locating) {
         try {
-            locate(node, address);
+            locating.run();
         } catch (IllegalArgumentException unusable) {
             LOG.warn("node={} has no usable address of {}: {}", parts.self(), node, unusable.getMessage());
         }
@@ -93,57 +111,110 @@ public final class PeerClients {
     public void locate(NodeId node, String address) {
         if (!address.isEmpty()) {
             parts.transport().locate(node, address);
+            client(node);
         }
-    }
-
-    /** A node has started, and tells its address. That is used if no other one works. */
-    void introduced(Sender from, String address) {
-        NodeId node = from.node();
-        if (address.isEmpty()) {
-            return;
-        }
-        if (told.containsKey(node) || (told.size() < Membership.MAX_MEMBERS && isNews(node, address))) {
-            told.put(node, new Told(from, address));
-        }
-        locateIfUsable(node, address);
-    }
-
-    /** Also if only the log has another one: the node may be back at the address that the settings have. */
-    private boolean isNews(NodeId node, String address) {
-        Member member = views.get().membership().members().get(node);
-        return !address.equals(address(node))
-                || (member != null
-                        && !member.address().isEmpty()
-                        && !member.address().equals(address));
     }
 
     /**
-     * The new address of a node that has moved, told it, and answers there only; else null.
+     * Connects to a node anew, at this address first, unless that is empty.
      *
-     * @param data the number of the data that it has to answer with; 0 for those that are known here
+     * @throws IllegalArgumentException if the transport does not understand it
      */
-    public @Nullable String movedTo(NodeId node, long data) {
-        Told latest = told.get(node);
-        if (latest == null || !latest.address().equals(address(node))) {
-            return null;
+    public void prefer(NodeId node, String address) {
+        if (!address.isEmpty()) {
+            parts.transport().prefer(node, address);
+            client(node);
         }
-        boolean isMeant = data == 0
-                ? views.get().recognises(latest.by())
-                : latest.by().incarnation().drawn() == data;
-        return isMeant ? latest.address() : null;
     }
 
-    private String address(NodeId node) {
-        try {
-            return client(node).address();
-        } catch (IllegalArgumentException unknown) {
-            return "";
+    /** Like {@link #prefer}, but an address that the transport does not understand is only logged. */
+    public void tryFirst(NodeId node, String address) {
+        ifUsable(node, () -> prefer(node, address));
+    }
+
+    /**
+     * A node tells its address. That is used if no other one works, or if somebody else answers in the member's name
+     * there. The address of a node with the data of another cluster is of no use.
+     */
+    public void introduced(Sender from, String address) {
+        RaftView view = views.get();
+        NodeId node = from.node();
+        Handshake handshake = view.binding().handshakes().of(from);
+        boolean isStranger =
+                handshake != null && handshake.hasData() && !view.isEmpty() && view.strangerRefusal(from) != null;
+        if (address.isEmpty() || isStranger || node.equals(parts.self())) {
+            return;
+        }
+        told.put(node, new Told(from, address));
+        locateIfUsable(node, address);
+        Sender answering = client(node).answeredBy();
+        boolean isMember = view.membership().dataOf(node) == from.incarnation().drawn();
+        if (isMember
+                && answering != null
+                && answering.incarnation().drawn() != from.incarnation().drawn()
+                && !address.equals(client(node).address())) {
+            tryFirst(node, address);
+        }
+    }
+
+    /** The address that a member has told, if the transport uses that one and the log has another; else null. */
+    public @Nullable String movedTo(NodeId node) {
+        Told latest = told.get(node);
+        RaftView view = views.get();
+        Member member = view.membership().members().get(node);
+        boolean hasMoved = latest != null
+                && member != null
+                && !latest.address().equals(member.address())
+                && latest.address().equals(client(node).address())
+                && latest.by().equals(client(node).answeredBy())
+                && view.recognises(latest.by());
+        return hasMoved ? latest.address() : null;
+    }
+
+    /** Where this node reaches the members and is reached itself, as far as the transport has addresses. */
+    public SortedMap<NodeId, String> addresses() {
+        SortedMap<NodeId, String> addresses = new TreeMap<>();
+        String own = parts.transport().advertisedAddress();
+        if (!own.isEmpty()) {
+            members().forEach(peer -> addresses.put(peer.id(), peer.address()));
+            addresses.put(parts.self(), own);
+            addresses.values().removeIf(address -> !Member.isAddress(address));
+        }
+        return addresses;
+    }
+
+    /** The other members, and the nodes that the transport was given an address for. */
+    public List<PeerClient> membersAndSeeds() {
+        SortedSet<NodeId> nodes =
+                new TreeSet<>(views.get().membership().members().keySet());
+        nodes.addAll(parts.transport().known());
+        return of(nodes);
+    }
+
+    /** Forgets nodes that have been neither members nor seeds for some calls; on the loop only. */
+    public void prune() {
+        RaftView view = views.get();
+        Set<NodeId> seeds = parts.transport().known();
+        for (NodeId node : clients.keySet()) {
+            boolean isNeeded = view.membership().hasMember(node)
+                    || view.membership().end().hasMember(node)
+                    || view.memberships().at(view.commitIndex()).hasMember(node)
+                    || node.equals(view.leader())
+                    || seeds.contains(node);
+            if (isNeeded) {
+                unused.remove(node);
+            } else if (unused.merge(node, 1, Integer::sum) > UNUSED_LIMIT) {
+                unused.remove(node);
+                clients.remove(node);
+                told.remove(node);
+                parts.transport().forget(node);
+            }
         }
     }
 
     /** The client for one node, member or not. */
     public PeerClient client(NodeId node) {
-        return clients.computeIfAbsent(node, id -> new PeerClient(parts, id, onVerdict));
+        return clients.computeIfAbsent(node, id -> new PeerClient(parts, id, onVerdict, handshaker));
     }
 
     /** The client for a node that is or was a member, or was asked for; else null. */

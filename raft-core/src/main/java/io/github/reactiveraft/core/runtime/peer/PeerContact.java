@@ -14,6 +14,7 @@ import io.github.reactiveraft.api.model.RaftResponse.VoteReply;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.api.spi.PeerReply;
+import io.github.reactiveraft.core.protocol.Binding;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,7 @@ public final class PeerContact {
     private volatile long entriesRefusedAt;
     private volatile @Nullable Throwable failure;
     private volatile @Nullable Sender sender;
+    private volatile boolean wasUnrecognised;
     private volatile @Nullable Refused refusal;
     private volatile @Nullable Refused entriesRefusal;
     private volatile @Nullable Status status;
@@ -71,7 +73,8 @@ public final class PeerContact {
         askedAt = now;
     }
 
-    void answered(RaftRequest request, PeerReply reply) {
+    void answered(RaftRequest request, PeerReply reply, boolean isUnrecognised) {
+        wasUnrecognised = isUnrecognised;
         long now = now();
         RaftResponse response = reply.response();
         answeredAt = now;
@@ -132,6 +135,11 @@ public final class PeerContact {
                         || now - statusAskedAt >= timing.electionTimeoutMax().toNanos());
     }
 
+    /** Whether the latest answer was not the member's when it came. After a restart, any earlier answer looks so. */
+    public boolean wasUnrecognised() {
+        return wasUnrecognised;
+    }
+
     /** What is known now. Leaves out what is too old to tell anything about the present. */
     public PeerFacts facts() {
         long now = now();
@@ -186,13 +194,14 @@ public final class PeerContact {
      * that is no harm.
      */
     private static boolean isTrouble(RaftRequest request, Refused refused) {
-        return switch (refused.reason()) {
-            case GONE -> false;
-            case MALFORMED ->
-                isVote(request)
-                        || (request instanceof AppendEntries append
-                                && append.entries().isEmpty());
-            default -> true;
-        };
+        return !Binding.asksForHandshake(refused)
+                && switch (refused.reason()) {
+                    case GONE -> false;
+                    case MALFORMED ->
+                        isVote(request)
+                                || (request instanceof AppendEntries append
+                                        && append.entries().isEmpty());
+                    default -> true;
+                };
     }
 }

@@ -23,7 +23,7 @@ public final class PeerRetry {
     }
 
     /** Asks until there is an answer, with an election timeout between an attempt without one and the next. */
-    static <T> Mono<T> askUntilAnswered(NodeParts parts, Mono<T> question) {
+    public static <T> Mono<T> askUntilAnswered(NodeParts parts, Mono<T> question) {
         Duration pause = parts.timing().electionTimeoutMax();
         return question.repeatWhenEmpty(empties -> empties.delayElements(pause, parts.loop()));
     }

@@ -48,6 +48,7 @@ final class QuorumCheck {
     Flux<Event> watch(RaftView view) {
         return Flux.defer(() -> {
             view.membership().voters().forEach(this::heard);
+            view.membership().outgoing().forEach(this::heard);
             excusedUntil = parts.time().nanos();
             return stalls.delay(parts.timing().electionTimeoutMin().dividedBy(2))
                     .repeat()

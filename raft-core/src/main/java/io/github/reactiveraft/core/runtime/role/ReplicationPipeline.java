@@ -13,12 +13,14 @@ import io.github.reactiveraft.api.model.RaftResponse.Appended;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.RaftResponse.SnapshotWanted;
 import io.github.reactiveraft.api.spi.PeerReply;
+import io.github.reactiveraft.core.protocol.Binding;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.AppendAnswered;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.log.CatchUpThrottle;
 import io.github.reactiveraft.core.runtime.loop.DrainLoop;
+import io.github.reactiveraft.core.runtime.peer.Objections;
 import io.github.reactiveraft.core.runtime.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.peer.RequestSize;
 import io.github.reactiveraft.core.runtime.role.ReplicationCursor.Cut;
@@ -60,10 +62,11 @@ final class ReplicationPipeline {
     private long toldCommit;
 
     private long awaitedCommit;
-    /** The end of the log at the latest heartbeat, and at the one before. */
+    /** Where the log ended at two moments; the earlier one is half the longest election timeout ago, or more. */
     private long latestLastIndex;
 
     private long previousLastIndex;
+    private long sampledAt;
     private boolean hasWarned;
     private boolean hasWarnedOfLoss;
     /** Whether the latest answer came from an older copy of the peer's data. */
@@ -81,6 +84,7 @@ final class ReplicationPipeline {
         this.lastSent = parts.time().nanos();
         this.latestLastIndex = leadership.view().log().lastIndex();
         this.previousLastIndex = latestLastIndex;
+        this.sampledAt = lastSent;
     }
 
     /** The answers of the peer. Fails only if this node cannot read its own log or snapshot. */
@@ -94,11 +98,14 @@ final class ReplicationPipeline {
         return Flux.merge(appends, heartbeats, wakes).doFinally(signal -> offer.end());
     }
 
-    /** Emits whenever a round of reads has begun; requests that are built from then on answer for it. */
+    /** Emits whenever a round of reads has begun, or this node was bound: only later requests answer for that. */
     private Flux<RaftView> readRounds() {
         return leadership
                 .changes()
-                .distinctUntilChanged(view -> view, (before, view) -> before.readRound() == view.readRound())
+                .distinctUntilChanged(
+                        view -> view,
+                        (before, view) -> before.readRound() == view.readRound()
+                                && before.binding().isBound() == view.binding().isBound())
                 .skip(1)
                 .onBackpressureLatest();
     }
@@ -280,7 +287,7 @@ final class ReplicationPipeline {
         return cursor.matchIndex();
     }
 
-    /** Whether the peer has what the log had an interval ago, so that it keeps up with new entries. */
+    /** Whether the peer has what the log had a moment ago, so that it keeps up with new entries, however far away. */
     boolean isCaughtUp() {
         return cursor.matchIndex() >= previousLastIndex;
     }
@@ -313,7 +320,10 @@ final class ReplicationPipeline {
             if (refusal.reason() == Refused.Reason.INCARNATION) {
                 leadership.otherData().accept(reply.from());
             }
-            warnOnce(reply.from() + " answers, which is not the incarnation that was met");
+            Refused objection = Objections.to(reply.from(), leadership.view());
+            if (objection != null && objection.reason() != Refused.Reason.SENDER) {
+                warnOnce("does not count: " + objection.message());
+            }
         }
     }
 
@@ -334,7 +344,7 @@ final class ReplicationPipeline {
         if (response instanceof Appended || response instanceof AppendRejected || response instanceof SnapshotWanted) {
             leadership.quorumCheck().heard(peer.id());
             sink.next(new AppendAnswered(leadership.epoch(), reply.from(), verifiedIndex, round, response));
-        } else {
+        } else if (!Binding.asksForHandshake(response)) {
             warnOnce("refuses: " + response);
         }
     }
@@ -343,8 +353,7 @@ final class ReplicationPipeline {
     private Flux<Long> heartbeatsDue() {
         return Mono.defer(() -> Mono.delay(untilHeartbeat(), parts.loop()))
                 .doOnNext(waited -> {
-                    previousLastIndex = latestLastIndex;
-                    latestLastIndex = leadership.view().log().lastIndex();
+                    sampleLog();
                     cursor.resume();
                     wake();
                 })
@@ -352,6 +361,15 @@ final class ReplicationPipeline {
                 .doOnNext(due -> lastSent = parts.time().nanos())
                 .repeat()
                 .onBackpressureDrop();
+    }
+
+    private void sampleLog() {
+        long now = parts.time().nanos();
+        if (now - sampledAt >= parts.timing().electionTimeoutMax().toNanos() / 2) {
+            sampledAt = now;
+            previousLastIndex = latestLastIndex;
+            latestLastIndex = leadership.view().log().lastIndex();
+        }
     }
 
     private Duration untilHeartbeat() {

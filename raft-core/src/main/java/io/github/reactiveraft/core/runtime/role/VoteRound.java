@@ -11,6 +11,7 @@ import io.github.reactiveraft.api.model.RaftResponse.VoteReply;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftPeer;
 import io.github.reactiveraft.core.protocol.Ballot;
+import io.github.reactiveraft.core.protocol.Binding;
 import io.github.reactiveraft.core.protocol.Event.BallotClosed;
 import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.protocol.RaftView;
@@ -81,7 +82,9 @@ final class VoteRound {
             return new Ballot(reply.from(), vote.term(), vote.isGranted());
         }
         NodeId voter = reply.from().node();
-        if (!reply.response().equals(refusals.put(voter, reply.response()))) {
+        refusals.keySet().retainAll(voters.get().stream().map(RaftPeer::id).toList());
+        if (!Binding.asksForHandshake(reply.response())
+                && !reply.response().equals(refusals.put(voter, reply.response()))) {
             LOG.warn("No vote from peer={} but {}", voter, reply.response());
         }
         return new Ballot(reply.from(), 0, false);
@@ -91,7 +94,8 @@ final class VoteRound {
 
         /** A granted vote that the core will not count must not end the round: another one may be on its way. */
         Count with(Ballot ballot, RaftView view) {
-            boolean isYes = ballot.isGranted() && view.recognises(ballot.from());
+            boolean isYes = ballot.isGranted()
+                    && (view.recognises(ballot.from()) || view.log().lastIndex() == 0);
             List<Ballot> more = new ArrayList<>(ballots);
             more.add(ballot);
             return new Count(tally.with(ballot.from().node(), isYes), more, isOutdated || ballot.term() > view.term());

@@ -25,19 +25,12 @@ import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.RaftResponse.SnapshotWanted;
 import io.github.reactiveraft.api.model.RaftResponse.Status;
 import io.github.reactiveraft.api.model.RaftResponse.VoteReply;
-import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.core.protocol.Effect.Fetch;
-import io.github.reactiveraft.core.runtime.Bench;
 import io.github.reactiveraft.core.runtime.LabLoop;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.Words;
-import io.github.reactiveraft.core.runtime.log.EstablishedLogCheck;
-import io.github.reactiveraft.core.runtime.log.LogCache;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
-import io.github.reactiveraft.core.runtime.peer.FoundingCheck;
-import io.github.reactiveraft.core.runtime.peer.PeerClients;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -55,26 +48,13 @@ class InboundRpcsTest {
     private final List<RaftRequest> others = new ArrayList<>();
     private final List<RaftResponse> answers = new ArrayList<>();
     private final InboundRpcs rpcs =
-            new InboundRpcs(lab.loop, publisher, foundingCheck(), (preVote, isGranted) -> {}, (from, request) -> {
+            new InboundRpcs(lab.loop, publisher, (preVote, isGranted) -> {}, (from, request) -> {
                 others.add(request);
                 return Mono.just(new Digest(8, true, 77));
             });
 
     InboundRpcsTest() {
         lab.connect(rpcs);
-    }
-
-    private FoundingCheck foundingCheck() {
-        NodeParts parts = new Bench().parts();
-        LogCache log = new LogCache(parts, 1024);
-        Recovered nothing = parts.storage().open(Words.identity());
-        return new FoundingCheck(
-                parts,
-                lab.loop,
-                nothing.membership(),
-                new EstablishedLogCheck(log, nothing),
-                publisher,
-                new PeerClients(parts, lab.loop::view, verdict -> {}));
     }
 
     @Test

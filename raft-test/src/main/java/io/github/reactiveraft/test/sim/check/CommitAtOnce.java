@@ -44,7 +44,9 @@ public final class CommitAtOnce {
      *     start
      */
     public void onStep(NodeId node, Event event, RaftView view, DiskImage disk) {
-        if (view.role() != Role.LEADER) {
+        // The entry with the cluster id is committed only by what members say after they were bound to it.
+        if (view.role() != Role.LEADER
+                || (view.binding().hasId() && !view.binding().isBound())) {
             leaderships.remove(node);
             return;
         }
@@ -79,6 +81,7 @@ public final class CommitAtOnce {
                         .incarnation()
                         .equals(leadership.met.get(answer.from().node()))
                 && view.recognises(answer.from())
+                && view.strangerRefusal(answer.from()) == null
                 && answer.response() instanceof Appended appended
                 && appended.term() == view.term()) {
             long match = Math.min(

@@ -1,4 +1,4 @@
-package io.github.reactiveraft.core.runtime.peer;
+package io.github.reactiveraft.core.runtime.identity;
 
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.spi.PeerReply;

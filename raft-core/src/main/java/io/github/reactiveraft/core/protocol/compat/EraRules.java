@@ -1,4 +1,4 @@
-package io.github.reactiveraft.core.protocol;
+package io.github.reactiveraft.core.protocol.compat;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.EntryId;
@@ -14,19 +14,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class EraRules {
 
-    private final NodeState state;
-
-    EraRules(NodeState state) {
-        this.state = state;
-    }
+    private EraRules() {}
 
     /**
      * Why a request from another era is refused, or null if it is not.
      *
      * @param hasEntries whether the sender has any entries
      */
-    @Nullable
-    Refused refusal(NodeId from, long term, boolean hasEntries) {
+    static @Nullable Refused refusal(OwnState state, NodeId from, long term, boolean hasEntries) {
         Era own = Era.of(state.term());
         Era other = Era.of(term);
         boolean isNewcomer = term > state.term()

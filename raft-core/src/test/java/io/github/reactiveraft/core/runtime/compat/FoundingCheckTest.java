@@ -1,4 +1,4 @@
-package io.github.reactiveraft.core.runtime.peer;
+package io.github.reactiveraft.core.runtime.compat;
 
 import static io.github.reactiveraft.core.runtime.Words.N1;
 import static io.github.reactiveraft.core.runtime.Words.N2;

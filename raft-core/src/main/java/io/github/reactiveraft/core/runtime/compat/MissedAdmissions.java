@@ -1,16 +1,17 @@
-package io.github.reactiveraft.core.runtime.peer;
+package io.github.reactiveraft.core.runtime.compat;
 
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.MembershipCodec;
-import io.github.reactiveraft.api.model.RaftRequest.Forward;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.peer.MessageType;
+import io.github.reactiveraft.core.runtime.peer.PeerClients;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
@@ -24,9 +25,6 @@ import reactor.core.publisher.Flux;
  * tell, but that member may be the leader, or the only one that can be elected. So the others are asked.
  */
 public final class MissedAdmissions {
-
-    /** Any member answers it, whether it leads or not. */
-    public static final Forward QUESTION = new Forward(Forward.Kind.MEMBERS, Bytes.of(new byte[] {1}));
 
     private static final Logger LOG = LoggerFactory.getLogger(MissedAdmissions.class);
 
@@ -66,7 +64,10 @@ public final class MissedAdmissions {
                 : Flux.fromIterable(peers.members())
                         .filter(peer -> !peer.id().equals(sender.node()))
                         .flatMap(
-                                peer -> peer.ask(QUESTION, parts.timing().electionTimeoutMax()), Membership.MAX_MEMBERS)
+                                peer -> peer.ask(
+                                        MessageType.COMMITTED_MEMBERS.message(),
+                                        parts.timing().electionTimeoutMax()),
+                                Membership.MAX_MEMBERS)
                         .mapNotNull(this::told);
     }
 

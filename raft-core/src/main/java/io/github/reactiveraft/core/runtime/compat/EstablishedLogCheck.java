@@ -1,8 +1,9 @@
-package io.github.reactiveraft.core.runtime.log;
+package io.github.reactiveraft.core.runtime.compat;
 
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.log.LogCache;
 import java.time.Duration;
 import reactor.core.publisher.Mono;
 

@@ -1,4 +1,4 @@
-package io.github.reactiveraft.core.runtime.peer;
+package io.github.reactiveraft.core.runtime.compat;
 
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.Founding;
 import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.api.model.RaftRequest.GetStatus;
 import io.github.reactiveraft.api.model.RaftRequest.Introduce;
 import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.RaftResponse.Founded;
@@ -18,9 +19,11 @@ import io.github.reactiveraft.core.protocol.Event.QuorumLost;
 import io.github.reactiveraft.core.protocol.Event.RelativeMet;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.NodeParts;
-import io.github.reactiveraft.core.runtime.log.EstablishedLogCheck;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
+import io.github.reactiveraft.core.runtime.peer.PeerClient;
+import io.github.reactiveraft.core.runtime.peer.PeerClients;
+import io.github.reactiveraft.core.runtime.peer.PeerRetry;
 import java.time.Duration;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -45,6 +48,8 @@ public final class FoundingCheck {
     /** As many members as a cluster can have. The limit is against made-up names. */
     private static final int MAX_OTHERS = 31;
 
+    private static final int ATTEMPTS = 3;
+
     private static final Logger LOG = LoggerFactory.getLogger(FoundingCheck.class);
 
     private final NodeParts parts;
@@ -60,6 +65,8 @@ public final class FoundingCheck {
     private final NavigableMap<NodeId, Optional<Founding>> others = new TreeMap<>();
 
     private volatile @Nullable RaftException problem;
+    private boolean hasIntroduced;
+    private boolean isTransportTooOld;
 
     /** @param founders the members that this node was founded with */
     public FoundingCheck(
@@ -84,13 +91,39 @@ public final class FoundingCheck {
                         () -> peer.ask(new Introduce(own(), parts.transport().advertisedAddress()), patience))
                 .filter(FoundingCheck::isAnswer)
                 .doOnNext(reply -> {
+                    hasIntroduced = true;
                     if (reply.response() instanceof Founded founded) {
                         learn(peer.id(), Optional.of(founded.own()));
                     } else {
                         contacted(peer.id());
                     }
                 });
-        return PeerRetry.askUntilAnswered(parts, answer);
+        if (parts.transport().carriesMessages()) {
+            return PeerRetry.askUntilAnswered(parts, answer);
+        }
+        // A transport of release 0.1 does not know the request. That shows if it fails while others get through.
+        Mono<PeerReply> attempt = PeerRetry.askUntilAnswered(parts, peer.ask(new GetStatus(), patience))
+                .then(answer);
+        return Mono.defer(() -> isTransportTooOld
+                ? Mono.empty()
+                : attempt.repeat(ATTEMPTS - 1).next().switchIfEmpty(Mono.fromRunnable(this::giveUp)));
+    }
+
+    private void giveUp() {
+        if (!isTransportTooOld && !hasIntroduced) {
+            isTransportTooOld = true;
+            LOG.warn(
+                    "node={} has a transport that does not carry the requests of release 0.2, so its members cannot be changed",
+                    parts.self());
+        }
+    }
+
+    /** Whether a peer and the way to it know the requests of release 0.2. Fails if no answer comes. */
+    Mono<Boolean> probe(PeerClient peer) {
+        return Mono.defer(() -> peer.call(
+                        new Introduce(own(), parts.transport().advertisedAddress()),
+                        parts.timing().electionTimeoutMax()))
+                .map(reply -> reply.response() instanceof Founded);
     }
 
     /** A member of the first release does not know the request, and refuses it as malformed. */

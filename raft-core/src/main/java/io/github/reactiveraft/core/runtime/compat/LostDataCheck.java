@@ -1,4 +1,4 @@
-package io.github.reactiveraft.core.runtime.peer;
+package io.github.reactiveraft.core.runtime.compat;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;

@@ -1,4 +1,4 @@
-package io.github.reactiveraft.core.runtime.peer;
+package io.github.reactiveraft.core.runtime.compat;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
@@ -53,7 +53,12 @@ public final class RemovalCheck {
         RaftView view = loop.view();
         Membership membership = view.membership();
         if (!membership.hasMember(self)) {
-            return membership.equals(Membership.NONE) ? null : removed(", whose members are " + membership);
+            // A node that is being added comes across the memberships from before that.
+            boolean wasMember = view.memberships().hasNamed(self, view.binding().directory(), Long.MAX_VALUE)
+                    || view.memberships().at(0).hasMember(self);
+            return wasMember || (removedAt > 0 && view.leader() == null)
+                    ? removed(", whose members are " + membership)
+                    : null;
         }
         return isRemovedUnknowingly(view) ? removed(" while it was down") : null;
     }

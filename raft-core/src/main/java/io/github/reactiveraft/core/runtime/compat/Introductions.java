@@ -1,4 +1,4 @@
-package io.github.reactiveraft.core.runtime.peer;
+package io.github.reactiveraft.core.runtime.compat;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.Membership;
@@ -8,6 +8,8 @@ import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.PeerMet;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.peer.PeerClient;
+import io.github.reactiveraft.core.runtime.peer.PeerRetry;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -19,7 +21,7 @@ import reactor.core.publisher.Mono;
  * only when they stand for election. Only members that knew a node before can tell that it has lost its disk, or has
  * come back with an older copy. If this node has, it learns so before it does any harm.
  */
-public final class PeerHandshake {
+public final class Introductions {
 
     /** Between two introductions, while there is no leader. */
     private static final int LEADERLESS_TIMEOUTS = 10;
@@ -30,7 +32,7 @@ public final class PeerHandshake {
     private final Supplier<RaftView> views;
 
     /** @param peers the other members, and other nodes that can be asked, which may have been founded differently */
-    public PeerHandshake(
+    public Introductions(
             NodeParts parts,
             Flux<PeerClient> peers,
             Function<PeerClient, Flux<Event>> introduction,

@@ -1,0 +1,16 @@
+package io.github.reactiveraft.core.protocol;
+
+/**
+ * What a node's settings, storage and transport allow.
+ *
+ * @param supportedLevel the highest feature level that the release and the storage support; a cluster id needs 1
+ * @param allowedLevel the highest feature level that the node lets its cluster switch to
+ * @param isBootstrapStrict whether all initial members must answer and be empty
+ * @param startsHandshakes false for a transport of an earlier release: until the node is bound, it only answers them
+ */
+public record IdentityOptions(
+        int supportedLevel, int allowedLevel, boolean isBootstrapStrict, boolean startsHandshakes) {
+
+    /** A node that works like one of release 0.2. */
+    public static final IdentityOptions WITHOUT_ID = new IdentityOptions(0, 0, false, false);
+}

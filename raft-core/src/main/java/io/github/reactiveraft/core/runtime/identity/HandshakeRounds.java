@@ -1,0 +1,93 @@
+package io.github.reactiveraft.core.runtime.identity;
+
+import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
+
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.spi.PeerReply;
+import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.loop.RaftLoop;
+import io.github.reactiveraft.core.runtime.peer.PeerClient;
+import io.github.reactiveraft.core.runtime.peer.PeerClients;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+/**
+ * Exchanges handshakes unasked: with every member that lacks news, and with all members and seeds while there is no
+ * leader. So an empty node hears of a cluster before it would bootstrap one, and a node that was away learns of its
+ * removal. On the loop only.
+ */
+final class HandshakeRounds {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HandshakeRounds.class);
+
+    private final NodeParts parts;
+    private final RaftLoop loop;
+    private final PeerClients peers;
+    private final SortedSet<NodeId> underWay = new TreeSet<>();
+    private final Sinks.Many<PeerClient> wanted = Sinks.many().multicast().directBestEffort();
+
+    private boolean hasAskedAll;
+
+    HandshakeRounds(NodeParts parts, RaftLoop loop, PeerClients peers) {
+        this.parts = parts;
+        this.loop = loop;
+        this.peers = peers;
+    }
+
+    /** Runs as long as the node. */
+    Mono<Void> run() {
+        Flux<PeerClient> ticks = Flux.interval(parts.timing().electionTimeoutMax(), parts.loop())
+                .onBackpressureDrop()
+                .doOnNext(tick -> peers.prune())
+                .concatMapIterable(tick -> loop.view().leader() == null ? everybody() : due());
+        Flux<PeerClient> changes = loop.milestones()
+                .distinctUntilChanged(view ->
+                        List.of(view.memberships().index(), view.binding().stage()))
+                .skip(1)
+                .concatMapIterable(view -> due());
+        Mono<Void> first = Flux.defer(() -> Flux.fromIterable(everybody()))
+                .flatMap(this::exchange, Integer.MAX_VALUE)
+                .then(Mono.fromRunnable(() -> hasAskedAll = true));
+        return Flux.merge(ticks, changes, wanted.asFlux())
+                .flatMap(this::exchange, Integer.MAX_VALUE)
+                .then()
+                .and(first);
+    }
+
+    private List<PeerClient> everybody() {
+        return loop.view().binding().needsHandshakes() ? peers.membersAndSeeds() : List.of();
+    }
+
+    private List<PeerClient> due() {
+        return peers.members().stream().filter(PeerClient::isHandshakeDue).toList();
+    }
+
+    /** A node has sent a request without a handshake. It may run a release that never sends one. */
+    void missing(NodeId node) {
+        PeerClient peer = peers.known(node);
+        if (peer != null) {
+            wanted.emitNext(peer, FAIL_FAST);
+        }
+    }
+
+    /** Whether every member and seed has answered since the start, or has had its time to. */
+    boolean hasAskedAll() {
+        return hasAskedAll;
+    }
+
+    private Mono<PeerReply> exchange(PeerClient peer) {
+        if (!underWay.add(peer.id())) {
+            return Mono.empty();
+        }
+        return peer.handshake(parts.timing().electionTimeoutMax())
+                .doOnError(failure -> LOG.debug("No handshake from {}: {}", peer.id(), failure.toString()))
+                .onErrorComplete()
+                .doOnTerminate(() -> underWay.remove(peer.id()));
+    }
+}

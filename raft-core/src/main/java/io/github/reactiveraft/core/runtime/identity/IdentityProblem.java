@@ -1,0 +1,141 @@
+package io.github.reactiveraft.core.runtime.identity;
+
+import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.Diagnosis.Cause;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.core.protocol.BootstrapRules;
+import io.github.reactiveraft.core.protocol.Handshake.Listing;
+import io.github.reactiveraft.core.protocol.Handshakes.Received;
+import io.github.reactiveraft.core.protocol.RaftView;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What keeps this node from serving, as its own log and the handshakes of others show it. A node with data believes
+ * only the committed membership of its own cluster; whatever strangers say concerns a node that has nothing to lose.
+ *
+ * @param isLasting whether the node's status reports it, because it may need an operator
+ */
+record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
+
+    /** Null if there is none. */
+    static @Nullable IdentityProblem of(RaftView view, boolean readmitsEmptyMembers) {
+        ClusterIdentity cluster = view.binding().bound();
+        if (cluster != null) {
+            return ofBound(view, cluster);
+        }
+        return view.isEmpty() ? ofEmpty(view, readmitsEmptyMembers) : null;
+    }
+
+    private static @Nullable IdentityProblem ofBound(RaftView view, ClusterIdentity cluster) {
+        NodeId self = view.self();
+        long directory = view.binding().directory();
+        Listing own = view.listing(self);
+        Listing latest = own;
+        for (Received received : view.binding().handshakes().latest()) {
+            Listing told = received.handshake().receiver();
+            boolean isLater = told.asOf() > latest.asOf() || (told.asOf() == latest.asOf() && told.isCommitted());
+            latest = received.handshake().isBoundTo(cluster) && isLater ? told : latest;
+        }
+        if (latest.directory() == directory) {
+            return own.directory() == directory
+                    ? null
+                    : problem(
+                            view,
+                            Cause.CHANGING_MEMBERS,
+                            false,
+                            " is being added to cluster " + cluster + ": wait until it has the log");
+        }
+        if (!latest.isCommitted() || !view.memberships().hasNamed(self, directory, latest.asOf())) {
+            return null;
+        }
+        if (!latest.isMember()) {
+            String when = own.isMember() ? " while it was away" : ", whose members are " + view.membership();
+            return problem(
+                    view, Cause.REMOVED, true, " was removed from the cluster" + when + ": stop it, or add it again");
+        }
+        return problem(
+                view,
+                Cause.DATA_OUTDATED,
+                true,
+                " was re-added with another directory since it ran with this one:"
+                        + " start it with the directory that it had last, or remove it from the members and add it again");
+    }
+
+    private static @Nullable IdentityProblem ofEmpty(RaftView view, boolean readmitsEmptyMembers) {
+        List<Received> all = view.binding().handshakes().latest();
+        Optional<Received> bound = all.stream()
+                .filter(received -> received.handshake().isBound())
+                .max(Comparator.comparing((Received received) ->
+                                received.handshake().receiver().isMember())
+                        .thenComparing(
+                                received -> received.handshake().receiver().asOf()));
+        if (bound.isPresent()) {
+            return outside(view, bound.get(), readmitsEmptyMembers);
+        }
+        SortedSet<NodeId> initial = view.membership().voters();
+        String others = all.stream()
+                .filter(received -> BootstrapRules.differs(received.handshake(), initial))
+                .map(received -> "; " + received.from().node() + " with "
+                        + received.handshake().initialMembers())
+                .collect(Collectors.joining());
+        if (!others.isEmpty() && view.log().lastIndex() == 0) {
+            return problem(
+                    view,
+                    Cause.DIFFERENT_MEMBERS,
+                    true,
+                    " cannot bootstrap a cluster with nodes that were given other initial members (" + view.self()
+                            + " with " + initial + others + "): correct the lists, and start those nodes again");
+        }
+        BootstrapRules.Obstacle obstacle = BootstrapRules.obstacle(view);
+        return obstacle == null || obstacle.kind() != BootstrapRules.Kind.NO_ANSWER
+                ? null
+                : new IdentityProblem(
+                        new Diagnosis(
+                                Cause.NOT_STARTED,
+                                obstacle.nodes(),
+                                view.self()
+                                        + " is empty, and bootstraps a cluster only when all initial members answer: start "
+                                        + obstacle.nodes() + ", or correct the addresses"),
+                        false);
+    }
+
+    private static IdentityProblem outside(RaftView view, Received member, boolean readmitsEmptyMembers) {
+        Listing listing = member.handshake().receiver();
+        String cluster = "cluster " + member.handshake().cluster() + ", to which "
+                + member.from().node() + " belongs";
+        if (!listing.isMember()) {
+            return problem(
+                    view,
+                    Cause.NOT_ADDED,
+                    false,
+                    " waits to be added to " + cluster + ": name it among the members there");
+        }
+        if (listing.directory() == 0 || listing.directory() == view.binding().directory()) {
+            return problem(
+                    view,
+                    Cause.NOT_ADDED,
+                    false,
+                    " waits to be admitted by the leader of " + cluster + ": keep the other members running");
+        }
+        String remedy = readmitsEmptyMembers
+                ? "the leader re-adds it as soon as a majority of the others runs"
+                : "remove it from the members and add it again";
+        return problem(
+                view,
+                Cause.DATA_LOST,
+                true,
+                " does not count, because it has lost its data: it is empty, but " + cluster
+                        + ", knows it with another directory. Start it with that directory; if that is lost, " + remedy
+                        + ". If a majority has lost its data, recover the cluster by force from a member that has its own, or restore a backup");
+    }
+
+    private static IdentityProblem problem(RaftView view, Cause cause, boolean isLasting, String predicate) {
+        return new IdentityProblem(new Diagnosis(cause, List.of(view.self()), view.self() + predicate), isLasting);
+    }
+}

@@ -1,0 +1,126 @@
+package io.github.reactiveraft.core.runtime.peer;
+
+import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.api.model.PeerMessage;
+import io.github.reactiveraft.api.model.RaftResponse;
+import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
+import io.github.reactiveraft.api.model.RaftResponse.Refused;
+import io.github.reactiveraft.api.model.Sender;
+import io.github.reactiveraft.api.spi.PeerReply;
+import io.github.reactiveraft.core.protocol.Binding;
+import io.github.reactiveraft.core.protocol.Event;
+import io.github.reactiveraft.core.protocol.Handshake;
+import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.log.EntryTimestamps;
+import io.github.reactiveraft.core.runtime.loop.RaftLoop;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+import reactor.util.function.Tuples;
+
+/** Exchanges handshakes with other nodes, and hands them to the core. From any thread; answers on the loop. */
+public final class Handshaker {
+
+    private final NodeParts parts;
+    private final Supplier<RaftLoop> loops;
+    private final EntryTimestamps logTime;
+    private final BiConsumer<Sender, String> addresses;
+
+    /**
+     * @param loops supplies the loop, which is built later
+     * @param addresses is told where a node says that it is, once the core has its handshake
+     */
+    public Handshaker(
+            NodeParts parts, Supplier<RaftLoop> loops, EntryTimestamps logTime, BiConsumer<Sender, String> addresses) {
+        this.parts = parts;
+        this.loops = loops;
+        this.logTime = logTime;
+        this.addresses = addresses;
+    }
+
+    /** What a peer must have been told before it gets any other request. */
+    record News(@Nullable ClusterIdentity cluster, boolean isBound, boolean isMember, long directory) {}
+
+    News newsFor(NodeId peer) {
+        RaftView view = view();
+        Binding binding = view.binding();
+        Membership members = view.membership();
+        return new News(binding.cluster(), binding.isBound(), members.hasMember(peer), members.dataOf(peer));
+    }
+
+    RaftView view() {
+        return loops.get().view();
+    }
+
+    /** Tells a peer about this node, and emits its answer once the core has that. */
+    Mono<PeerReply> exchange(PeerClient peer) {
+        return loops.get()
+                .call(() -> Tuples.of(newsFor(peer.id()), MessageType.HANDSHAKE.message(own(peer.id()))))
+                .flatMap(told -> peer.sendUnchecked(told.getT2())
+                        .flatMap(reply -> loops.get().call(() -> answered(peer.id(), reply)))
+                        .doOnNext(reply -> peer.told(told.getT1())));
+    }
+
+    private Bytes own(NodeId peer) {
+        return new HandshakeMessage(view().handshakeFor(peer), parts.transport().advertisedAddress(), logTime.reading())
+                .encode();
+    }
+
+    private PeerReply answered(NodeId peer, PeerReply reply) {
+        Sender from = reply.from();
+        RaftResponse response = reply.response();
+        if (!from.node().equals(peer)) {
+            return reply;
+        }
+        if (response instanceof Forwarded answer && answer.outcome() == Forwarded.Outcome.DONE) {
+            HandshakeMessage message = decode(answer.payload());
+            loops.get().step(new Event.HandshakeReceived(from, message.handshake()));
+            // Only an answer is known to be recent: a request may have been on its way for any time.
+            if (view().strangerRefusal(from) == null && view().handshakeRefusal(from, message.handshake()) == null) {
+                logTime.heard(message.logTime());
+            }
+        } else if (PeerClient.isUnknown(response)) {
+            loops.get().step(new Event.HandshakeReceived(from, Handshake.UNSUPPORTED));
+        }
+        return reply;
+    }
+
+    private static HandshakeMessage decode(Bytes payload) {
+        try {
+            return HandshakeMessage.decode(payload);
+        } catch (IllegalArgumentException malformed) {
+            throw new RaftException.Rejected("The handshake is malformed: " + malformed.getMessage(), malformed);
+        }
+    }
+
+    /** Answers the handshake of another node. If that binds this one, the answer waits for the storage. */
+    public Mono<RaftResponse> answer(Sender from, PeerMessage request) {
+        RaftLoop loop = loops.get();
+        Mono<RaftView> settled = loop.milestones()
+                .filter(view -> view.binding().isBound() || view.binding().stage() == Binding.Stage.UNBOUND)
+                .next()
+                .timeout(parts.timing().electionTimeoutMin(), Mono.empty(), parts.loop());
+        return loop.<RaftResponse>call(() -> received(from, decode(request.payload())))
+                .switchIfEmpty(settled.then(
+                        loop.call(() -> new Forwarded(Forwarded.Outcome.DONE, own(from.node()), "", null))))
+                .onErrorResume(
+                        RaftException.class,
+                        failure -> Mono.just(
+                                new Refused(Refused.Reason.NOT_RUNNING, String.valueOf(failure.getMessage()))));
+    }
+
+    private @Nullable Refused received(Sender from, HandshakeMessage message) {
+        Refused oldCopy = view().handshakeRefusal(from, message.handshake());
+        if (oldCopy == null) {
+            loops.get().step(new Event.HandshakeReceived(from, message.handshake()));
+            addresses.accept(from, message.address());
+        }
+        return oldCopy;
+    }
+}
