@@ -90,13 +90,14 @@ public final class ViewBuilder {
                 epoch,
                 term,
                 leader,
-                membership,
+                MembershipHistory.of(0, membership),
                 log,
                 durableIndex,
                 commitIndex,
                 incarnations,
                 readRound,
                 isHandover,
-                lastKnown);
+                lastKnown,
+                Binding.unbound(1, IdentityOptions.WITHOUT_ID));
     }
 }

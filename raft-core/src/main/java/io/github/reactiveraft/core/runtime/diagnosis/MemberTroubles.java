@@ -10,6 +10,8 @@ import io.github.reactiveraft.core.runtime.peer.PeerFacts;
 import java.net.ProtocolException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Set;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,10 @@ final class MemberTroubles {
 
     private static final String CORRECT_ADDRESS = "correct the address of %s";
     private static final String SEE_TO_DISK = "free some space on the machine of %s, or check the device";
+
+    /** Whoever refuses for one of these reasons is not meant, so its data is of no interest. */
+    private static final Set<Reason> MISDIRECTED =
+            EnumSet.of(Reason.CLUSTER, Reason.GROUP, Reason.TARGET, Reason.VERSION);
 
     private final MemberFacts member;
     private final PeerFacts contact;
@@ -44,7 +50,7 @@ final class MemberTroubles {
         }
         Refused refusal = contact.refusal();
         Refused objection = member.objection();
-        if (objection != null && (refusal == null || refusal.reason() != Reason.OVERLOADED)) {
+        if (objection != null && (refusal == null || !MISDIRECTED.contains(refusal.reason()))) {
             return objected(objection);
         }
         if (refusal != null) {

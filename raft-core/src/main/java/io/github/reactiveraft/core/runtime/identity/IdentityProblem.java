@@ -130,9 +130,10 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
                 view,
                 Cause.DATA_LOST,
                 true,
-                " does not count, because it has lost its data: it is empty, but " + cluster
-                        + ", knows it with another directory. Start it with that directory; if that is lost, " + remedy
-                        + ". If a majority has lost its data, recover the cluster by force from a member that has its own, or restore a backup");
+                " does not count, because it lost its data or has the wrong directory (it is empty, but " + cluster
+                        + ", knows it with another one): start it with the directory that it had before; if that is lost, "
+                        + remedy
+                        + "; if a majority has lost its data, recover the cluster by force from a member that has its own, or restore a backup");
     }
 
     private static IdentityProblem problem(RaftView view, Cause cause, boolean isLasting, String predicate) {

@@ -69,7 +69,9 @@ public final class ClusterSurvey {
                     Optional.of(toStatus(peer, status)),
                     Optional.ofNullable(refusal).map(Refused::message));
         }
-        Refused objection = reply.from().node().equals(peer.id()) ? Objections.to(reply.from(), views.get()) : null;
+        boolean hasHandshake = views.get().binding().handshakes().of(reply.from()) != null;
+        Refused objection =
+                hasHandshake && reply.from().node().equals(peer.id()) ? Objections.to(reply.from(), views.get()) : null;
         RaftResponse why = objection == null ? reply.response() : objection;
         return without(peer, why instanceof Refused refused ? refused.message() : "No status");
     }
