@@ -79,6 +79,7 @@
                 <configuration>
                     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
                     <groups>${test.groups}</groups>
+                    <excludedGroups>${test.excluded.groups}</excludedGroups>
                     <forkCount>2</forkCount>
                     <systemPropertyVariables>
                         <maven.home>${maven.home}</maven.home>

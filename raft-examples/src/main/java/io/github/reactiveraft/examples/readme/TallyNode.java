@@ -23,6 +23,7 @@ public final class TallyNode {
                         .peer("n2", "10.0.0.2:7001")
                         .peer("n3", "10.0.0.3:7001"))
                 .directory(Path.of("/var/lib/tally"))
+                .strictBootstrap()
                 .start();
         // end
         return starting;
