@@ -62,13 +62,11 @@ spec:
         - name: counter
           image: counter:0.1.0
           env:
-            # Set it to "true" once the cluster runs, so that pods with empty disks never found another one.
-            - {name: FOUNDED, value: "false"}
             - name: POD
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
-          # The first three pods found the cluster; later ones wait to be added. A pod that has moved has another IP
-          # address, so Java keeps names for a second only.
+          # The first three pods bootstrap the cluster, if all of them are empty; later ones wait to be added. A pod
+          # that has moved has another IP address, so Java keeps names for a second only.
           command:
             - sh
             - -c
@@ -77,10 +75,9 @@ spec:
               peers=$peers,counter-1=counter-1.counter-members:7001
               peers=$peers,counter-2=counter-2.counter-members:7001
               [ "${POD##*-}" -lt 3 ] || { join=--join; peers=$peers,$POD=$POD.counter-members:7001; }
-              [ "$FOUNDED" != true ] || join=--join
               exec java -Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1 -jar /opt/counter/counter.jar node \
-                --id "$POD" --listen 0.0.0.0:7001 --http 0.0.0.0:8080 --peers "$peers" $join --refill-empty-disks \
-                --data /var/lib/counter/data --tls "/etc/counter/$POD" --admin admin
+                --id "$POD" --listen 0.0.0.0:7001 --http 0.0.0.0:8080 --peers "$peers" $join --strict-bootstrap \
+                --refill-empty-disks --data /var/lib/counter/data --tls "/etc/counter/$POD" --admin admin
           ports:
             - {name: raft, containerPort: 7001}
             - {name: http, containerPort: 8080}

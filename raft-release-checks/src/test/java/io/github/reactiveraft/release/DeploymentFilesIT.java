@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.github.reactiveraft.benchmarks.process.ChildProcess;
 import io.github.reactiveraft.examples.counter.cli.CounterApp;
 import io.kubernetes.client.openapi.JSON;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
@@ -85,9 +84,8 @@ class DeploymentFilesIT {
                 .replace("exec java", "printf '%s\\n'");
 
         assertThat(options("POD=counter-2; " + script))
-                .contains("--refill-empty-disks", "--tls")
+                .contains("--strict-bootstrap", "--refill-empty-disks", "--tls")
                 .doesNotContain("--join");
-        assertThat(options("POD=counter-0 FOUNDED=true; " + script)).contains("--join");
         assertThat(options("POD=counter-3; " + script)).contains("--join");
         assertThatThrownBy(() -> validated(manifests.replace("failureThreshold", "failures")))
                 .hasMessageContaining("`failures`");
@@ -99,7 +97,7 @@ class DeploymentFilesIT {
         String unit = read("systemd/counter.service").replace("\\\n", " ");
         String start = unit.replaceAll("(?s).*ExecStart=([^\n]*).*", "$1");
         assertThat(options("NODE=n1 LISTEN=127.0.0.1:7001 PEERS=n1=127.0.0.1:7001; printf '%s\\n' " + start))
-                .contains("--refill-empty-disks", "--tls");
+                .contains("--strict-bootstrap", "--refill-empty-disks", "--tls");
 
         assumeTrue(Files.exists(Path.of("/usr/bin/systemd-analyze")) || "true".equals(System.getenv("CI")));
         run(

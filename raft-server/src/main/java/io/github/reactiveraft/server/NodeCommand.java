@@ -64,7 +64,7 @@ final class NodeCommand extends RunCommand<NodeCommand.Service> {
         if (backups != null) {
             backups.prepare();
         }
-        return Nodes.start(List.of(member), RecipeMachine::new)
+        return Nodes.start(List.of(member), RecipeMachine::new, options::configure)
                 // Loading Micrometer and the HTTP server would hold up the node's thread.
                 .publishOn(Schedulers.boundedElastic())
                 .flatMap(nodes -> Mono.defer(() -> serve(nodes.first(), Tags.of("raft_cluster", member.cluster())))

@@ -2,10 +2,10 @@ package io.github.reactiveraft.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.reactiveraft.benchmarks.process.FreePorts;
 import io.github.reactiveraft.cli.node.RunCommand;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.BackupProgress;
+import io.github.reactiveraft.examples.members.FreePorts;
 import io.github.reactiveraft.examples.members.Running;
 import io.github.reactiveraft.recipes.Recipes;
 import java.io.IOException;
@@ -147,6 +147,7 @@ class ServerAppTest {
         "--backups=DIR --backup-keep=0, takes 1 or more",
         "--backups=DIR --backup-every=PT0S, takes PT1S to P365D",
         "--backups=DIR/short.token, needs a directory",
+        "--max-feature-level=-1, takes 0 or more",
         "--tokens=DIR, needs --tls",
         "--tls=DIR --tokens=DIR/missing, needs a directory",
         "--tls=DIR --tokens=DIR/empty, has no tokens",

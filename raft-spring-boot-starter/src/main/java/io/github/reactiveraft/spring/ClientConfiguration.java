@@ -54,8 +54,11 @@ final class ClientConfiguration {
                         && properties.directory() == null
                         && properties.listen() == null
                         && !properties.join()
+                        && !properties.strictBootstrap()
+                        && properties.maxFeatureLevel() == null
                         && properties.tokens().isEmpty(),
-                "raft.members, directory, listen, join and tokens are for a node, but raft.node is not set",
+                "raft.members, directory, listen, join, strict-bootstrap, max-feature-level and tokens are for a node,"
+                        + " but raft.node is not set",
                 "Remove them, or set raft.node instead of raft.seeds");
         return connect(
                 machine.codecs(),

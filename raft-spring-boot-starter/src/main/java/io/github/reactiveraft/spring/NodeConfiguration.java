@@ -110,7 +110,8 @@ final class NodeConfiguration {
                 "raft.directory has an unresolved placeholder",
                 "Set the variable in " + directory);
         return started(
-                RaftServer.of(machine.machine(), settings)
+                properties
+                        .configure(RaftServer.of(machine.machine(), settings))
                         .transport(raftTransport)
                         .directory(Path.of(directory))
                         .start(),

@@ -6,6 +6,7 @@ import static io.github.reactiveraft.spring.StartChecks.require;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.SessionPolicy;
+import io.github.reactiveraft.core.RaftServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,12 +24,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param cluster Name of the cluster, the same for all members and clients. It is stored with the data. Defaults to
  *     "raft", or to "recipes" without a state machine bean.
  * @param node Name of this node. Leave it out for a remote client.
- * @param members Founding members as name=host:port, the same on all of them. For a node that joins: itself and some
+ * @param members Initial members as name=host:port, the same on all of them. For a node that joins: itself and some
  *     members.
  * @param directory Directory for the log and the snapshots of this node.
  * @param listen Address to listen on, as host:port. Defaults to the address of this node in raft.members.
- * @param join Whether the node waits to be added to a running cluster, instead of founding one.
- * @param readmitEmptyMembers Whether a member that comes back without its data is taken in again.
+ * @param join Whether the node waits to be added to a running cluster, instead of bootstrapping one.
+ * @param strictBootstrap Whether a new cluster is bootstrapped only when all of raft.members answer and are empty.
+ * @param maxFeatureLevel Highest feature level to switch on, so that an upgrade can be rolled back. Level 0 is release
+ *     0.2; level 1 gives the cluster its id. Defaults to no limit.
+ * @param readmitEmptyMembers Whether a member that comes back without its data is re-added.
  * @param seeds Addresses of members, as host:port. They make the application a remote client.
  * @param patience How long a command or a read waits for a leader.
  * @param token Bearer token of a remote client. Needs an SSL bundle.
@@ -43,6 +47,8 @@ record RaftProperties(
         @Nullable String directory,
         @Nullable String listen,
         boolean join,
+        boolean strictBootstrap,
+        @Nullable Integer maxFeatureLevel,
         boolean readmitEmptyMembers,
         @DefaultValue List<String> seeds,
         @DefaultValue("10s") Duration patience,
@@ -59,8 +65,8 @@ record RaftProperties(
      * Elections and heartbeats.
      *
      * @param heartbeat Longest time in which a leader sends a follower nothing.
-     * @param electionTimeoutMin Shortest time without a leader before a follower stands for election.
-     * @param electionTimeoutMax Longest time without a leader before a follower stands for election.
+     * @param electionTimeoutMin Shortest time without a leader before a follower starts an election.
+     * @param electionTimeoutMax Longest time without a leader before a follower starts an election.
      */
     record Timing(
             @DefaultValue("100ms") Duration heartbeat,
@@ -119,6 +125,14 @@ record RaftProperties(
         if (readmitEmptyMembers) {
             spec.readmitEmptyMembers();
         }
+    }
+
+    /** Sets how a real node bootstraps its cluster, and which features it switches on. */
+    RaftServer<?, ?, ?> configure(RaftServer<?, ?, ?> server) {
+        Integer level = maxFeatureLevel;
+        RaftServer<?, ?, ?> limited =
+                level == null ? server : checked("raft.max-feature-level", () -> server.maxFeatureLevel(level));
+        return strictBootstrap ? limited.strictBootstrap() : limited;
     }
 
     /** Without the tokens. */

@@ -32,6 +32,7 @@ class StartFailuresTest extends ApplicationFixture {
             NODE raft.directory=                      | raft.directory is not set
             NODE raft.directory=${test.dir}/${unset}      | raft.directory has an unresolved placeholder
             NODE raft.seeds=ADDRESS                   | are for a remote client
+            NODE raft.max-feature-level=-1            | raft.max-feature-level is not valid
             NODE raft.timing.heartbeat=1s             | raft.timing is not valid
             NODE raft.recipes.session-timeout=0       | raft.recipes.session-timeout is not valid
             NODE raft.ssl.bundle=missing              | raft.ssl.bundle is not valid
@@ -41,6 +42,7 @@ class StartFailuresTest extends ApplicationFixture {
             NODE raft.tokens.a=s3cret-s3cret-s3cret   | protect nothing without TLS
             raft.seeds=127.0.0.1                      | raft.seeds is not valid
             raft.seeds=ADDRESS raft.join=true         | are for a node
+            raft.seeds=ADDRESS raft.strict-bootstrap=true | are for a node
             raft.seeds=ADDRESS raft.token=s3cret      | Anybody on the way could read raft.token
             """)
     void wrongPropertiesAreNamed(String properties, String expected, CapturedOutput output) {

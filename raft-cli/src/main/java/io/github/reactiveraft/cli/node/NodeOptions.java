@@ -2,6 +2,7 @@ package io.github.reactiveraft.cli.node;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.SnapshotPolicy;
+import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.examples.members.Address;
 import io.github.reactiveraft.examples.members.Member;
 import io.github.reactiveraft.examples.members.Peers;
@@ -35,7 +36,7 @@ public final class NodeOptions {
             required = true,
             paramLabel = "ID",
             converter = IdConverter.class,
-            description = "This node's name, one of the peers.")
+            description = "This node's name.")
     private @Nullable NodeId id;
 
     @Option(
@@ -59,8 +60,8 @@ public final class NodeOptions {
             required = true,
             paramLabel = "ID=HOST:PORT,...",
             converter = PeersConverter.class,
-            description = "Every node of the cluster, this one included, and where the others reach it. With --join,"
-                    + " some members are enough.")
+            description = "The initial members and their addresses, the same on all of them. Once the cluster exists,"
+                    + " they only help this node to find it.")
     private @Nullable Peers peers;
 
     @Option(
@@ -71,14 +72,28 @@ public final class NodeOptions {
     private @Nullable Path data;
 
     @Option(
+            names = "--strict-bootstrap",
+            description = "Bootstrap a new cluster only when all --peers answer and are empty. A node that is not among"
+                    + " them waits to be added. Recommended: the same command line is then right at every start.")
+    private boolean isBootstrapStrict;
+
+    @Option(
             names = "--join",
-            description = "Wait until the 'members' command adds this node to a running cluster. Keep the option at"
+            description = "Do not bootstrap a new cluster; wait to be added to an existing one. Keep the option at"
                     + " later starts.")
     private boolean isJoining;
 
     @Option(
+            names = "--max-feature-level",
+            paramLabel = "LEVEL",
+            description =
+                    "Do not switch on features above this level, so that an upgrade can be rolled back. Level 0 is"
+                            + " release 0.2; level 1 gives the cluster its id (default: no limit).")
+    private @Nullable Integer maxFeatureLevel;
+
+    @Option(
             names = "--refill-empty-disks",
-            description = "Take members in again that come back without their data: they get it from the others, and"
+            description = "Re-add members that come back without their data: they get it from the others, and"
                     + " vote again after that. Set it on all nodes.")
     private boolean refillsEmptyDisks;
 
@@ -156,9 +171,13 @@ public final class NodeOptions {
      * @throws StartFailure if the tokens cannot be used
      */
     public Member member() {
-        if (!isJoining && !given(peers).addresses().containsKey(given(id))) {
+        boolean isInitialMember = given(peers).addresses().containsKey(given(id));
+        if (!isInitialMember && !isJoining && !isBootstrapStrict) {
             throw wrong("--id " + id + " is not among the --peers "
                     + String.join(",", given(peers).names()) + "; a new node for a running cluster takes --join");
+        }
+        if (maxFeatureLevel != null && maxFeatureLevel < 0) {
+            throw wrong("--max-feature-level takes 0 or more, but is " + maxFeatureLevel);
         }
         if (given(listen).port() == 0) {
             throw wrong("--listen needs a port that the others know, not 0");
@@ -180,9 +199,15 @@ public final class NodeOptions {
                 given(peers),
                 given(data),
                 snapshots(),
-                isJoining,
+                isJoining || !isInitialMember,
                 refillsEmptyDisks,
                 plain -> secured(plain, bearers));
+    }
+
+    /** Adds the options that a {@link Member} does not hold. */
+    public <C, Q, R> RaftServer<C, Q, R> configure(RaftServer<C, Q, R> server) {
+        RaftServer<C, Q, R> limited = maxFeatureLevel == null ? server : server.maxFeatureLevel(maxFeatureLevel);
+        return isBootstrapStrict ? limited.strictBootstrap() : limited;
     }
 
     private RSocketRaftTransport secured(RSocketRaftTransport plain, @Nullable Authenticator bearers) {

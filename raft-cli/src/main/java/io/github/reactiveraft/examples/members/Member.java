@@ -44,7 +44,7 @@ public record Member(
     /** Shorter than the HTTP server waits, so that its answer can still say that nothing was done. */
     private static final Duration PATIENCE = Duration.ofSeconds(4);
 
-    /** A founding member. */
+    /** An initial member. */
     public Member(String cluster, NodeId id, Address listen, Peers peers, Path data, SnapshotPolicy snapshots) {
         this(cluster, id, listen, peers, data, snapshots, false, false, UnaryOperator.identity());
     }
@@ -74,6 +74,10 @@ public record Member(
     }
 
     <C, Q, R> Mono<RaftNode<C, Q, R>> start(StateMachine<C, Q, R> machine) {
+        return server(machine).start();
+    }
+
+    <C, Q, R> RaftServer<C, Q, R> server(StateMachine<C, Q, R> machine) {
         RaftSettings settings = RaftSettings.of(s -> {
             s.cluster(cluster).node(id.value()).snapshots(snapshots);
             s.sessions(SessionPolicy.defaults().withPatience(PATIENCE));
@@ -91,7 +95,6 @@ public record Member(
         return RaftServer.of(machine, settings)
                 .transport(security.apply(
                         RSocketRaftTransport.listening(listen.toString()).peers(addresses)))
-                .directory(data)
-                .start();
+                .directory(data);
     }
 }

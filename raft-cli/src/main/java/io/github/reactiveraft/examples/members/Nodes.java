@@ -2,9 +2,11 @@ package io.github.reactiveraft.examples.members;
 
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.core.RaftServer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import reactor.core.Exceptions;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -31,10 +33,27 @@ public record Nodes<C, Q, R>(List<RaftNode<C, Q, R>> all) implements Running {
      */
     public static <C, Q, R> Mono<Nodes<C, Q, R>> start(
             List<Member> members, Supplier<? extends StateMachine<C, Q, R>> machines) {
+        return start(members, machines, UnaryOperator.identity());
+    }
+
+    /**
+     * Like {@link #start(List, Supplier)}, with more settings.
+     *
+     * @param configuration is applied to the server of each member before it starts
+     */
+    public static <C, Q, R> Mono<Nodes<C, Q, R>> start(
+            List<Member> members,
+            Supplier<? extends StateMachine<C, Q, R>> machines,
+            UnaryOperator<RaftServer<C, Q, R>> configuration) {
         return Mono.defer(() -> {
             List<RaftNode<C, Q, R>> started = new ArrayList<>();
             return Flux.fromIterable(members)
-                    .flatMapSequentialDelayError(member -> member.start(machines.get()), members.size(), 1)
+                    .flatMapSequentialDelayError(
+                            member -> configuration
+                                    .apply(member.server(machines.get()))
+                                    .start(),
+                            members.size(),
+                            1)
                     .doOnNext(started::add)
                     // If several fail, usually all have the same reason.
                     .onErrorMap(failure -> Exceptions.unwrapMultiple(failure).get(0))

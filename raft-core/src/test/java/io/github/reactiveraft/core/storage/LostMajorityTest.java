@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryId;
@@ -247,6 +249,29 @@ class LostMajorityTest {
         assertRefused(() -> left("n1", "n1"), "both belong to n1");
         assertRefused(() -> left("n1", "n4"), "n4 has no entries");
         assertRefused(() -> left("n1", "n5"), "holds no storage");
+    }
+
+    private void bind(String node, ClusterIdentity cluster) {
+        LogStorage storage = of(node).log();
+        storage.open(identity(node));
+        storage.clusterIdentity().orElseThrow().write(cluster);
+        storage.close();
+    }
+
+    /** n3 was stopped before its cluster got an id. */
+    @Test
+    void directoriesOfDifferentIdsAreRefused() {
+        ClusterIdentity first = ClusterIdentity.of(ClusterId.of(1, 1));
+        ClusterIdentity second = ClusterIdentity.restored(ClusterId.of(2, 2), first.id());
+        write("n1", 1, 1);
+        write("n2", Era.of(1).next(7).firstTerm());
+        write("n3", 1);
+        bind("n1", first);
+        bind("n2", second);
+
+        assertRefused(() -> left("n1", "n2"), "two clusters of one name", first.toString(), second.toString());
+        assertRefused(() -> left("n3", "n2"), "two clusters of one name", "none");
+        assertThat(left("n3", "n1").clusterIdentity()).contains(first);
     }
 
     /** Two only voters would be two clusters. */

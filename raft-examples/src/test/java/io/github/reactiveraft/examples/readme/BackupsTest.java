@@ -2,6 +2,8 @@ package io.github.reactiveraft.examples.readme;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
@@ -15,7 +17,6 @@ import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Flux;
@@ -47,7 +48,8 @@ class BackupsTest {
         Mono<Backup> saved = Backups.save(client.backup(), file, BackupProgress.NONE);
         // end
         // snippet: schedule
-        Flux<Backup> hourly = Backups.schedule(client.backup(), directory, Duration.ofHours(1), 24, this::alert);
+        Flux<Backup> hourly =
+                Backups.schedule(client.backup(), client.clusterIds(), directory, Duration.ofHours(1), 24, this::alert);
         // end
         assertThat(hourly.map(Backup::checksum).blockFirst(LIMIT))
                 .isEqualTo(saved.map(Backup::checksum).block(LIMIT));
@@ -64,11 +66,11 @@ class BackupsTest {
             old.close().block(LIMIT);
         }
 
-        Instant moment = Instant.now();
         Path directory = root.resolve("n1");
+        Members members = Members.of("n1");
         // snippet: restore
         Backup backup = Backups.verify(file, BackupProgress.NONE);
-        Backups.restore(backup, moment, settings, directory, BackupProgress.NONE);
+        Backups.restore(backup, NodeId.of("n1"), members, directory, BackupProgress.NONE);
         // end
 
         RaftNode<Long, String, Long> restored = start(RaftStorage.in(directory).log());

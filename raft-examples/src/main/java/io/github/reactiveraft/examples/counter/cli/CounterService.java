@@ -1,6 +1,7 @@
 package io.github.reactiveraft.examples.counter.cli;
 
 import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.examples.counter.CounterQuery;
 import io.github.reactiveraft.examples.counter.CounterResult;
 import io.github.reactiveraft.examples.counter.CounterStateMachine;
@@ -21,6 +22,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import reactor.core.publisher.Mono;
 
 /**
@@ -34,21 +36,27 @@ record CounterService(Running nodes, RaftClient<Long, CounterQuery, CounterResul
         implements Running {
 
     /** One node, with an HTTP server that uses the node directly, without a connection. */
-    static Mono<CounterService> node(Member member, Address http, Supplier<Optional<SecurityStatus>> security) {
+    static Mono<CounterService> node(
+            Member member,
+            UnaryOperator<RaftServer<Long, CounterQuery, CounterResult>> configuration,
+            Address http,
+            Supplier<Optional<SecurityStatus>> security) {
         CounterDoor door = CounterDoor.listening(http.host(), http.port());
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         Tags tags = Tags.of("raft_cluster", member.cluster());
-        return Nodes.start(List.of(member), CounterStateMachine::new).flatMap(nodes -> opened(
-                        nodes,
-                        nodes.first(),
-                        door.openMonitored(
-                                nodes.first(), registry, security.get().isEmpty()),
-                        http)
-                // On the server's thread, because loading Micrometer would hold up the node's.
-                .doOnNext(service -> {
-                    new RaftMetrics(nodes.first(), tags).bindTo(registry);
-                    security.get().ifPresent(status -> new TlsMetrics(nodes.first(), status, tags).bindTo(registry));
-                }));
+        return Nodes.start(List.of(member), CounterStateMachine::new, configuration)
+                .flatMap(nodes -> opened(
+                                nodes,
+                                nodes.first(),
+                                door.openMonitored(
+                                        nodes.first(), registry, security.get().isEmpty()),
+                                http)
+                        // On the server's thread, because loading Micrometer would hold up the node's.
+                        .doOnNext(service -> {
+                            new RaftMetrics(nodes.first(), tags).bindTo(registry);
+                            security.get()
+                                    .ifPresent(status -> new TlsMetrics(nodes.first(), status, tags).bindTo(registry));
+                        }));
     }
 
     /**

@@ -21,7 +21,7 @@ final class NodeCommand extends RunCommand<CounterService> {
 
     @Override
     public Mono<CounterService> start() {
-        return CounterService.node(options.member(), options.http(), options::security);
+        return CounterService.node(options.member(), options::configure, options.http(), options::security);
     }
 
     @Override

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.SnapshotPolicy;
-import io.github.reactiveraft.benchmarks.process.FreePorts;
 import io.github.reactiveraft.examples.counter.CounterQuery;
 import io.github.reactiveraft.examples.members.Address;
+import io.github.reactiveraft.examples.members.FreePorts;
 import io.github.reactiveraft.examples.members.Member;
 import io.github.reactiveraft.examples.members.Peers;
 import io.github.reactiveraft.examples.process.Installed;
@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -67,7 +68,8 @@ class MonitoringTest {
     }
 
     private CounterService start(Member member) {
-        CounterService service = CounterService.node(member, new Address("127.0.0.1", 0), Optional::empty)
+        CounterService service = CounterService.node(
+                        member, UnaryOperator.identity(), new Address("127.0.0.1", 0), Optional::empty)
                 .blockOptional(PATIENCE)
                 .orElseThrow();
         services.add(service);

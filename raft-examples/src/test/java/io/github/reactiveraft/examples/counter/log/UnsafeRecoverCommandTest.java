@@ -32,8 +32,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** n1 and n2 of five nodes are left; n2 has the better log. */
 class UnsafeRecoverCommandTest {
 
-    private static final Path OPERATIONS = Path.of("..", "docs", "operations.md");
-    private static final String CHAPTER = "## When a majority is lost for good";
+    private static final Path MANUAL = Path.of("..", "docs", "backups.md");
+    private static final String CHAPTER = "## Recover from the loss of a majority";
 
     @TempDir
     private Path directory = Path.of("given by JUnit");
@@ -109,15 +109,17 @@ class UnsafeRecoverCommandTest {
     /** And the last one shows that it was done. */
     @Test
     void commandsOfTheDocumentationDoWhatItSays() throws IOException {
-        String chapter = Files.readString(OPERATIONS).split(Pattern.quote(CHAPTER), 2)[1];
+        String chapter = Files.readString(MANUAL).split(Pattern.quote(CHAPTER), 2)[1];
         List<String> commands =
-                chapter.lines().filter(line -> line.startsWith("counter ")).toList();
+                chapter.lines().filter(line -> line.startsWith("raft log ")).toList();
         assertThat(commands).hasSize(3);
 
         assertThat(run(commands.get(0))).isZero();
         assertThat(decision()).doesNotExist();
         assertThat(run(commands.get(1))).isZero();
-        assertThat(out.toString()).contains("Start n2 now: it will be the only voter.");
+        assertThat(out.toString())
+                .contains("Start n2 now: it will be the only voter. Then start [n1, n3] with empty")
+                .contains("Do not recover on another machine too");
         opened("n2").close();
         assertThat(run(commands.get(2))).isZero();
 
@@ -139,6 +141,17 @@ class UnsafeRecoverCommandTest {
         assertThat(report.get("survivors").get(0).get("index").asLong()).isEqualTo(4);
         assertThat(report.get("isOnlyVoter").asBoolean()).isTrue();
         assertThat(decision()).exists();
+    }
+
+    @Test
+    void membersWithoutTheSurvivorOrWithABadAddressAreRefusedAlreadyByTheTrial() {
+        for (String members : List.of("n1,n3", "n2,n3=nowhere", "n2,n2", "n2=host:1,n3=host:1")) {
+            assertThat(run("counter log unsafe-recover data/n2 --members " + members))
+                    .isEqualTo(2);
+            assertThat(run("counter log unsafe-recover data/n2 --accept-data-loss --members " + members))
+                    .isEqualTo(2);
+        }
+        assertThat(decision()).doesNotExist();
     }
 
     @Test

@@ -1,0 +1,120 @@
+package io.github.reactiveraft.test.backup;
+
+import static io.github.reactiveraft.test.backup.Samples.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.core.Backups;
+import io.github.reactiveraft.core.backup.Backup;
+import io.github.reactiveraft.core.backup.BackupProgress;
+import io.github.reactiveraft.core.backup.file.BackupSchedule;
+import io.github.reactiveraft.core.storage.Disk;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+/** Several clusters of one name save their backups into one directory. Each keeps two. */
+class RetentionTest {
+
+    private static final ClusterId REAL = ClusterId.of(1, 1);
+    private static final ClusterId EMPTY = ClusterId.of(2, 2);
+    private static final Duration INTERVAL = Duration.ofHours(1);
+
+    private final Path directory;
+    private final AtomicLong clock = new AtomicLong(Samples.NOW.toEpochMilli());
+
+    RetentionTest(@TempDir Path directory) {
+        this.directory = directory;
+    }
+
+    private Mono<Backup> first(byte[] backup, Flux<ClusterId> ids, Function<Duration, Mono<?>> pause) {
+        return new BackupSchedule(directory, INTERVAL, 2, clock::get)
+                .run(Flux.just(ByteBuffer.wrap(backup)), ids, pause, failure -> {
+                    throw new AssertionError(failure);
+                })
+                .next();
+    }
+
+    /** Only the first pause ends. */
+    private void save(@Nullable ClusterId id, long... indexes) {
+        for (long index : indexes) {
+            clock.addAndGet(INTERVAL.toMillis());
+            await(first(Samples.backup(id, index), Flux.empty(), RetentionTest::onlyIfDue));
+        }
+    }
+
+    private static Mono<?> onlyIfDue(Duration pause) {
+        return pause.isZero() ? Mono.just(0L) : Mono.never();
+    }
+
+    private List<Long> keptIndexes() throws IOException {
+        return Disk.in(directory).list("").stream()
+                .map(name -> Backups.verify(directory.resolve(name), BackupProgress.NONE)
+                        .index())
+                .toList();
+    }
+
+    @Test
+    void clusterThatWasBootstrappedEmptyKeepsTheBackupsOfTheRealData() throws IOException {
+        save(REAL, 10, 20, 30);
+
+        save(EMPTY, 1, 2, 40, 50);
+
+        assertThat(keptIndexes()).containsExactly(20L, 30L, 40L, 50L);
+    }
+
+    @Test
+    void backupsFromBeforeTheClusterHadAnIdStay() throws IOException {
+        save(null, 10, 20, 30);
+
+        save(REAL, 40, 50, 60);
+
+        assertThat(keptIndexes()).containsExactly(20L, 30L, 50L, 60L);
+    }
+
+    @Test
+    void withoutIdsALogThatGoesBackIsAnotherHistoryEvenAfterItHasOvertakenTheOldOne() throws IOException {
+        save(null, 10, 20, 30);
+
+        save(null, 1, 2, 40, 50, 60, 70);
+
+        assertThat(keptIndexes()).containsExactly(20L, 30L, 1L, 60L, 70L);
+    }
+
+    @Test
+    void firstBackupDoesNotWaitBecauseOfAnotherCluster() {
+        save(REAL, 10);
+        clock.addAndGet(1);
+
+        Backup saved = await(first(Samples.backup(EMPTY, 1), Flux.just(EMPTY), RetentionTest::onlyIfDue));
+
+        assertThat(saved.index()).isEqualTo(1);
+    }
+
+    @Test
+    void firstBackupWaitsForAnIntervalAfterTheClustersOwn() {
+        save(REAL, 10);
+        clock.addAndGet(1);
+        Sinks.Many<Duration> pauses = Sinks.many().replay().all();
+
+        Disposable schedule = first(Samples.backup(REAL, 20), Flux.just(REAL), pause -> {
+                    pauses.tryEmitNext(pause).orThrow();
+                    return Mono.never();
+                })
+                .subscribe();
+
+        assertThat(await(pauses.asFlux().take(2).collectList())).containsOnly(INTERVAL.minusMillis(1));
+        schedule.dispose();
+    }
+}
