@@ -2,10 +2,10 @@ package io.github.reactiveraft.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.benchmarks.process.FreePorts;
 import io.github.reactiveraft.cli.node.RunCommand;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.BackupProgress;
-import io.github.reactiveraft.examples.members.FreePorts;
 import io.github.reactiveraft.examples.members.Running;
 import io.github.reactiveraft.recipes.Recipes;
 import java.io.IOException;
