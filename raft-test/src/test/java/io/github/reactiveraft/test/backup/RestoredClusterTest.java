@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
-import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.api.model.EntryType;
@@ -20,6 +20,7 @@ import io.github.reactiveraft.api.model.Era;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.core.backup.Backup;
+import io.github.reactiveraft.core.storage.LostMajority;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.core.storage.StorageSettings;
 import io.github.reactiveraft.test.disk.Quiet;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** Nodes in this process, with real sockets and files. Old and new clusters have the same names and addresses. */
 @ExtendWith(Quiet.class)
@@ -111,11 +113,22 @@ class RestoredClusterTest {
                         .start()));
     }
 
+    /** Restores on the first member. */
     private void restore(Backup backup, String history, String... members) {
-        Instant moment = Instant.now();
-        for (String name : members) {
-            Backups.restore(backup, moment, settings(name, members), root.resolve(history + name), NONE);
-        }
+        Backups.restore(backup, NodeId.of(members[0]), Members.of(members), root.resolve(history + members[0]), NONE);
+    }
+
+    /** As in release 0.2. */
+    private void restoreAt(Instant moment, Backup backup, String name, String... members) {
+        Backups.restore(backup, moment, settings(name, members), root.resolve("new" + name), NONE);
+    }
+
+    private Diagnosis awaitOtherCluster(String name) {
+        return await(Flux.interval(Duration.ofMillis(20), Schedulers.parallel())
+                .onBackpressureLatest()
+                .map(tick -> node(name).diagnosis())
+                .filter(diagnosis -> diagnosis.cause() == Diagnosis.Cause.OTHER_CLUSTER)
+                .next());
     }
 
     private void startAll(String history, String... members) {
@@ -195,16 +208,16 @@ class RestoredClusterTest {
         assertThat(await(client.read("", ReadMode.local(token)))).isGreaterThanOrEqualTo(saved.size());
     }
 
-    /** The deployment files start every node so, once the cluster is founded. */
     @Test
-    void restoredMembersMayBeSetToJoin() {
+    void membersThatWereAllRestoredWithOneMomentMayBeSetToJoin() {
         startAll("old", "n1");
         write(1);
         Backup backup = await(Backups.save(node("n1").backup(), root.resolve("backup"), NONE));
         stopAll();
 
-        restore(backup, "new", THREE);
+        Instant moment = Instant.now();
         for (String name : THREE) {
+            restoreAt(moment, backup, name, THREE);
             start("new", settings(name), THREE);
         }
 
@@ -241,6 +254,62 @@ class RestoredClusterTest {
     }
 
     @Test
+    void membersThatWereRestoredWithDifferentMomentsSaySo() {
+        startAll("old", "n1");
+        Backup backup = await(Backups.save(client.backup(), root.resolve("backup"), NONE));
+        stopAll();
+        Instant moment = Instant.now();
+        restoreAt(moment, backup, "n1", "n1", "n2");
+        restoreAt(moment.minusSeconds(1), backup, "n2", "n1", "n2");
+
+        startAll("new", "n1", "n2");
+
+        assertThat(awaitOtherCluster("n1").toString())
+                .contains(
+                        "restore",
+                        await(node("n1").clusterIds().next()).toString(),
+                        await(node("n2").clusterIds().next()).toString());
+    }
+
+    @Test
+    void oneRestoredMemberDoesNotDisturbTheRunningCluster() {
+        startAll("old", THREE);
+        entries("n3", write(1).index());
+        Backup backup = await(Backups.save(client.backup(), root.resolve("backup"), NONE));
+        await(client.transferLeadership(NodeId.of("n1")));
+        await(node("n3").close().thenReturn(true));
+        restoreAt(Instant.now(), backup, "n3", THREE);
+
+        start("new", "n3", THREE);
+
+        assertThat(awaitOtherCluster("n1").members()).containsExactly(NodeId.of("n3"));
+        assertThat(entries("n2", write(2).index())).containsExactly(1L, 2L);
+        assertThat(node("n1").status().problem()).isEmpty();
+        assertThat(node("n2").status().problem()).isEmpty();
+    }
+
+    /** The survivor never got the entry that opened the old client's session. */
+    @Test
+    void clientFromBeforeAForcedRecoverySharesNoSessionWithANewOne() {
+        startAll("old", THREE);
+        entries("n3", await(node("n3").submit(1L)));
+        await(node("n3").close().thenReturn(true));
+        Change<Long> lost = write(2);
+        stopAll();
+        LostMajority.of(List.of(RaftStorage.in(root.resolve("oldn3")))).unsafeRecover(Members.of("n1", "n3"));
+        start("old", "n3", THREE);
+        start("new", "n1", THREE);
+
+        long first = await(node("n3").submit(3L));
+        await(node("n3").submit(4L));
+        long last = write(5).index();
+
+        assertThat(first).isGreaterThan(lost.index() + Integer.MAX_VALUE);
+        assertThat(entries("n1", last)).containsExactly(1L, 3L, 4L, 5L);
+        isCompacted(client, lost);
+    }
+
+    @Test
     void memberOfTheOldClusterStaysApart() {
         startAll("old", THREE);
         write(1);
@@ -253,11 +322,8 @@ class RestoredClusterTest {
         start("new", "n2", THREE);
 
         long index = await(node("n1").submit(3L));
-        RaftStatus stranger = await(node("n3")
-                .statuses()
-                .filter(status -> status.problem().isPresent())
-                .next());
-        assertThat(Era.of(stranger.term()).number()).isZero();
+        awaitOtherCluster("n3");
+        assertThat(Era.of(node("n3").status().term()).number()).isZero();
         assertThat(node("n3").status().lastIndex()).isLessThan(100);
 
         await(node("n3").close().thenReturn(true));

@@ -3,12 +3,12 @@ package io.github.reactiveraft.test.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
-import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Era;
@@ -179,12 +179,11 @@ class LostMajorityTest {
                 .subscribe(problem -> problems.add(String.valueOf(problem.getMessage())));
         start("n7");
 
-        // Those that led or stood for election stop; the others know that they were removed.
-        for (RaftNode<Long, String, Long> node : back) {
-            node.statuses()
-                    .filter(status -> status.problem().isPresent() && status.role() != Role.LEADER)
-                    .blockFirst(PATIENCE);
-        }
+        // They report the node that was one of them, and change nothing in its cluster.
+        Flux.interval(Duration.ofMillis(20), Schedulers.parallel())
+                .filter(tick ->
+                        back.stream().anyMatch(node -> node.diagnosis().cause() == Diagnosis.Cause.OTHER_CLUSTER))
+                .blockFirst(PATIENCE);
         StepVerifier.create(add(n6, 10_000)).expectNext(10_101L).verifyComplete();
         assertThat(Objects.requireNonNull(n6.members().block(PATIENCE)).voters())
                 .isEqualTo(three.voters());
@@ -205,7 +204,7 @@ class LostMajorityTest {
         StepVerifier.create(start("n7").members(Members.of("n6", "n7").at("n6", address("n6"))))
                 .expectErrorSatisfies(refusal -> assertThat(refusal)
                         .isInstanceOf(RaftException.Rejected.class)
-                        .hasMessageContaining("n6 cannot be added with its data"))
+                        .hasMessageContaining("n6 cannot be added, because it has the data of a cluster without an id"))
                 .verify(PATIENCE);
     }
 }
