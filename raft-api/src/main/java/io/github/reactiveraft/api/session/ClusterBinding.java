@@ -57,7 +57,7 @@ public final class ClusterBinding {
         default void onSurveyed(List<NodeReport> members, List<NodeReport> others) {}
 
         /** The client has left its cluster, so it must forget that one's leader; on the thread of the timers. */
-        default void onLeft() {}
+        default void onLeft(String reason) {}
     }
 
     private static final class NoNodes implements Nodes {
@@ -153,9 +153,9 @@ public final class ClusterBinding {
         return isSettled() && Objects.equals(tie().id(), id);
     }
 
-    /** Whether this cluster is known to run beside the client's own one; on the thread of the timers. */
-    public boolean isStray(@Nullable ClusterId id) {
-        return choice.isStray(id);
+    /** Whether the client works with any cluster but that one. */
+    public boolean isBoundToOtherThan(@Nullable ClusterId id) {
+        return isSettled() && !Objects.equals(tie().id(), id);
     }
 
     /** The leader of the client's cluster has told the members; on the thread of the timers. */
@@ -319,20 +319,21 @@ public final class ClusterBinding {
         }
         String found = ClusterTie.describe(other.id());
         String message;
+        State next;
         if (pinned == null) {
             message = "The client has left " + ClusterTie.describe(last.tie().id()) + ", because " + found
                     + " has replaced it";
             choice.begin(other);
-            state = new State(new ClusterTie(this, other.id()), true, null);
+            next = new State(new ClusterTie(this, other.id()), true, null);
         } else {
             message = "This client is pinned to cluster " + pinned + ", but the nodes that answer belong to " + found
                     + ": check the seeds, or configure the new id if the cluster was replaced on purpose";
-            state = new State(new ClusterTie(this, pinned), last.isBound(), message);
+            next = new State(new ClusterTie(this, pinned), last.isBound(), message);
         }
-        // Whoever reacts to the end of the old tie must find the new one.
-        nodes.onLeft();
+        nodes.onLeft(message);
+        // Whoever reacts to the end of the old tie must find the new one, and its id.
+        publish(next);
         last.tie().end(new ClusterTie.End(message, other.isRestored(), pinned != null));
-        publish(state);
     }
 
     private void publish(State next) {

@@ -113,7 +113,7 @@ final class ClusterChoice {
         candidacy = null;
     }
 
-    boolean isStray(@Nullable ClusterId id) {
+    private boolean isStray(@Nullable ClusterId id) {
         return strays.contains(Optional.ofNullable(id));
     }
 

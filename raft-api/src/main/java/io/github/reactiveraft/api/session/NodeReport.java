@@ -54,10 +54,8 @@ public final class NodeReport {
         int voterCount = present(gateway.knownMembers())
                 .map(members -> members.voters().size())
                 .orElse(0);
-        List<String> flags = List.of(
-                isAdded && !isEmpty ? MEMBER : "",
-                leader.flatMap(LeaderChange::leader).isPresent() ? LED : "",
-                isRestored ? RESTORED : "");
+        List<String> flags =
+                List.of(isAdded && !isEmpty ? MEMBER : "", hasLeader(gateway) ? LED : "", isRestored ? RESTORED : "");
         return new NodeReport(node.value(), node.value(), id, voterCount, flags);
     }
 
@@ -87,6 +85,11 @@ public final class NodeReport {
     /** The cluster id of a node in this process at this moment; null if it has none. */
     public static @Nullable ClusterId clusterIdOf(ClientGateway gateway) {
         return present(gateway.clusterIds()).orElse(null);
+    }
+
+    /** Whether a node in this process knows a leader at this moment. */
+    public static boolean hasLeader(ClientGateway gateway) {
+        return present(gateway.leaders()).flatMap(LeaderChange::leader).isPresent();
     }
 
     /** What a stream tells during the subscription. A node that has ended tells nothing. */

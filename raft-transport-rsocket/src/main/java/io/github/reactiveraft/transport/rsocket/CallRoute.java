@@ -5,6 +5,21 @@ import reactor.core.publisher.Mono;
 /** Chooses the member that gets a request, and learns which ones fail. For any thread. */
 interface CallRoute {
 
+    /** Always this node, whatever becomes of it. */
+    static CallRoute to(Endpoint node) {
+        return new CallRoute() {
+            @Override
+            public Target target() {
+                return Target.of(node);
+            }
+
+            @Override
+            public void reportFailure(Endpoint member) {
+                // There is no other one to choose.
+            }
+        };
+    }
+
     Target target();
 
     /** A member does not serve, or gave no answer. */

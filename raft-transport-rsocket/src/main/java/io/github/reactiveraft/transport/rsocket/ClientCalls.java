@@ -36,7 +36,7 @@ import reactor.core.publisher.Mono;
 final class ClientCalls implements ClientGateway {
 
     private final ClusterLinks links;
-    private final String prefix;
+    private final TiedRequests requests;
     private final CallRoute leaderRoute;
     private final OperatorCalls operator;
     private final WatchCalls watches;
@@ -44,12 +44,12 @@ final class ClientCalls implements ClientGateway {
     private final Batcher reads;
     private final @Nullable ReadBalancer balancer;
 
-    ClientCalls(ClusterLinks links, ClientSettings settings) {
+    ClientCalls(ClusterLinks links, TiedRequests requests, ClientSettings settings) {
         this.links = links;
-        this.prefix = settings.prefix();
+        this.requests = requests;
         this.leaderRoute = links.tracker();
-        this.operator = new OperatorCalls(links, prefix);
-        this.watches = new WatchCalls(links, prefix);
+        this.operator = new OperatorCalls(links, requests);
+        this.watches = new WatchCalls(links, requests);
         this.commands = batcher(leaderRoute);
         this.reads = batcher(leaderRoute);
         this.balancer = settings.readsFromFollowers()
@@ -80,7 +80,7 @@ final class ClientCalls implements ClientGateway {
                 ? commands.send(request)
                 : ask(
                         leaderRoute,
-                        () -> request.payload(prefix, TraceMetadata.encode(context)),
+                        () -> requests.payload(request, TraceMetadata.encode(context)),
                         (target, payload) -> answer(payload).data()));
     }
 
@@ -160,12 +160,12 @@ final class ClientCalls implements ClientGateway {
 
     @Override
     public Mono<List<MemberStatus>> cluster() {
-        return question(ClientRequest.of(Operation.CLUSTER), MembersText::statuses);
+        return aboutCluster(MembersText::statuses);
     }
 
     @Override
     public Mono<Diagnosis> diagnose() {
-        return question(ClientRequest.of(Operation.CLUSTER), MembersText::diagnosis);
+        return aboutCluster(MembersText::diagnosis);
     }
 
     @Override
@@ -183,16 +183,35 @@ final class ClientCalls implements ClientGateway {
         return operator.backup(member);
     }
 
-    /** It can be asked again, so a missing or unreadable answer is no different from a member that does not serve. */
+    /**
+     * Every node answers this, so without a leader the client picks the one that knows most. That may be a non-member
+     * without the cluster's id, so the request to it is not tied.
+     */
+    private <T> Mono<T> aboutCluster(Function<String, T> reader) {
+        ClientRequest request = ClientRequest.of(Operation.CLUSTER);
+        Mono<Answer> ofBest = links.binding()
+                .bestInformed()
+                .flatMap(best -> ask(
+                        CallRoute.to(Endpoint.toReach(best.address())),
+                        () -> best.isMember() ? requests.payload(request) : request.payload(requests.prefix()),
+                        (target, payload) -> answer(payload)));
+        Mono<Answer> answer = Mono.defer(() -> links.tracker().hasLeader() ? Mono.empty() : ofBest);
+        return question(request, answer.switchIfEmpty(ask(request)), reader);
+    }
+
     private <T> Mono<T> question(ClientRequest request, Function<String, T> reader) {
-        return ask(request)
-                .map(answer -> reader.apply(MembersText.text(answer.data())))
+        return question(request, ask(request), reader);
+    }
+
+    /** It can be asked again, so a missing or unreadable answer is no different from a member that does not serve. */
+    private <T> Mono<T> question(ClientRequest request, Mono<Answer> asked, Function<String, T> reader) {
+        return asked.map(answer -> reader.apply(MembersText.text(answer.data())))
                 .onErrorMap(failure -> questionFailure(request, failure));
     }
 
     private RaftException questionFailure(ClientRequest request, Throwable failure) {
         if (failure instanceof RaftException.Rejected refused) {
-            return ClientErrors.withAdvice(refused, prefix, request.operation());
+            return ClientErrors.withAdvice(refused, requests.prefix(), request.operation());
         }
         return failure instanceof RaftException known && known.isDefinitelyNotDone()
                 ? known
@@ -210,18 +229,19 @@ final class ClientCalls implements ClientGateway {
     /** Ends when there is another leader: a member that was removed knows nothing of the change any more. */
     @Override
     public Flux<MemberStep> members(Members wanted) {
-        return Flux.defer(() -> {
+        return requests.tie().stream(Flux.defer(() -> {
             ClientRequest request = ClientRequest.of(Operation.MEMBERS, encoded(wanted));
             CallRoute.Target asked = leaderRoute.target();
             Endpoint target = asked.endpoint();
             return links.connection(target)
-                    .flatMapMany(open ->
-                            open.socket().requestStream(request.payload(prefix)).mapNotNull(ClientCalls::step))
+                    .flatMapMany(open -> open.socket()
+                            .requestStream(requests.payload(request))
+                            .mapNotNull(ClientCalls::step))
                     .takeUntilOther(asked.replaced().then(Mono.error(() -> replaced(target))))
-                    .onErrorMap(failure -> questionFailure(request, asRaftException(target, failure)))
+                    .onErrorMap(failure -> questionFailure(request, requests.failure(target, failure)))
                     // A refusal is about the members, not a failure of the one that answers.
                     .doOnError(RaftException.Unavailable.class, failure -> leaderRoute.reportFailure(target));
-        });
+        }));
     }
 
     private static RaftException replaced(Endpoint target) {
@@ -244,7 +264,7 @@ final class ClientCalls implements ClientGateway {
     }
 
     private Mono<Answer> ask(CallRoute route, ClientRequest request) {
-        return ask(route, () -> request.payload(prefix), (target, payload) -> answer(payload));
+        return ask(route, () -> requests.payload(request), (target, payload) -> answer(payload));
     }
 
     /**
@@ -252,7 +272,7 @@ final class ClientCalls implements ClientGateway {
      * drop it if the caller cancels.
      */
     private <T> Mono<T> ask(CallRoute route, Supplier<Payload> request, BiFunction<Endpoint, Payload, T> reader) {
-        return Mono.defer(() -> {
+        return requests.tie().call(Mono.defer(() -> {
             CallRoute.Target asked = route.target();
             Endpoint target = asked.endpoint();
             return links.connection(target)
@@ -263,9 +283,9 @@ final class ClientCalls implements ClientGateway {
                             }))
                     .takeUntilOther(asked.replaced())
                     .switchIfEmpty(Mono.error(() -> new RaftException.OutcomeUnknown(target + " sent no answer", null)))
-                    .onErrorMap(failure -> asRaftException(target, failure))
+                    .onErrorMap(failure -> requests.failure(target, failure))
                     .doOnError(failure -> reportFailure(route, target, failure));
-        });
+        }));
     }
 
     /** Sends a batch; a single item goes as an ordinary request. */
@@ -273,11 +293,8 @@ final class ClientCalls implements ClientGateway {
         if (items.size() == 1) {
             return sendAlone(route, items.get(0));
         }
-        List<ClientRequest> requests = items.stream().map(Batcher.Item::request).toList();
-        return ask(
-                        route,
-                        () -> ClientRequest.batch(requests, prefix),
-                        (target, payload) -> batchAnswer(items.size(), target, payload))
+        List<ClientRequest> batch = items.stream().map(Batcher.Item::request).toList();
+        return ask(route, () -> requests.batch(batch), (target, payload) -> batchAnswer(items.size(), target, payload))
                 .map(answer -> complete(route, batcher, items, answer))
                 .doOnError(failure -> batcher.deferSends(() -> items.forEach(item -> item.fail(failure))))
                 .onErrorComplete()

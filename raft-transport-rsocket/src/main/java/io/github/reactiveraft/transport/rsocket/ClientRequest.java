@@ -49,6 +49,11 @@ record ClientRequest(
     static final String POSITION_MIME = "application/x.reactive-raft.position.v1";
     static final String MEMBERS_MIME = "application/x.reactive-raft.members.v1";
 
+    static final String NO_ID_MIME = "application/x.reactive-raft.no-id.v1";
+
+    /** A cluster id in a route, with the slash after it. */
+    private static final int ID_LENGTH = 33;
+
     private static final String ROUTE_MIME = WellKnownMimeType.MESSAGE_RSOCKET_ROUTING.getString();
 
     /** Marks a MIME type that is given by its number. */
@@ -72,13 +77,21 @@ record ClientRequest(
         SNAPSHOT,
         BACKUP,
         VERSIONS,
-        TOPIC;
+        TOPIC,
+        IDENTITY;
 
         private final String route = name().toLowerCase(Locale.ROOT);
 
         String route() {
             return route;
         }
+    }
+
+    /** Throws a {@link RaftException} if a request is tied to another cluster than the node's. */
+    interface TieCheck {
+        void requireId(String id);
+
+        void requireNoId();
     }
 
     /** For everything but a watch with positions, and leaders with members. */
@@ -151,6 +164,12 @@ record ClientRequest(
         return ByteBufPayload.create(Batch.encode(items), route(prefix, Operation.BATCH));
     }
 
+    /** Adds to an encoded request that no node with a cluster id may take it. */
+    static Payload forClusterWithoutId(Payload request) {
+        entry(request.metadata(), NO_ID_MIME, 0);
+        return request;
+    }
+
     /** Begins composite metadata in one buffer. RSocket's own encoder takes seven for a command. */
     private static ByteBuf route(String prefix, Operation operation) {
         int length = prefix.length() + operation.route().length();
@@ -201,16 +220,17 @@ record ClientRequest(
      * Decodes an untrusted request; the caller releases the payload.
      *
      * @throws RaftException.Rejected if it is malformed, too large, or for another cluster or group
+     * @throws RaftException.Unavailable if it is tied to another cluster of the same name
      */
-    static ClientRequest read(Payload payload, String prefix, int maxBytes) {
+    static ClientRequest read(Payload payload, String prefix, int maxBytes, TieCheck tie) {
         try {
-            return readMetadata(payload, prefix, maxBytes);
+            return readMetadata(payload, prefix, maxBytes, tie);
         } catch (IllegalArgumentException | IllegalStateException | IndexOutOfBoundsException malformed) {
             throw new RaftException.Rejected("Malformed metadata: " + malformed.getMessage(), malformed);
         }
     }
 
-    private static ClientRequest readMetadata(Payload payload, String prefix, int maxBytes) {
+    private static ClientRequest readMetadata(Payload payload, String prefix, int maxBytes, TieCheck tie) {
         Operation operation = null;
         Ticket ticket = null;
         long index = -1;
@@ -230,7 +250,8 @@ record ClientRequest(
                 }
                 case POSITION_MIME -> position = WireFormat.copyOf(content);
                 case MEMBERS_MIME -> withMembers = true;
-                default -> operation = mime.equals(ROUTE_MIME) ? operation(content, prefix) : operation;
+                case NO_ID_MIME -> tie.requireNoId();
+                default -> operation = mime.equals(ROUTE_MIME) ? operation(content, prefix, tie) : operation;
             }
         }
         if (operation == null) {
@@ -259,16 +280,23 @@ record ClientRequest(
         }
     }
 
-    private static Operation operation(ByteBuf content, String prefix) {
+    private static Operation operation(ByteBuf content, String prefix, TieCheck tie) {
         String route = "";
         for (String tag : new RoutingMetadata(content)) {
             route = tag;
             break;
         }
+        int afterId = prefix.length() + ID_LENGTH;
+        boolean hasId = route.length() > afterId && route.charAt(afterId - 1) == '/';
         for (Operation operation : Operation.values()) {
-            if (route.length() == prefix.length() + operation.route().length()
+            if (route.length()
+                            == (hasId ? afterId : prefix.length())
+                                    + operation.route().length()
                     && route.startsWith(prefix)
                     && route.endsWith(operation.route())) {
+                if (hasId) {
+                    tie.requireId(route.substring(prefix.length(), afterId - 1));
+                }
                 return operation;
             }
         }

@@ -10,10 +10,12 @@ import io.github.reactiveraft.api.RaftException.Denied;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.session.NodeReport;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.TopicEvent;
 import io.github.reactiveraft.transport.rsocket.Authorizer.Access;
+import io.github.reactiveraft.transport.rsocket.compat.ReleasedRecipes;
 import io.netty.buffer.Unpooled;
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
@@ -43,6 +45,8 @@ final class ClientRequestHandler implements RSocket {
 
     private final ClientGateway gateway;
     private final Function<NodeId, String> addresses;
+    private final NodeId self;
+    private final ClusterCheck cluster;
     private final String prefix;
     private final int maxBytes;
     private final FrameConnection connection;
@@ -63,6 +67,8 @@ final class ClientRequestHandler implements RSocket {
         this.gateway = gateway;
         this.addresses = addresses;
         this.prefix = ClientRequest.prefix(local.cluster(), local.group());
+        this.self = local.self().node();
+        this.cluster = new ClusterCheck(self, gateway);
         this.maxBytes = local.entryBytes();
         this.connection = connection;
         connection.refuseWith((stream, head) -> () -> connection.sendFrame(
@@ -106,11 +112,11 @@ final class ClientRequestHandler implements RSocket {
         ClientRequest request;
         Context trace;
         try {
-            request = ClientRequest.read(payload, prefix, maxBytes);
+            request = ClientRequest.read(payload, prefix, maxBytes, cluster);
             trace = request.operation() == ClientRequest.Operation.SUBMIT
                     ? TraceMetadata.find(payload.sliceMetadata())
                     : Context.empty();
-        } catch (RaftException.Rejected refused) {
+        } catch (RaftException.Rejected | RaftException.Unavailable refused) {
             return refusal.apply(refused);
         } finally {
             payload.release();
@@ -139,14 +145,14 @@ final class ClientRequestHandler implements RSocket {
         inFlight.addAndGet(-count);
     }
 
-    /** Null for a batch, whose items are decided one by one, and for leaders and versions, which every client needs. */
+    /** Null for a batch, whose items are decided one by one, and for what every client needs. */
     private static @Nullable Access access(ClientRequest request, boolean isStream) {
         return switch (request.operation()) {
             case SESSION, SUBMIT -> Access.WRITE;
             case READ, WATCH, TOPIC, CLUSTER -> Access.READ;
             case MEMBERS -> isStream ? Access.ADMIN : Access.READ;
             case PLAN, TRANSFER, SNAPSHOT, BACKUP -> Access.ADMIN;
-            case BATCH, LEADERS, VERSIONS -> null;
+            case BATCH, LEADERS, VERSIONS, IDENTITY -> null;
         };
     }
 
@@ -168,6 +174,7 @@ final class ClientRequestHandler implements RSocket {
                 });
             case READ -> read(request);
             case BATCH -> batch(request);
+            case IDENTITY -> text(request, NodeReport.of(self, gateway).map(NodeReport::toString));
             case VERSIONS -> text(request, gateway.commandVersions().map(CommandVersions::toString));
             case TRANSFER ->
                 text(request, gateway.transferLeadership(request.member()).map(NodeId::value));
@@ -261,10 +268,15 @@ final class ClientRequestHandler implements RSocket {
                         .doOnNext(change -> require(Access.READ))
                         .map(change -> () -> payload(change, request.position() != null));
             case TOPIC ->
-                gateway.watch(request.topic(), request.start())
+                ReleasedRecipes.watch(gateway, request.topic(), request.start())
                         .concatMap(this::whenRoom, 1)
                         .doOnNext(event -> require(Access.READ))
                         .map(event -> () -> payload(event));
+            case IDENTITY ->
+                gateway.clusterIds()
+                        .next()
+                        .<Reply>map(id -> () -> DefaultPayload.create(id.toString()))
+                        .flux();
             case LEADERS -> request.withMembers() ? leadersAndMembers() : leaders();
             case MEMBERS ->
                 gateway.members(wanted(request)).map(step -> () -> DefaultPayload.create(MembersText.of(step)));

@@ -1,9 +1,11 @@
 package io.github.reactiveraft.transport.rsocket;
 
+import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.session.ClientBounds;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import reactor.netty.tcp.TcpClient;
 
 /**
@@ -15,6 +17,7 @@ import reactor.netty.tcp.TcpClient;
  * @param backoff the pauses after a member could not be reached
  * @param bounds how long calls are retried, and how many may wait
  * @param readsFromFollowers whether all seeds answer linearizable reads, not only the leader
+ * @param clusterId the only cluster to work with; null for any
  */
 record ClientSettings(
         String cluster,
@@ -24,7 +27,8 @@ record ClientSettings(
         Duration connectTimeout,
         ReconnectBackoff backoff,
         ClientBounds bounds,
-        boolean readsFromFollowers) {
+        boolean readsFromFollowers,
+        @Nullable ClusterId clusterId) {
 
     ClientSettings {
         seeds = List.copyOf(seeds);
@@ -39,7 +43,8 @@ record ClientSettings(
                 Duration.ofSeconds(1),
                 new ReconnectBackoff(Duration.ofMillis(50), Duration.ofSeconds(1)),
                 ClientBounds.defaults(),
-                false);
+                false,
+                null);
     }
 
     String prefix() {
@@ -47,11 +52,13 @@ record ClientSettings(
     }
 
     ClientSettings withGroup(String name) {
-        return new ClientSettings(cluster, name, seeds, tcp, connectTimeout, backoff, bounds, readsFromFollowers);
+        return new ClientSettings(
+                cluster, name, seeds, tcp, connectTimeout, backoff, bounds, readsFromFollowers, clusterId);
     }
 
     ClientSettings withSeeds(List<Endpoint> all) {
-        return new ClientSettings(cluster, group, all, tcp, connectTimeout, backoff, bounds, readsFromFollowers);
+        return new ClientSettings(
+                cluster, group, all, tcp, connectTimeout, backoff, bounds, readsFromFollowers, clusterId);
     }
 
     ClientSettings withTcp(UnaryOperator<TcpClient> next) {
@@ -63,14 +70,20 @@ record ClientSettings(
                 connectTimeout,
                 backoff,
                 bounds,
-                readsFromFollowers);
+                readsFromFollowers,
+                clusterId);
     }
 
     ClientSettings with(ClientBounds other) {
-        return new ClientSettings(cluster, group, seeds, tcp, connectTimeout, backoff, other, readsFromFollowers);
+        return new ClientSettings(
+                cluster, group, seeds, tcp, connectTimeout, backoff, other, readsFromFollowers, clusterId);
     }
 
     ClientSettings withReadsFromFollowers() {
-        return new ClientSettings(cluster, group, seeds, tcp, connectTimeout, backoff, bounds, true);
+        return new ClientSettings(cluster, group, seeds, tcp, connectTimeout, backoff, bounds, true, clusterId);
+    }
+
+    ClientSettings withClusterId(ClusterId id) {
+        return new ClientSettings(cluster, group, seeds, tcp, connectTimeout, backoff, bounds, readsFromFollowers, id);
     }
 }

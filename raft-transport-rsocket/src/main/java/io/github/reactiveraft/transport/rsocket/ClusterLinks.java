@@ -1,14 +1,24 @@
 package io.github.reactiveraft.transport.rsocket;
 
+import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
+import io.github.reactiveraft.api.session.ClusterBinding;
+import io.github.reactiveraft.api.session.ClusterTie;
 import io.github.reactiveraft.transport.rsocket.LeaderTracker.LeaderReport;
 import io.rsocket.Payload;
+import io.rsocket.RSocket;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
@@ -21,23 +31,73 @@ final class ClusterLinks {
     private static final int FRAGMENT_BYTES = WireFormat.MAX_FRAGMENT_BYTES;
     private static final int PAYLOAD_BYTES = RaftLimits.MOST_ENTRY_BYTES + 64 * 1024;
 
+    /** A client that has had no leader for so long asks all nodes, again and again: its cluster may be gone. */
+    private static final Duration SURVEY_INTERVAL = Duration.ofSeconds(1);
+
     private final ClientSettings settings;
     private final EventLoops loops = EventLoops.shared();
     private final OpenChannels channels = new OpenChannels();
     private final Map<Endpoint, PeerLink> links = new ConcurrentHashMap<>();
     private final Connector connector;
     private final @Nullable TlsDialer dialer;
+    private final ClusterBinding binding;
     private final LeaderTracker tracker;
     private final Disposable subscription;
     private volatile boolean isClosed;
 
     /** @param dialer null for plain connections; its watch is closed with these links */
     ClusterLinks(ClientSettings settings, @Nullable TlsDialer dialer) {
+        this(settings, dialer, HostResolver::addressesOf);
+    }
+
+    /** @param lookup finds the addresses of a seed's host name */
+    ClusterLinks(
+            ClientSettings settings, @Nullable TlsDialer dialer, Function<String, Mono<List<InetAddress>>> lookup) {
         this.dialer = dialer;
         this.settings = settings;
         this.connector = new Connector(loops, channels, settings.tcp(), PAYLOAD_BYTES, FRAGMENT_BYTES);
-        this.tracker = new LeaderTracker(settings.seeds(), this::reports, timers());
-        this.subscription = tracker.listen().subscribe();
+        this.binding = new ClusterBinding(new NodeSurvey(this, settings, lookup), settings.clusterId(), timers());
+        this.tracker = new LeaderTracker(settings.seeds(), this::reportsOfOwnCluster, timers());
+        this.subscription = Flux.merge(listen(), surveyWithoutLeader()).subscribe();
+    }
+
+    private Mono<Void> listen() {
+        return binding.settled()
+                // Each request of a pinned client gets this refusal, and its cluster may still come.
+                .onErrorComplete(RaftException.Rejected.class)
+                .thenMany(Flux.defer(tracker::listen))
+                .filter(tracker::isCurrent)
+                .doOnNext(report -> binding.checkUnlessSettled())
+                .mapNotNull(LeaderReport::members)
+                .doOnNext(binding::onMembers)
+                .then();
+    }
+
+    /** Not at once: new connections from all clients would only delay an election. */
+    private Mono<Void> surveyWithoutLeader() {
+        return Flux.interval(SURVEY_INTERVAL, timers())
+                .map(tick -> tracker.hasLeader())
+                .buffer(2, 1)
+                .filter(lately -> !lately.contains(true))
+                .doOnNext(lately -> binding.check())
+                .then();
+    }
+
+    ClusterBinding binding() {
+        return binding;
+    }
+
+    TiedRequests requests(ClusterTie tie) {
+        return new TiedRequests(binding, tie, settings.prefix());
+    }
+
+    boolean isLinked(Endpoint node) {
+        return links.containsKey(node);
+    }
+
+    /** A connection for one question, which the subscriber must close. */
+    Mono<RSocket> connectOnce(Endpoint node) {
+        return connector.connect(node, ClientRequest.SETUP_MIME, dialer).timeout(settings.connectTimeout(), timers());
     }
 
     Scheduler timers() {
@@ -71,20 +131,59 @@ final class ClusterLinks {
         return tracker.members().all().stream().map(links::get).allMatch(link -> link != null && link.failures() > 0);
     }
 
-    Flux<LeaderReport> reports(Endpoint member) {
-        return connection(member).flatMapMany(open -> open.socket()
-                .requestStream(ClientRequest.leadersAndMembers().payload(settings.prefix()))
-                .map(payload -> {
-                    open.answered();
-                    return report(payload);
-                }));
+    /** While the cluster has no id, this also waits for the first one. */
+    private Flux<LeaderReport> reportsOfOwnCluster(Endpoint member) {
+        ClusterTie tie = binding.tie();
+        Flux<LeaderReport> reports = reports(member, requests(tie));
+        if (tie.id() != null) {
+            return tie.stream(reports);
+        }
+        AtomicReference<@Nullable LeaderReport> last = new AtomicReference<>();
+        Mono<ClusterId> otherId = firstId(member)
+                .publishOn(timers())
+                .doOnNext(id -> onFirstId(id, last.get()))
+                .filter(id -> !binding.isBoundTo(id));
+        return tie.stream(reports.doOnNext(last::set).takeUntilOther(otherId.switchIfEmpty(Mono.never())));
+    }
+
+    /** Empty if the node does not tell. Its reports fail too if the connection does. */
+    private Mono<ClusterId> firstId(Endpoint member) {
+        ClientRequest request = ClientRequest.of(ClientRequest.Operation.IDENTITY);
+        return connection(member)
+                .flatMap(open -> open.socket()
+                        .requestStream(request.payload(settings.prefix()))
+                        .map(NodeSurvey::text)
+                        .next())
+                .map(ClusterId::parse)
+                .onErrorComplete();
+    }
+
+    /** @param last what the node that has got the id has reported before */
+    private void onFirstId(ClusterId id, @Nullable LeaderReport last) {
+        if (last != null && tracker.isCurrent(last)) {
+            binding.onOwnId(id);
+        }
+        if (!binding.isBoundTo(id)) {
+            binding.check();
+        }
+    }
+
+    Flux<LeaderReport> reports(Endpoint member, TiedRequests requests) {
+        return connection(member)
+                .flatMapMany(open -> open.socket()
+                        .requestStream(requests.payload(ClientRequest.leadersAndMembers()))
+                        .map(payload -> {
+                            open.answered();
+                            return report(payload);
+                        }))
+                .onErrorMap(failure -> requests.failure(member, failure));
     }
 
     /**
      * Reads a term, and the name and address of its leader if there is one, separated by spaces; in the metadata all
      * members, from this release on.
      */
-    private static LeaderReport report(Payload payload) {
+    static LeaderReport report(Payload payload) {
         String[] words;
         String members;
         try {

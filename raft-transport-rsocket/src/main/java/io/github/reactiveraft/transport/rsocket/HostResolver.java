@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
 
 /**
  * Resolves one host through the JDK, so with the hosts file and the name servers of the machine as they are now. That
@@ -69,6 +70,11 @@ final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
     HostResolver(Lookup lookup, Executor threads) {
         this.lookup = lookup;
         this.threads = threads;
+    }
+
+    /** The addresses of a host as they are now. */
+    static Mono<List<InetAddress>> addressesOf(String host) {
+        return Mono.fromFuture(() -> new HostResolver().lookUp(host), true);
     }
 
     /** Puts another address first from now on, because the current one did not answer. */

@@ -21,19 +21,55 @@ final class KnownMembers {
     private final List<Endpoint> seeds;
     private final Sinks.Many<List<Endpoint>> reported = Sinks.many().replay().latest();
     private volatile List<Endpoint> all;
+    private volatile List<Endpoint> candidates;
     private volatile List<Endpoint> readers;
+    private List<Endpoint> present = List.of();
+    private List<Endpoint> outsiders = List.of();
+    private long version;
     private volatile boolean isSeedConfirmed;
 
     /** @param seeds one or more */
     KnownMembers(List<Endpoint> seeds) {
         this.seeds = seeds.stream().distinct().toList();
         this.all = this.seeds;
+        this.candidates = this.seeds;
         this.readers = this.seeds;
     }
 
     /** Never empty. The seeds that are no members any more come last: they are asked if nobody else answers. */
     List<Endpoint> all() {
         return all;
+    }
+
+    /** Those to send requests to: all but the nodes that are known to be no members, unless no others are left. */
+    List<Endpoint> candidates() {
+        return candidates;
+    }
+
+    /**
+     * Takes the result of a survey.
+     *
+     * @param found members, perhaps at the single addresses of a seed's name
+     * @param others nodes that are no members of the client's cluster
+     */
+    void onSurveyed(List<Endpoint> found, List<Endpoint> others) {
+        outsiders = others;
+        setAll(union(union(present, seeds), found));
+    }
+
+    /** The members of the last cluster tell nothing about the next one. */
+    void forget() {
+        present = List.of();
+        readers = seeds;
+        isSeedConfirmed = false;
+    }
+
+    private void setAll(List<Endpoint> latest) {
+        List<Endpoint> inside =
+                latest.stream().filter(one -> !outsiders.contains(one)).toList();
+        all = latest;
+        candidates = inside.isEmpty() ? latest : inside;
+        reported.tryEmitNext(present);
     }
 
     /**
@@ -48,7 +84,12 @@ final class KnownMembers {
     boolean update(Members members) {
         List<Endpoint> voters = endpoints(members, members.voters());
         List<Endpoint> learners = endpoints(members, members.learners());
-        List<Endpoint> present = union(voters, learners);
+        present = union(voters, learners);
+        if (version != 0 && version != members.version()) {
+            // One of them may have been added.
+            outsiders = List.of();
+        }
+        version = members.version();
         isSeedConfirmed = isSeedConfirmed || seeds.stream().anyMatch(present::contains);
         if (isSeedConfirmed) {
             List<Endpoint> sharing =
@@ -57,8 +98,7 @@ final class KnownMembers {
         }
         List<Endpoint> latest = union(present, seeds);
         boolean isNew = !Set.copyOf(latest).equals(Set.copyOf(all));
-        all = latest;
-        reported.tryEmitNext(present);
+        setAll(latest);
         return isNew;
     }
 
@@ -86,7 +126,7 @@ final class KnownMembers {
 
     /** Completes when there is more than one. */
     Mono<Void> several() {
-        return Flux.concat(Mono.fromSupplier(this::all), reported.asFlux().map(present -> all))
+        return Flux.concat(Mono.fromSupplier(this::all), reported.asFlux().map(any -> all))
                 .filter(known -> known.size() > 1)
                 .next()
                 .then();
@@ -95,8 +135,8 @@ final class KnownMembers {
     /** Completes when this is no member any more. It gets no changes from then on, though it may still answer. */
     Mono<Void> left(Endpoint member) {
         return reported.asFlux()
-                .skipUntil(present -> present.contains(member))
-                .filter(present -> !present.contains(member))
+                .skipUntil(told -> told.contains(member))
+                .filter(told -> !told.contains(member))
                 .next()
                 .then();
     }

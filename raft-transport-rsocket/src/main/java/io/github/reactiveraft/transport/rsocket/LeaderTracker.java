@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.lang.annotation.Target;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -50,6 +51,9 @@ final class LeaderTracker implements CallRoute {
     private int primaryIndex;
     private int witnessIndex = 1;
     private boolean isWitnessHeard;
+
+    /** How often the client has left a cluster; used on the same thread. */
+    private int clusterCount;
     /** The members that are listened to. */
     private volatile @Nullable Endpoint primary;
 
@@ -117,7 +121,7 @@ final class LeaderTracker implements CallRoute {
     }
 
     private Endpoint seed(int number) {
-        List<Endpoint> all = members.all();
+        List<Endpoint> all = members.candidates();
         return all.get(Math.floorMod(number, all.size()));
     }
 
@@ -132,6 +136,33 @@ final class LeaderTracker implements CallRoute {
         if (known != null && target.equals(known.endpoint) && known.hasFailed.compareAndSet(false, true)) {
             // The members that are listened to report nothing more until there is another leader.
             signalChange(true);
+        }
+    }
+
+    boolean hasLeader() {
+        return usableLeader() != null;
+    }
+
+    /** Whether this is the latest that the client knows; on the thread of the timers. */
+    boolean isCurrent(LeaderReport report) {
+        return report.change().equals(lastChange) && !hasNoLeader(report);
+    }
+
+    /** Takes the result of a survey, on the thread of the timers. A leader tells the members better than it does. */
+    void onSurveyed(List<Endpoint> found, List<Endpoint> others) {
+        members.onSurveyed(hasLeader() ? List.of() : found, others);
+    }
+
+    /** The client has left its cluster, and the next one may have lower terms; on the thread of the timers. */
+    void forget() {
+        Leader known = leader;
+        clusterCount++;
+        leader = null;
+        lastChange = null;
+        members.forget();
+        leaders.tryEmitNext(new LeaderChange(0, Optional.empty()));
+        if (known != null) {
+            known.replaced.tryEmitEmpty();
         }
     }
 
@@ -190,7 +221,7 @@ final class LeaderTracker implements CallRoute {
      */
     private Endpoint nextSeed(int from, @Nullable Endpoint taken) {
         Leader known = leader;
-        List<Endpoint> free = IntStream.range(from, from + members.all().size())
+        List<Endpoint> free = IntStream.range(from, from + members.candidates().size())
                 .mapToObj(this::seed)
                 .filter(one -> !one.equals(taken))
                 .toList();
@@ -254,8 +285,10 @@ final class LeaderTracker implements CallRoute {
     }
 
     private Flux<LeaderReport> reportsOf(Endpoint member) {
+        int cluster = clusterCount;
         return reports.apply(member)
                 .publishOn(timers)
+                .takeWhile(report -> cluster == clusterCount)
                 .doOnNext(report -> onReport(report, member))
                 .onErrorResume(failure -> {
                     LOG.debug("No report of a leader: member={} cause={}", member, failure.toString());

@@ -22,11 +22,13 @@ final class OperatorCalls {
     private static final Duration ADDRESS_PATIENCE = Duration.ofSeconds(3);
 
     private final ClusterLinks links;
+    private final TiedRequests requests;
     private final String prefix;
 
-    OperatorCalls(ClusterLinks links, String prefix) {
+    OperatorCalls(ClusterLinks links, TiedRequests requests) {
         this.links = links;
-        this.prefix = prefix;
+        this.requests = requests;
+        this.prefix = requests.prefix();
     }
 
     Mono<NodeId> transfer(@Nullable NodeId voter) {
@@ -49,11 +51,11 @@ final class OperatorCalls {
 
     Flux<Bytes> backup(@Nullable NodeId member) {
         ClientRequest request = request(Operation.BACKUP, member);
-        return locate(member, Operation.BACKUP).flatMapMany(target -> links.connection(target)
+        return requests.tie().stream(locate(member, Operation.BACKUP).flatMapMany(target -> links.connection(target)
                 .flatMapMany(open ->
-                        open.socket().requestStream(request.payload(prefix)).map(OperatorCalls::data))
+                        open.socket().requestStream(requests.payload(request)).map(OperatorCalls::data))
                 .limitRate(BACKUP_DEMAND)
-                .onErrorMap(failure -> failed(target, Operation.BACKUP, failure)));
+                .onErrorMap(failure -> failed(target, Operation.BACKUP, failure))));
     }
 
     private static ClientRequest request(Operation operation, @Nullable NodeId node) {
@@ -61,12 +63,13 @@ final class OperatorCalls {
     }
 
     private <T> Mono<T> ask(Mono<Endpoint> member, ClientRequest request, Function<Bytes, T> reader) {
-        return member.flatMap(target -> links.connection(target)
+        Mono<T> answer = member.flatMap(target -> links.connection(target)
                 .flatMap(open ->
-                        open.socket().requestResponse(request.payload(prefix)).map(OperatorCalls::data))
+                        open.socket().requestResponse(requests.payload(request)).map(OperatorCalls::data))
                 .single()
                 .map(reader)
                 .onErrorMap(failure -> failed(target, request.operation(), failure)));
+        return requests.tie().stream(answer.flux()).single();
     }
 
     private Mono<Endpoint> leader() {
@@ -78,7 +81,7 @@ final class OperatorCalls {
         if (member == null) {
             return leader();
         }
-        return leader().flatMap(target -> links.reports(target)
+        return leader().flatMap(target -> links.reports(target, requests)
                 .mapNotNull(LeaderTracker.LeaderReport::members)
                 .next()
                 .single()
@@ -106,7 +109,7 @@ final class OperatorCalls {
 
     /** All of them can be repeated, so a missing answer is no different from a member that does not serve. */
     private RaftException failed(Endpoint target, Operation operation, Throwable failure) {
-        RaftException known = ClientErrors.decode(target.toString(), failure);
+        RaftException known = requests.failure(target, failure);
         if (known instanceof RaftException.Rejected refused) {
             return ClientErrors.withAdvice(refused, prefix, operation);
         }

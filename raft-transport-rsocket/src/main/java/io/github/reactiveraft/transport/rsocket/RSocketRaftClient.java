@@ -1,5 +1,6 @@
 package io.github.reactiveraft.transport.rsocket;
 
+import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
@@ -78,6 +79,15 @@ public final class RSocketRaftClient<C, Q, R> {
     public RSocketRaftClient<C, Q, R> seeds(String... addresses) {
         return with(settings.withSeeds(
                 Arrays.stream(addresses).map(Endpoint::toReach).toList()));
+    }
+
+    /**
+     * Pins the client to the cluster with this id. If it finds only another cluster, its calls fail with
+     * {@link RaftException.Rejected}, which names both ids. Without this, it works with the cluster that most seeds
+     * belong to, and follows one that replaces it; see {@link RaftClient#clusterIds}.
+     */
+    public RSocketRaftClient<C, Q, R> clusterId(ClusterId id) {
+        return with(settings.withClusterId(Objects.requireNonNull(id, "id")));
     }
 
     /**
@@ -174,8 +184,13 @@ public final class RSocketRaftClient<C, Q, R> {
 
     private RaftClient<C, Q, R> create(@Nullable TlsDialer dialer) {
         ClusterLinks links = new ClusterLinks(settings, dialer);
-        ClientCalls calls = new ClientCalls(links, settings);
-        return new GatewayClient<>(codecs, calls, settings.bounds(), links.timers(), links.close());
+        return new GatewayClient<>(
+                codecs,
+                links.binding(),
+                tie -> new ClientCalls(links, links.requests(tie), settings),
+                settings.bounds(),
+                links.timers(),
+                links.close());
     }
 
     private RSocketRaftClient<C, Q, R> with(ClientSettings other) {

@@ -17,11 +17,11 @@ final class WatchCalls {
     private static final int WATCH_DEMAND = 256;
 
     private final ClusterLinks links;
-    private final String prefix;
+    private final TiedRequests requests;
 
-    WatchCalls(ClusterLinks links, String prefix) {
+    WatchCalls(ClusterLinks links, TiedRequests requests) {
         this.links = links;
-        this.prefix = prefix;
+        this.requests = requests;
     }
 
     /** Changes after a position or, if that is empty, from an index on; a negative index means new changes only. */
@@ -34,19 +34,20 @@ final class WatchCalls {
         return stream(request, PositionCodec::event)
                 .onErrorMap(
                         RaftException.Rejected.class,
-                        refused -> ClientErrors.withAdvice(refused, prefix, request.operation()));
+                        refused -> ClientErrors.withAdvice(refused, requests.prefix(), request.operation()));
     }
 
     private <T> Flux<T> stream(ClientRequest request, BiFunction<Bytes, Bytes, T> decoder) {
-        return Flux.defer(() -> {
+        return requests.tie().stream(Flux.defer(() -> {
             Endpoint target = links.tracker().target().endpoint();
             return links.connection(target)
-                    .flatMapMany(open ->
-                            open.socket().requestStream(request.payload(prefix)).map(payload -> read(payload, decoder)))
+                    .flatMapMany(open -> open.socket()
+                            .requestStream(requests.payload(request))
+                            .map(payload -> read(payload, decoder)))
                     .takeUntilOther(links.tracker().members().left(target).then(Mono.error(() -> removed(target))))
                     .limitRate(WATCH_DEMAND)
                     .onErrorMap(failure -> ended(target, failure));
-        });
+        }));
     }
 
     private static RaftException removed(Endpoint target) {
@@ -62,7 +63,7 @@ final class WatchCalls {
     }
 
     private RaftException ended(Endpoint target, Throwable failure) {
-        RaftException known = ClientCalls.asRaftException(target, failure);
+        RaftException known = requests.failure(target, failure);
         ClientCalls.reportFailure(links.tracker(), target, known);
         return known.isDefinitelyNotDone()
                 ? known

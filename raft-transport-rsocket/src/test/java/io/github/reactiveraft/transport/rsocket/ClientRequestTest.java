@@ -3,9 +3,11 @@ package io.github.reactiveraft.transport.rsocket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException.Rejected;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
+import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.transport.rsocket.ClientRequest.Operation;
 import io.rsocket.Payload;
 import io.rsocket.util.DefaultPayload;
@@ -18,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ClientRequestTest {
 
     static final String PREFIX = ClientRequest.prefix("orders", "main");
+    static final ClusterCheck WITHOUT_ID = new ClusterCheck(NodeId.of("n1"), ClientGateway.NONE);
     private static final Bytes DATA = Bytes.of(new byte[] {1, 2, 3});
 
     static Stream<ClientRequest> requests() {
@@ -58,7 +61,7 @@ class ClientRequestTest {
     void oversizedRequestIsRefused() {
         Payload payload = new ClientRequest(Operation.SUBMIT, null, -1, DATA).payload(PREFIX);
 
-        assertThatThrownBy(() -> ClientRequest.read(payload, PREFIX, 2))
+        assertThatThrownBy(() -> ClientRequest.read(payload, PREFIX, 2, WITHOUT_ID))
                 .isInstanceOf(Rejected.class)
                 .hasMessageContaining("3 bytes");
         payload.release();
@@ -66,11 +69,11 @@ class ClientRequestTest {
 
     @Test
     void requestWithoutARouteIsRefusedWithTheKnownRoutes() {
-        assertThatThrownBy(() -> ClientRequest.read(DefaultPayload.create("data"), PREFIX, 10))
+        assertThatThrownBy(() -> ClientRequest.read(DefaultPayload.create("data"), PREFIX, 10, WITHOUT_ID))
                 .isInstanceOf(Rejected.class)
                 .hasMessageContaining(
                         "raft/v1/orders/main/[session, submit, read, batch, watch, leaders, members, plan, cluster,"
-                                + " transfer, snapshot, backup, versions, topic]");
+                                + " transfer, snapshot, backup, versions, topic, identity]");
     }
 
     @Test
@@ -95,7 +98,7 @@ class ClientRequestTest {
     private static ClientRequest read(ClientRequest request, String prefix) {
         Payload payload = request.payload(PREFIX);
         try {
-            return ClientRequest.read(payload, prefix, 1_000);
+            return ClientRequest.read(payload, prefix, 1_000, WITHOUT_ID);
         } finally {
             payload.release();
         }

@@ -26,7 +26,11 @@ class HostileClientRequestsTest {
             byte[] hostile = new Mutator(random)
                     .mutated(samples.get(random.nextInt(samples.size())), samples.get(random.nextInt(samples.size())));
             try {
-                ClientRequest.read(DefaultPayload.create(new byte[3], hostile), ClientRequestTest.PREFIX, 10);
+                ClientRequest.read(
+                        DefaultPayload.create(new byte[3], hostile),
+                        ClientRequestTest.PREFIX,
+                        10,
+                        ClientRequestTest.WITHOUT_ID);
             } catch (Rejected refused) {
                 assertThat(refused).hasMessageNotContaining("null");
             }

@@ -1,6 +1,8 @@
 package io.github.reactiveraft.transport.rsocket;
 
 import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.MemberStatus;
@@ -37,7 +39,10 @@ final class ScriptedGateway implements ClientGateway, RequestHandler {
     final List<Long> watched = new CopyOnWriteArrayList<>();
     final AtomicInteger readCount = new AtomicInteger();
     final Sinks.Many<Members> known = Sinks.many().replay().latest();
+    final Sinks.Many<ClusterId> ids = Sinks.many().replay().latest();
     final List<Members> wanted = new CopyOnWriteArrayList<>();
+    volatile Diagnosis diagnosis = MembersTextTest.DIAGNOSIS;
+    volatile @Nullable ClusterIdentity identity;
     private final long session;
     private volatile Function<Bytes, Mono<Bytes>> read = Mono::just;
     private volatile LongFunction<Flux<Change<Bytes>>> watch = from -> Flux.never();
@@ -147,11 +152,21 @@ final class ScriptedGateway implements ClientGateway, RequestHandler {
 
     @Override
     public Mono<Diagnosis> diagnose() {
-        return Mono.just(MembersTextTest.DIAGNOSIS);
+        return Mono.just(diagnosis);
     }
 
     @Override
     public Flux<Members> knownMembers() {
         return known.asFlux();
+    }
+
+    @Override
+    public Flux<ClusterId> clusterIds() {
+        return ids.asFlux();
+    }
+
+    @Override
+    public Optional<ClusterIdentity> clusterIdentity() {
+        return Optional.ofNullable(identity);
     }
 }

@@ -1,0 +1,139 @@
+package io.github.reactiveraft.transport.rsocket;
+
+import io.github.reactiveraft.api.session.ClusterBinding;
+import io.github.reactiveraft.api.session.NodeReport;
+import io.github.reactiveraft.transport.rsocket.ClientRequest.Operation;
+import io.rsocket.Payload;
+import io.rsocket.RSocket;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * Asks the seeds and the known members who they are, and tells the {@link LeaderTracker} where to look. A host name may
+ * stand for many nodes, so each of its addresses is asked.
+ */
+final class NodeSurvey implements ClusterBinding.Nodes {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeSurvey.class);
+
+    private static final Duration LOOKUP_TIMEOUT = Duration.ofMillis(500);
+    private static final int MAX_ADDRESSES_PER_NAME = 16;
+
+    private final ClusterLinks links;
+    private final ClientSettings settings;
+    private final Function<String, Mono<List<InetAddress>>> lookup;
+
+    /** @param lookup finds the addresses of a host name */
+    NodeSurvey(ClusterLinks links, ClientSettings settings, Function<String, Mono<List<InetAddress>>> lookup) {
+        this.links = links;
+        this.settings = settings;
+        this.lookup = lookup;
+    }
+
+    @Override
+    public Mono<List<String>> addresses() {
+        return Flux.fromIterable(settings.seeds())
+                .flatMapSequential(seed -> addressesOf(seed).startWith(seed))
+                .concatWith(Flux.defer(
+                        () -> Flux.fromIterable(links.tracker().members().all())))
+                .map(Endpoint::toString)
+                .distinct()
+                .collectList();
+    }
+
+    /** Empty for the name of one node, which may have an address in each version of IP. */
+    private Flux<Endpoint> addressesOf(Endpoint seed) {
+        return lookup.apply(seed.host())
+                .timeout(LOOKUP_TIMEOUT, links.timers())
+                .map(found -> found.stream()
+                        .filter(one -> one.getClass() == found.get(0).getClass())
+                        .limit(MAX_ADDRESSES_PER_NAME)
+                        .map(one -> new Endpoint(one.getHostAddress(), seed.port()))
+                        .toList())
+                .filter(found -> found.size() > 1)
+                .doOnError(failure -> LOG.debug("No addresses: seed={} cause={}", seed, failure.toString()))
+                .onErrorComplete()
+                .flatMapIterable(found -> found);
+    }
+
+    /** Only the first two seeds get a lasting connection for this: the client is about to listen to them. */
+    @Override
+    public Mono<NodeReport> report(String address) {
+        return Mono.defer(() -> {
+                    Endpoint node = Endpoint.toReach(address);
+                    boolean isLinked = links.isLinked(node)
+                            || settings.seeds().stream().limit(2).anyMatch(node::equals);
+                    return isLinked ? links.connection(node).flatMap(open -> overLink(node, open)) : once(node);
+                })
+                .doOnError(failure -> LOG.debug("No report: node={} cause={}", address, failure.toString()))
+                .onErrorComplete();
+    }
+
+    /** Behind a load balancer, another connection may reach a member. Then the one to a non-member is given up. */
+    private Mono<NodeReport> overLink(Endpoint node, PeerLink.Open open) {
+        return ask(node, open.socket())
+                .doOnNext(report -> open.answered())
+                .flatMap(report -> isUseful(report)
+                        ? Mono.just(report)
+                        : once(node)
+                                .filter(other ->
+                                        isUseful(other) && !other.toString().equals(report.toString()))
+                                .doOnNext(other -> open.socket().dispose())
+                                .timeout(LOOKUP_TIMEOUT, links.timers())
+                                .onErrorReturn(report)
+                                .defaultIfEmpty(report));
+    }
+
+    private boolean isUseful(NodeReport report) {
+        return report.isMember() && !links.binding().isBoundToOtherThan(report.clusterId());
+    }
+
+    private Mono<NodeReport> once(Endpoint node) {
+        return Mono.usingWhen(
+                links.connectOnce(node), socket -> ask(node, socket), socket -> Mono.fromRunnable(socket::dispose));
+    }
+
+    private Mono<NodeReport> ask(Endpoint node, RSocket socket) {
+        String prefix = settings.prefix();
+        return socket.requestResponse(ClientRequest.of(Operation.IDENTITY).payload(prefix))
+                .map(NodeSurvey::text)
+                .map(text -> NodeReport.parse(node.toString(), text))
+                .onErrorResume(
+                        failure -> ClientErrors.isUnknownRoute(ClientErrors.decode(node.toString(), failure), prefix),
+                        unknown -> socket.requestStream(
+                                        ClientRequest.of(Operation.LEADERS).payload(prefix))
+                                .map(ClusterLinks::report)
+                                .next()
+                                .map(told -> NodeReport.ofLeader(node.toString(), told.change())));
+    }
+
+    static String text(Payload payload) {
+        try {
+            return payload.getDataUtf8();
+        } finally {
+            payload.release();
+        }
+    }
+
+    @Override
+    public void onSurveyed(List<NodeReport> members, List<NodeReport> others) {
+        links.tracker().onSurveyed(endpoints(members.stream()), endpoints(others.stream()));
+    }
+
+    private static List<Endpoint> endpoints(Stream<NodeReport> reports) {
+        return reports.map(report -> Endpoint.toReach(report.address())).toList();
+    }
+
+    @Override
+    public void onLeft(String reason) {
+        LOG.warn("{}", reason);
+        links.tracker().forget();
+    }
+}
