@@ -99,7 +99,7 @@ final class ClaimRules {
 
         @Override
         public Numeric apply(Store store) {
-            if (session.in(store).isEmpty()) {
+            if (session.usableIn(store).isEmpty()) {
                 return NO_SESSION;
             }
             Optional<Claim> repeated = find(store, session, id);

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
@@ -76,6 +77,10 @@ final class RecipeClient {
                 .map(last -> ReadToken.at(last.value()))
                 .delayUntil(token -> client.read(new Messages.LastIndex(), ReadMode.local(token)))
                 .map(ReadToken::index);
+    }
+
+    Flux<ClusterId> clusterIds() {
+        return client.clusterIds();
     }
 
     Flux<Change<RecipeMessage>> watchAfter(String topic, long index) {

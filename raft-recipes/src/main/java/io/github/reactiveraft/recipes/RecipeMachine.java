@@ -39,8 +39,10 @@ public final class RecipeMachine implements StateMachine<RecipeMessage, RecipeMe
     @Override
     public RecipeMessage apply(RecipeMessage command, ApplyContext<RecipeMessage> context) {
         boolean isNewLeader = context.term() != store.position().term();
-        store.moveTo(new Store.Position(
-                context.index(), context.term(), context.timestamp().toEpochMilli()));
+        store.moveTo(
+                new Store.Position(
+                        context.index(), context.term(), context.timestamp().toEpochMilli()),
+                context.clusterId().orElse(null));
         SessionRules.expire(store, isNewLeader);
         store.expire();
         try {

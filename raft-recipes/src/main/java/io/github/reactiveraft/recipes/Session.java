@@ -58,7 +58,7 @@ final class Session {
     }
 
     void start() {
-        upkeep.add(Flux.merge(lapse(), renewals(), grants()).subscribe(never -> {}, this::failed));
+        upkeep.add(Flux.merge(clusterChange(), lapse(), renewals(), grants()).subscribe(never -> {}, this::failed));
     }
 
     SessionRules.Id id() {
@@ -77,6 +77,16 @@ final class Session {
     private void failed(Throwable failure) {
         lastingFailure = failure;
         lose(failure.toString());
+    }
+
+    /** The cluster's first id is no change. */
+    private Mono<Void> clusterChange() {
+        return client.clusterIds()
+                .index()
+                .filter(told -> told.getT1() > 0 || id.isOfOtherCluster(told.getT2()))
+                .next()
+                .doOnNext(told -> lose("cluster " + told.getT2() + " has replaced the one that it was opened in"))
+                .then();
     }
 
     private Mono<Void> lapse() {
@@ -101,7 +111,7 @@ final class Session {
     private Mono<Void> grants() {
         Function<Long, Flux<Change<RecipeMessage>>> watch =
                 index -> client.watchAfter(ClaimRules.Granted.topicOf(id.index()), index);
-        return watch.apply(id.index())
+        return watch.apply(id.openedAt())
                 .onErrorResume(
                         RecipeClient::mayPass, gap -> renew().flatMapMany(watch).retryWhen(client.throughOutages()))
                 .doOnNext(change -> granted((ClaimRules.Granted) change.value()))

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.recipes;
 
+import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.recipes.Messages.Command;
 import io.github.reactiveraft.recipes.Messages.Numeric;
 import java.util.List;
@@ -8,7 +9,15 @@ import java.util.Optional;
 /** Sessions in the replicated state. One that is not renewed in time ends for good, and all its claims with it. */
 final class SessionRules {
 
+    /** Above every log index. The transport knows this number too, for the clients of release 0.2. */
+    private static final long FIRST_NUMBER = 1L << 62;
+
     private SessionRules() {}
+
+    /** Each cluster counts its sessions from a random place, so neither they nor their topics come again. */
+    private static long firstNumberOf(ClusterId cluster) {
+        return FIRST_NUMBER + (cluster.high() >>> 3);
+    }
 
     /** How long a client trusts its session after it has sent a renewal. */
     static long trusted(long timeout) {
@@ -20,10 +29,7 @@ final class SessionRules {
         return timeout * 3 / 4;
     }
 
-    /**
-     * @param id the index of the command that opened it
-     * @param term of that command; after a forced recovery, an index alone may come again
-     */
+    /** Its first two components are those of its {@link Id}. */
     record Live(long id, long term, long timeout, long expiresAt) implements Row {
         @Override
         public Key key() {
@@ -58,8 +64,38 @@ final class SessionRules {
         return store.table(Live.class).get(Key.of(id, 0)).filter(session -> session.expiresAt() > store.now());
     }
 
-    /** How a client names its session. */
+    /**
+     * How a client names its session. Clients of all releases repeat both numbers as they got them.
+     *
+     * @param index the session's number; in a cluster without an id, the index of the command that opened it
+     * @param term the index of that command; in a cluster without an id, its term
+     */
     record Id(long index, long term) implements RecipeMessage {
+        /** Of the session that the present command opens. */
+        static Id next(Store store) {
+            return store.clusterId()
+                    .map(cluster -> new Id(firstNumberOf(cluster) + store.index(), store.index()))
+                    .orElseGet(() -> new Id(store.index(), store.position().term()));
+        }
+
+        /** The index of the command that opened it. */
+        long openedAt() {
+            return index < FIRST_NUMBER ? index : term;
+        }
+
+        /** False for a session that was opened before its cluster had an id. */
+        boolean isOfOtherCluster(ClusterId cluster) {
+            return index >= FIRST_NUMBER && index - term != firstNumberOf(cluster);
+        }
+
+        /**
+         * For a command that would prolong the session or give it a claim. A restored state has the sessions of the
+         * cluster before. They only run out, which gives the work of their holders time to stop.
+         */
+        Optional<Live> usableIn(Store store) {
+            return store.clusterId().filter(this::isOfOtherCluster).isPresent() ? Optional.empty() : in(store);
+        }
+
         Optional<Live> in(Store store) {
             return find(store, index).filter(session -> session.term() == term);
         }
@@ -77,15 +113,16 @@ final class SessionRules {
         @Override
         public Id apply(Store store) {
             store.requireRoom(Limits.STATE_BYTES);
-            store.put(new Live(store.index(), store.position().term(), timeout, store.now() + timeout));
-            return new Id(store.index(), store.position().term());
+            Id id = Id.next(store);
+            store.put(new Live(id.index(), id.term(), timeout, store.now() + timeout));
+            return id;
         }
     }
 
     record Renew(Id session) implements Command<Renewed> {
         @Override
         public Renewed apply(Store store) {
-            Optional<Live> live = session.in(store);
+            Optional<Live> live = session.usableIn(store);
             if (live.isEmpty()) {
                 return new Renewed(false, store.index(), List.of());
             }

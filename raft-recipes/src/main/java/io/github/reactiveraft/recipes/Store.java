@@ -1,5 +1,6 @@
 package io.github.reactiveraft.recipes;
 
+import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.recipes.Messages.Event;
 import java.util.ArrayList;
@@ -7,7 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The whole replicated state: tables of rows, and the log's position and time. Commands and queries work on it. */
 final class Store {
@@ -20,6 +23,9 @@ final class Store {
 
     private final List<Event> events = new ArrayList<>();
     private Position position;
+
+    /** As of the present command. It is no part of the state, so queries must not use it. */
+    private @Nullable ClusterId clusterId;
 
     /** Of the latest command. It is the first record of a snapshot. */
     record Position(long index, long term, long time) {}
@@ -87,8 +93,13 @@ final class Store {
         return sum;
     }
 
-    void moveTo(Position next) {
+    Optional<ClusterId> clusterId() {
+        return Optional.ofNullable(clusterId);
+    }
+
+    void moveTo(Position next, @Nullable ClusterId cluster) {
         position = next;
+        clusterId = cluster;
     }
 
     void expire() {

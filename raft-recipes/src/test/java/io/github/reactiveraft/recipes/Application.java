@@ -1,6 +1,7 @@
 package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
 
 /** A simulated process with recipes. Its threads, and each direction of its network, can be held up. */
@@ -22,6 +24,7 @@ final class Application implements RaftClient<RecipeMessage, RecipeMessage, Reci
     final PausableScheduler answers;
     final PausableScheduler watches;
     final Recipes recipes;
+    final Sinks.Many<ClusterId> laterIds = Sinks.many().multicast().directBestEffort();
     boolean isOverloaded;
     boolean mayRead = true;
 
@@ -94,6 +97,11 @@ final class Application implements RaftClient<RecipeMessage, RecipeMessage, Reci
     @Override
     public Flux<LeaderChange> leaders() {
         return client.leaders();
+    }
+
+    @Override
+    public Flux<ClusterId> clusterIds() {
+        return client.clusterIds().mergeWith(laterIds.asFlux());
     }
 
     @Override

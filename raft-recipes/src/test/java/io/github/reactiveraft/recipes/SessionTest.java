@@ -3,6 +3,7 @@ package io.github.reactiveraft.recipes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
+import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.test.Seeds;
@@ -19,6 +20,17 @@ import reactor.core.publisher.Sinks;
 class SessionTest extends RecipesFixture {
 
     private static final Duration PROMISED = TIMEOUT.plusMillis(200);
+
+    @Seeds(1)
+    void leasesAreLostAtOnceWhenAnotherClusterReplacesTheirs() {
+        Lease lease = await(first.recipes.lock("x").acquire());
+
+        first.laterIds.tryEmitNext(ClusterId.of(1, 1)).orThrow();
+        first.laterIds.tryEmitNext(ClusterId.of(2, 2)).orThrow();
+
+        assertThat(lease.isHeld()).isFalse();
+        assertThat(await(first.recipes.lock("y").acquire()).isHeld()).isTrue();
+    }
 
     @Seeds(3)
     void aKilledHoldersLockPassesOnWithinItsTimeout() {
