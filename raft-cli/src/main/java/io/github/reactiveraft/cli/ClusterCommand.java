@@ -1,5 +1,6 @@
 package io.github.reactiveraft.cli;
 
+import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.RaftClient;
@@ -11,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -33,6 +35,13 @@ abstract class ClusterCommand extends ReportingCommand {
             defaultValue = "${env:RAFT_CLUSTER}",
             description = "The cluster's name. Or set RAFT_CLUSTER.")
     private String cluster = "";
+
+    @Option(
+            names = "--cluster-id",
+            paramLabel = "ID",
+            defaultValue = "${env:RAFT_CLUSTER_ID}",
+            description = "Work only with the cluster that has this id. Or set RAFT_CLUSTER_ID.")
+    private @Nullable String clusterId;
 
     @Option(
             names = "--group",
@@ -77,7 +86,7 @@ abstract class ClusterCommand extends ReportingCommand {
                 .group(group)
                 .seeds(seeds)
                 .patience(Duration.ofSeconds(patience));
-        RaftClient<?, ?, byte[]> client = await(secured(settings)
+        RaftClient<?, ?, byte[]> client = await(secured(pinned(settings))
                 .connect()
                 .onErrorMap(
                         RaftException.Fatal.class,
@@ -87,6 +96,24 @@ abstract class ClusterCommand extends ReportingCommand {
         } finally {
             client.close().block();
         }
+    }
+
+    /** The id of the cluster that has answered the client; null if it has none, or no member has answered. */
+    static @Nullable String clusterIdOf(RaftClient<?, ?, ?> client) {
+        return await(client.clusterIds()
+                        .map(id -> Optional.of(id.toString()))
+                        .mergeWith(Mono.just(Optional.empty()))
+                        .next())
+                .orElse(null);
+    }
+
+    /** The id comes last, so that the lines before it stay where scripts expect them. */
+    static String withClusterId(String text, @Nullable String id) {
+        return id == null ? text : text + System.lineSeparator() + "Cluster id: " + id;
+    }
+
+    private RSocketRaftClient<?, ?, byte[]> pinned(RSocketRaftClient<?, ?, byte[]> any) {
+        return clusterId == null || clusterId.isEmpty() ? any : any.clusterId(ClusterId.parse(clusterId));
     }
 
     private RSocketRaftClient<?, ?, byte[]> secured(RSocketRaftClient<?, ?, byte[]> plain) {

@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -12,13 +13,20 @@ import picocli.CommandLine.Command;
         footer = "Exit code 1: something is wrong.")
 final class DiagnoseCommand extends ClusterCommand {
 
-    private record Finding(Diagnosis.Cause cause, List<String> members, String sentence) {}
+    private record Finding(
+            Diagnosis.Cause cause,
+            List<String> members,
+            String sentence,
+            @Nullable String clusterId) {}
 
     @Override
     int run(RaftClient<?, ?, byte[]> client) {
         Diagnosis diagnosis = await(client.diagnose());
         List<String> members = diagnosis.members().stream().map(NodeId::value).toList();
-        print(new Finding(diagnosis.cause(), members, diagnosis.sentence()), diagnosis.sentence());
+        String id = clusterIdOf(client);
+        print(
+                new Finding(diagnosis.cause(), members, diagnosis.sentence(), id),
+                withClusterId(diagnosis.sentence(), id));
         return diagnosis.isHealthy() ? RaftApp.DONE : RaftApp.REFUSED;
     }
 }

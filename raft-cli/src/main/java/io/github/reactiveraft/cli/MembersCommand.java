@@ -2,9 +2,13 @@ package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.api.MemberStep;
 import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -48,7 +52,7 @@ final class MembersCommand extends ClusterCommand {
     @Option(names = "--plan", description = "Only tell the steps, and how many failures each one survives.")
     private boolean isPlan;
 
-    private record Listing(List<Row> members) {}
+    private record Listing(List<Row> members, @Nullable String clusterId) {}
 
     private record Row(
             String node,
@@ -66,13 +70,13 @@ final class MembersCommand extends ClusterCommand {
             client.plan(wanted).toIterable().forEach(step -> print(step, step.toString()));
         } else if (preferred == null
                 && Stream.of(voters, added, learners, removed).allMatch(List::isEmpty)) {
-            show(now);
+            show(client, now);
         } else {
             client.members(wanted)
                     .toIterable()
                     .forEach(step ->
                             print(new Step(step.member().value(), step.kind(), step.percent()), step.toString()));
-            show(await(client.members()));
+            show(client, await(client.members()));
         }
         return RaftApp.DONE;
     }
@@ -106,19 +110,32 @@ final class MembersCommand extends ClusterCommand {
         return parts.length == 1 ? members : members.at(parts[0], parts[1]);
     }
 
-    private void show(Members members) {
+    /** In a cluster without an id, the log may have no addresses of the initial members; their status has. */
+    private static Map<NodeId, String> addresses(RaftClient<?, ?, ?> client, Members members) {
+        Map<NodeId, String> addresses = new HashMap<>(members.addresses());
+        if (!addresses.keySet().containsAll(members.voters())) {
+            await(client.cluster().onErrorReturn(RaftException.Unavailable.class, List.of())).stream()
+                    .filter(member -> !member.address().isEmpty())
+                    .forEach(member -> addresses.putIfAbsent(member.node(), member.address()));
+        }
+        return addresses;
+    }
+
+    private void show(RaftClient<?, ?, ?> client, Members members) {
+        Map<NodeId, String> addresses = addresses(client, members);
         List<Row> rows = Stream.concat(members.voters().stream(), members.learners().stream())
                 .map(node -> new Row(
                         node.value(),
                         members.voters().contains(node),
                         members.preferred().contains(node),
-                        members.addresses().get(node)))
+                        addresses.get(node)))
                 .toList();
         Table table = new Table("NODE", "KIND", "ADDRESS");
         rows.forEach(row -> table.add(
                 row.node(),
                 (row.voter() ? "voter" : "learner") + (row.preferred() ? ", preferred" : ""),
                 row.address()));
-        print(new Listing(rows), table.toString());
+        String id = clusterIdOf(client);
+        print(new Listing(rows, id), withClusterId(table.toString(), id));
     }
 }

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
         footer = "Exit code 1: nobody leads, or a member has a problem.")
 final class StatusCommand extends ClusterCommand {
 
-    private record Status(List<Row> members) {}
+    private record Status(List<Row> members, @Nullable String clusterId) {}
 
     /** Has only name, address and problem if the member does not answer. */
     private record Row(
@@ -63,7 +63,8 @@ final class StatusCommand extends ClusterCommand {
                 row.commitIndex(),
                 row.lastApplied(),
                 row.problem()));
-        print(new Status(rows), table.toString());
+        String id = clusterIdOf(client);
+        print(new Status(rows, id), withClusterId(table.toString(), id));
         boolean isWell = rows.stream().anyMatch(row -> row.role() == Role.LEADER)
                 && rows.stream().allMatch(row -> row.problem() == null);
         return isWell ? RaftApp.DONE : RaftApp.REFUSED;

@@ -4,6 +4,7 @@ import static io.github.reactiveraft.spring.StartChecks.checked;
 import static io.github.reactiveraft.spring.StartChecks.require;
 import static io.github.reactiveraft.spring.StartChecks.started;
 
+import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.recipes.RecipeMachine;
@@ -31,6 +32,7 @@ final class ClientConfiguration {
     private record Remote(
             String prefix,
             String cluster,
+            @Nullable String clusterId,
             List<String> seeds,
             @Nullable Tls tls,
             @Nullable String token) {}
@@ -65,6 +67,7 @@ final class ClientConfiguration {
                 new Remote(
                         "raft",
                         properties.clusterOf(machine),
+                        properties.clusterId(),
                         properties.seeds(),
                         tls("raft.ssl.bundle", properties.ssl().bundle()),
                         properties.token()));
@@ -79,7 +82,8 @@ final class ClientConfiguration {
                 : tls("raft.recipes.ssl-bundle", recipes.sslBundle());
         return connect(
                 new RecipeMachine(),
-                new Remote("raft.recipes", recipes.cluster(), recipes.seeds(), tls, recipes.token()));
+                new Remote(
+                        "raft.recipes", recipes.cluster(), recipes.clusterId(), recipes.seeds(), tls, recipes.token()));
     }
 
     private @Nullable Tls tls(String property, @Nullable String bundle) {
@@ -95,7 +99,11 @@ final class ClientConfiguration {
         var named = checked(remote.prefix + ".cluster", () -> RSocketRaftClient.of(codecs, remote.cluster));
         var seeded = checked(remote.prefix + ".seeds", () -> named.seeds(remote.seeds.toArray(String[]::new)));
         var patient = checked("raft.patience", () -> seeded.patience(properties.patience()));
-        var client = token == null ? patient : checked(remote.prefix + ".token", () -> patient.token(token));
+        String id = remote.clusterId;
+        var pinned = id == null
+                ? patient
+                : checked(remote.prefix + ".cluster-id", () -> patient.clusterId(ClusterId.parse(id)));
+        var client = token == null ? pinned : checked(remote.prefix + ".token", () -> pinned.token(token));
         if (remote.tls != null) {
             client = client.tls(remote.tls);
         }

@@ -34,6 +34,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     0.2; level 1 gives the cluster its id. Defaults to no limit.
  * @param readmitEmptyMembers Whether a member that comes back without its data is re-added.
  * @param seeds Addresses of members, as host:port. They make the application a remote client.
+ * @param clusterId Id of the only cluster that a remote client works with. Without it, the client follows a cluster
+ *     that replaces the first one.
  * @param patience How long a command or a read waits for a leader.
  * @param token Bearer token of a remote client. Needs an SSL bundle.
  * @param tokens Bearer tokens that this node accepts, by the name of the client. Needs an SSL bundle.
@@ -51,6 +53,7 @@ record RaftProperties(
         @Nullable Integer maxFeatureLevel,
         boolean readmitEmptyMembers,
         @DefaultValue List<String> seeds,
+        @Nullable String clusterId,
         @DefaultValue("10s") Duration patience,
         @Nullable String token,
         @DefaultValue Map<String, String> tokens,
@@ -86,6 +89,7 @@ record RaftProperties(
      * @param sessionTimeout How long the locks and leases of this application outlast it, if it is killed or cut off.
      * @param seeds Addresses of another cluster that runs the recipes, for an application with its own state machine.
      * @param cluster Name of the cluster at raft.recipes.seeds.
+     * @param clusterId Id that the cluster at raft.recipes.seeds must have.
      * @param sslBundle Name of the SSL bundle for raft.recipes.seeds. Defaults to raft.ssl.bundle.
      * @param token Bearer token for raft.recipes.seeds.
      */
@@ -93,6 +97,7 @@ record RaftProperties(
             @DefaultValue("10s") Duration sessionTimeout,
             @DefaultValue List<String> seeds,
             @DefaultValue(RECIPES_CLUSTER) String cluster,
+            @Nullable String clusterId,
             @Nullable String sslBundle,
             @Nullable String token) {}
 
