@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import reactor.core.publisher.Mono;
 
 /** Connects to a running cluster, and closes the connection in the end. */
 abstract class ClusterCommand extends ReportingCommand {

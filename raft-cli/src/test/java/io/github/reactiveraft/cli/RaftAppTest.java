@@ -127,6 +127,31 @@ class RaftAppTest {
     }
 
     @Test
+    void reportsAreAboutTheClusterThoughTheFirstSeedWaitsToBeAdded() {
+        start(2, "n2", RaftSettings.Spec::joining);
+        String id = nodes.get(0).clusterIds().blockFirst(LIMIT).toString();
+        String seeds = " --cluster echo --seeds " + address(2) + "," + address(1);
+
+        assertThat(offline("status" + seeds).done())
+                .containsPattern("n1 .* LEADER ")
+                .endsWith("Cluster id: " + id + "\n");
+        assertThat(offline("diagnose --json" + seeds).out()).contains("n1 leads", "\"clusterId\":\"" + id + "\"");
+        assertThat(offline("members" + seeds).done()).contains(address(1), id);
+        assertThat(offline("diagnose --cluster echo --seeds " + address(2)).out())
+                .startsWith("n2 waits to be added");
+    }
+
+    @Test
+    void commandThatIsPinnedToAnotherClusterNamesBothIds() {
+        String id = nodes.get(0).clusterIds().blockFirst(LIMIT).toString();
+        String other = "0".repeat(32);
+
+        assertThat(raft("members --cluster-id " + id).done()).contains("n1");
+        assertThat(raft("members --cluster-id " + other).failed(1)).contains(id, other);
+        assertThat(raft("members --cluster-id 12").failed(2)).contains("32 hexadecimal digits");
+    }
+
+    @Test
     void watchGoesOnAtAPositionAndKeepsTextOnItsLine() {
         nodes.get(0).submit("grün\n\u001b[2J").block(LIMIT);
 

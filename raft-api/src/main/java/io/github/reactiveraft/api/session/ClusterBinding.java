@@ -341,6 +341,10 @@ public final class ClusterBinding {
         states.emitNext(next, EmitFailureHandler.FAIL_FAST);
     }
 
+    Scheduler timers() {
+        return timers;
+    }
+
     private Duration now() {
         return Duration.ofNanos(timers.now(TimeUnit.NANOSECONDS));
     }

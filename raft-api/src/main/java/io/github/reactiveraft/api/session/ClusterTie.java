@@ -2,6 +2,7 @@ package io.github.reactiveraft.api.session;
 
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.RaftException;
+import java.time.Duration;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
@@ -13,6 +14,9 @@ import reactor.core.publisher.Sinks;
  * it. A gateway sends the {@link #id} with each request, so a request never reaches any other cluster. For any thread.
  */
 public final class ClusterTie {
+
+    /** The next cluster's refusal may be on its way, which proves that the request was not executed. */
+    private static final Duration LAST_ANSWER_TIMEOUT = Duration.ofMillis(250);
 
     private final ClusterBinding binding;
     private final Sinks.One<End> ending = Sinks.one();
@@ -61,9 +65,9 @@ public final class ClusterTie {
      *     {@link RaftException.OutcomeUnknown} if it ends afterwards
      */
     public <T> Mono<T> call(Mono<T> request) {
-        return Mono.defer(() -> binding.isSettled() && end == null
-                ? untilEnded(request)
-                : admitted().then(untilEnded(request)));
+        Mono<T> sent = unless(ended().delayElement(LAST_ANSWER_TIMEOUT, binding.timers()), request);
+        return Mono.defer(
+                () -> binding.isSettled() && end == null ? sent : admitted().then(sent));
     }
 
     /** Like {@link #call} for a stream, which fails with {@link RaftException.Unavailable} when the tie ends. */
@@ -81,8 +85,12 @@ public final class ClusterTie {
     }
 
     <T> Mono<T> untilEnded(Mono<T> request) {
+        return unless(ended(), request);
+    }
+
+    private static <T> Mono<T> unless(Mono<End> ended, Mono<T> request) {
         return Mono.firstWithSignal(
-                ended().flatMap(why -> Mono.error(new RaftException.OutcomeUnknown(why.message(), null))), request);
+                ended.flatMap(why -> Mono.error(new RaftException.OutcomeUnknown(why.message(), null))), request);
     }
 
     /** For a stream that cannot continue in another cluster: it ends with the tie, and with the given failure. */

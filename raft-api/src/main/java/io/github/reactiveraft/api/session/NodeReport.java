@@ -2,6 +2,7 @@ package io.github.reactiveraft.api.session;
 
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.Diagnosis.Cause;
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.NodeId;
@@ -39,10 +40,16 @@ public final class NodeReport {
     /** The report of a node in this process. Its address is its name. */
     public static Mono<NodeReport> of(NodeId node, ClientGateway gateway) {
         return Mono.defer(gateway::diagnose)
-                .map(found -> found.cause() != Cause.NOT_ADDED && found.cause() != Cause.REMOVED)
+                .map(found -> !isOutsider(node, found))
                 // A gateway need not serve diagnoses.
                 .onErrorReturn(RaftException.Unavailable.class, true)
                 .map(isAdded -> of(node, gateway, isAdded));
+    }
+
+    /** A member may name these causes too, about another node. */
+    private static boolean isOutsider(NodeId node, Diagnosis found) {
+        return (found.cause() == Cause.NOT_ADDED || found.cause() == Cause.REMOVED)
+                && found.members().contains(node);
     }
 
     private static NodeReport of(NodeId node, ClientGateway gateway, boolean isAdded) {

@@ -155,15 +155,11 @@ final class LeaderTracker implements CallRoute {
 
     /** The client has left its cluster, and the next one may have lower terms; on the thread of the timers. */
     void forget() {
-        Leader known = leader;
         clusterCount++;
         leader = null;
         lastChange = null;
         members.forget();
         leaders.tryEmitNext(new LeaderChange(0, Optional.empty()));
-        if (known != null) {
-            known.replaced.tryEmitEmpty();
-        }
     }
 
     Flux<LeaderReport> listen() {

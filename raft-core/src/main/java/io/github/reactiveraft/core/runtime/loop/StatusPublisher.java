@@ -40,7 +40,7 @@ public final class StatusPublisher {
     private @Nullable RaftException objection;
     private @Nullable RaftException wrongMembers;
     private @Nullable RaftException removal;
-    private boolean isBound;
+    private volatile @Nullable ClusterIdentity bound;
     private RoleChange role;
     private LeaderChange leader;
 
@@ -79,10 +79,15 @@ public final class StatusPublisher {
 
     /** Sets the cluster that the node is bound to, or null while there is none. It is bound only once. */
     public void cluster(@Nullable ClusterIdentity cluster) {
-        if (cluster != null && !isBound) {
-            isBound = true;
+        if (cluster != null && bound == null) {
+            bound = cluster;
             clusterId.emitValue(cluster.id(), FAIL_FAST);
         }
+    }
+
+    /** Known before {@link #clusterIds} emits its id. */
+    public Optional<ClusterIdentity> clusterIdentity() {
+        return Optional.ofNullable(bound);
     }
 
     /** The id of the cluster as soon as there is one. Ends with the node, as its leaders do. */

@@ -4,6 +4,7 @@ import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.LeaderChange;
@@ -32,6 +33,7 @@ import io.github.reactiveraft.core.runtime.member.MembershipRequests;
 import io.github.reactiveraft.core.runtime.monitor.NodeMeters;
 import io.github.reactiveraft.core.runtime.peer.ClusterSurvey;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -122,6 +124,11 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
     @Override
     public Flux<ClusterId> clusterIds() {
         return UserCodeGuard.around(publisher.clusterIds());
+    }
+
+    @Override
+    public Optional<ClusterIdentity> clusterIdentity() {
+        return publisher.clusterIdentity();
     }
 
     @Override
