@@ -55,18 +55,24 @@ final class BindingRules {
         return isAdmitted ? cluster : null;
     }
 
-    /** Whether the log begins with the bootstrap of another cluster than this one. Its terms would match by chance. */
+    /**
+     * Whether the log begins with the bootstrap of another cluster than this one. Its terms would match by chance.
+     *
+     * @param cluster null for one without an id
+     */
     boolean hasOtherBootstrap(@Nullable ClusterIdentity cluster) {
         Binding binding = state.binding();
-        return cluster != null
-                && binding.stage() == Stage.UNBOUND
+        return binding.stage() == Stage.UNBOUND
                 && binding.entryIndex() == 1
-                && !cluster.equals(binding.cluster());
+                && !Objects.equals(cluster, binding.cluster());
     }
 
     /** Binds this node. If it has the entries of another bootstrap, it must be a follower, and first removes them. */
     void begin(ClusterIdentity cluster) {
         boolean isClearing = hasOtherBootstrap(cluster);
+        if (state.view().isEmpty() && !cluster.equals(state.binding().cluster())) {
+            state.forgetLeaderOfTerm();
+        }
         if (isClearing) {
             state.replaceLog(1, EntryBatch.empty());
         }

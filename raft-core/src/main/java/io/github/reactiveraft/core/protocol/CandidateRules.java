@@ -1,6 +1,7 @@
 package io.github.reactiveraft.core.protocol;
 
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftRequest.TimeoutNow;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.RaftResponse.Standing;
@@ -31,15 +32,19 @@ final class CandidateRules {
         if (!state.isCurrent(event.epoch()) || state.role() == Role.LEADER) {
             return;
         }
-        if (event.mayStand()
-                && !state.isDoubtful()
-                && BootstrapRules.obstacle(state.view()) == null
-                && state.memberships()
-                        .mayLead(state::votesIn, state.commitment().knownIndex())) {
+        if (event.mayStand() && !state.isDoubtful() && BootstrapRules.obstacle(state.view()) == null && mayLead()) {
             roles.becomePreCandidate();
         } else {
             state.forgetLeader();
         }
+    }
+
+    /** A node counts itself by its name. So it must not lead while that name votes with another directory, or none. */
+    private boolean mayLead() {
+        Membership now = state.membership();
+        return now.hasVoter(state.self())
+                ? state.votesIn(now)
+                : state.memberships().mayLead(state::votesIn, state.commitment().knownIndex());
     }
 
     /**

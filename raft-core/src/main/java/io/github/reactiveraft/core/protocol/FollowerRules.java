@@ -1,9 +1,11 @@
 package io.github.reactiveraft.core.protocol;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryId;
+import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftRequest.AppendEntries;
 import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.RaftResponse.AppendRejected;
@@ -42,9 +44,9 @@ final class FollowerRules {
     void onAppendEntries(AppendReceived event) {
         AppendEntries request = event.request();
         if (follows(event.rpcId(), event.from(), refusal(event), request.term(), request.leader())) {
-            Handshake told = state.binding().handshakes().of(event.from());
-            boolean isOtherBootstrap = told != null && bindings.hasOtherBootstrap(told.cluster());
-            state.reply(event.rpcId(), isOtherBootstrap ? startAgain() : append(request));
+            boolean mayBeBootstrap = state.binding().stage() == Binding.Stage.UNBOUND
+                    && state.commitment().knownIndex() == 0;
+            state.reply(event.rpcId(), mayBeBootstrap ? appendInBootstrap(event.from(), request) : append(request));
         }
     }
 
@@ -135,11 +137,34 @@ final class FollowerRules {
     }
 
     /**
-     * Two bootstraps can have the same term, if a voter has lost its disk in between. So terms do not tell them apart.
+     * Two bootstraps can have the same term, if a voter has lost its disk in between. So only the first entry itself
+     * tells them apart. A handshake may be delayed, and is only a reason to ask for that entry.
      */
-    private RaftResponse startAgain() {
-        state.replaceLog(1, EntryBatch.empty());
-        return new AppendRejected(state.term(), 0, 0, 1);
+    private RaftResponse appendInBootstrap(Sender from, AppendEntries request) {
+        EntryBatch entries = request.entries();
+        RaftResponse fromTheStart = new AppendRejected(state.term(), 0, 0, 1);
+        if (request.previous().index() > 0) {
+            Handshake told = state.binding().handshakes().of(from);
+            return bindings.hasOtherBootstrap(told == null ? null : told.cluster()) ? fromTheStart : append(request);
+        }
+        if (entries.isEmpty()) {
+            return append(request);
+        }
+        ClusterIdentity cluster = entries.clusterIdentity(1).orElse(null);
+        // With an entry that does not name it, this node could neither lead nor help to elect anybody.
+        if (cluster != null && !isNamedIn(entries)) {
+            return fromTheStart;
+        }
+        if (bindings.hasOtherBootstrap(cluster)) {
+            state.replaceLog(1, entries);
+            return new Appended(state.term(), request.verifiedIndex());
+        }
+        return append(request);
+    }
+
+    private boolean isNamedIn(EntryBatch bootstrap) {
+        Membership members = bootstrap.memberships().getOrDefault(1L, Membership.NONE);
+        return members.dataOf(state.self()) == state.binding().directory();
     }
 
     private RaftResponse append(AppendEntries request) {

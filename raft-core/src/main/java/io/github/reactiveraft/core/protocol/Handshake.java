@@ -33,8 +33,8 @@ public record Handshake(
 
     public Handshake {
         initialMembers = Collections.unmodifiableSortedSet(new TreeSet<>(initialMembers));
-        if (isBound && cluster == null) {
-            throw new IllegalArgumentException("A node is bound to no cluster");
+        if (isBound && (cluster == null || !hasData)) {
+            throw new IllegalArgumentException("A node is bound, but has no cluster or no data");
         }
     }
 

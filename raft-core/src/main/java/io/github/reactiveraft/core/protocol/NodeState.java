@@ -247,6 +247,11 @@ final class NodeState {
         isContactFresh = false;
     }
 
+    /** The term was one of a bootstrap that has failed, and has another leader in the cluster that this node joins. */
+    void forgetLeaderOfTerm() {
+        leaderOfTerm = null;
+    }
+
     void forgetLeader() {
         leader = null;
         isContactFresh = false;
