@@ -32,6 +32,9 @@ public final class LogClock {
     /** When the time was taken from a wall clock, here or on the member that has told it. */
     private long runningSince;
 
+    /** While the time is uncertain: the timestamp of the last entry, in milliseconds; 0 if that one was removed. */
+    private long lastTimestamp;
+
     /**
      * The time as one member keeps it.
      *
@@ -47,6 +50,7 @@ public final class LogClock {
         this.time = toNanos(isCredible ? Math.max(lastTimestamp, wallMillis) : lastTimestamp);
         this.updatedAt = nanos;
         this.runningSince = nanos;
+        this.lastTimestamp = lastTimestamp;
     }
 
     /** Dates after the year 2262 count as the last one that fits. */
@@ -85,10 +89,11 @@ public final class LogClock {
 
     /**
      * Takes over the time of a member that has kept it for longer: wall clocks need not agree, and that one has run on.
+     * It may have been cut off, though, and not know the last entry.
      */
     void follow(Reading other, long nanos) {
         if (other.ageMillis() > ageMillis(nanos)) {
-            time = toNanos(other.millis());
+            time = toNanos(Math.max(other.millis(), lastTimestamp));
             updatedAt = nanos;
             isEmpty = false;
             isUncertain = other.ageMillis() != Long.MAX_VALUE;
@@ -105,6 +110,7 @@ public final class LogClock {
     /** An entry with this timestamp was written, however old: the time is not earlier. */
     void advanceTo(long timestamp, long nanos) {
         isEmpty &= timestamp == 0;
+        lastTimestamp = timestamp;
         advance(nanos);
         time = Math.max(time, toNanos(timestamp));
     }
@@ -122,6 +128,7 @@ public final class LogClock {
 
     /** The entries that had set the time were removed. */
     void setUncertain() {
+        lastTimestamp = 0;
         isUncertain = true;
     }
 }

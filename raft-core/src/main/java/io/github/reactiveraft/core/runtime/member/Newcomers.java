@@ -110,7 +110,7 @@ final class Newcomers {
                 from.node(),
                 "it has the data of " + (told.isBound() ? "cluster " + told.cluster() : "a cluster without an id")
                         + ", and this is " + (own == null ? "a cluster without an id" : "cluster " + own)
-                        + ": move its directory aside, and start it empty");
+                        + ": check its address; if that is right and the data is no longer needed, move its directory aside, and start it empty");
     }
 
     private static RaftException refusal(NodeId node, String reason) {

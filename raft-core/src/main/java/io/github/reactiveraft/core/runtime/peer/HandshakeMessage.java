@@ -15,7 +15,7 @@ import java.util.TreeSet;
 /**
  * A {@link Handshake} on the wire, with what only the runtime needs. See {@code docs/wire-format.md}.
  *
- * @param address where the sender can be reached; empty if it does not know
+ * @param address where the sender can be reached; empty if it does not know. One that no member can have is not sent
  * @param logTime the log's time as the sender keeps it
  */
 record HandshakeMessage(Handshake handshake, String address, LogClock.Reading logTime) {
@@ -51,7 +51,7 @@ record HandshakeMessage(Handshake handshake, String address, LogClock.Reading lo
         if (cluster != null) {
             cluster.writeTo(out);
         }
-        putText(out, address);
+        putText(out, Member.isAddress(address) ? address : "");
         out.put((byte) handshake.initialMembers().size());
         handshake.initialMembers().forEach(node -> putText(out, node.value()));
         return Bytes.copyOf(out.flip());

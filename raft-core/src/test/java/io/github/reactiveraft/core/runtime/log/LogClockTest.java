@@ -163,4 +163,65 @@ class LogClockTest {
 
         assertThat(take(time)).isEqualTo(START + HOUR);
     }
+
+    @ParameterizedTest
+    @ValueSource(longs = {HOUR, -HOUR})
+    void restartedMemberTakesTheTimeOfOneThatHasRunOn(long skew) {
+        LogClock running = started(0);
+        take(running);
+        pass(MINUTE);
+        LogClock restarted = new LogClock(START, nanos(), wall + skew);
+
+        restarted.follow(running.reading(nanos()), nanos());
+
+        assertThat(restarted.reading(nanos())).isEqualTo(new LogClock.Reading(START + MINUTE, Long.MAX_VALUE));
+    }
+
+    @Test
+    void afterARestartOfAllTheMemberThatStartedFirstSetsTheTime() {
+        LogClock earlier = started(START);
+        pass(MINUTE);
+        LogClock later = new LogClock(START, nanos(), wall + HOUR);
+
+        earlier.follow(later.reading(nanos()), nanos());
+        later.follow(earlier.reading(nanos()), nanos());
+
+        assertThat(earlier.reading(nanos())).isEqualTo(new LogClock.Reading(START + MINUTE, MINUTE));
+        assertThat(later.reading(nanos())).isEqualTo(earlier.reading(nanos()));
+    }
+
+    @Test
+    void timeThatALeaderHasUsedFollowsNoOtherMember() {
+        LogClock time = started(0);
+        take(time);
+
+        time.follow(new LogClock.Reading(START + HOUR, Long.MAX_VALUE), nanos());
+
+        assertThat(take(time)).isEqualTo(START);
+    }
+
+    @Test
+    void memberWithoutEntriesSetsNobodysTime() {
+        LogClock empty = new LogClock(0, nanos(), wall + HOUR);
+        pass(MINUTE);
+        LogClock time = started(START);
+
+        time.follow(empty.reading(nanos()), nanos());
+
+        assertThat(take(time)).isEqualTo(START + MINUTE);
+    }
+
+    /** Timestamps never fall, so the log's time would stand until the clock has caught up with them. */
+    @Test
+    void memberThatWasCutOffDoesNotSetTheTimeBeforeTheLastEntry() {
+        LogClock restarted = started(START + HOUR);
+        LogClock caughtUp = started(START);
+        caughtUp.advanceTo(START + HOUR, nanos());
+
+        restarted.follow(new LogClock.Reading(START, Long.MAX_VALUE), nanos());
+        caughtUp.follow(new LogClock.Reading(START, Long.MAX_VALUE), nanos());
+
+        assertThat(take(restarted)).isEqualTo(START + HOUR);
+        assertThat(take(caughtUp)).isEqualTo(START + HOUR);
+    }
 }
