@@ -178,6 +178,7 @@ class LostMajorityTest {
                 .flatMap(status -> Mono.justOrEmpty(status.problem()))
                 .subscribe(problem -> problems.add(String.valueOf(problem.getMessage())));
         start("n7");
+        start(survivor.equals("n1") ? "n2" : "n1");
 
         // They report the node that was one of them, and change nothing in its cluster.
         Flux.interval(Duration.ofMillis(20), Schedulers.parallel())
