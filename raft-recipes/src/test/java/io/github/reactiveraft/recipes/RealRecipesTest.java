@@ -2,6 +2,7 @@ package io.github.reactiveraft.recipes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
@@ -67,6 +68,33 @@ class RealRecipesTest {
 
         StepVerifier.create(receipt.repeat(1)).expectNext("paid 17", "paid 17").verifyComplete();
         assertThat(tokens).hasSize(2).isSorted().doesNotHaveDuplicates();
+    }
+
+    @Test
+    void clientOfAClusterThatIsBootstrappedAgainSharesNothingWithNewClients() {
+        Lease old = recipes.lock("x").acquire().block();
+        String address = transport.address();
+        node.close().block();
+
+        node = RaftServer.of(
+                        new RecipeMachine(),
+                        RaftSettings.of(s -> s.cluster("recipes").node("n1").members("n1")))
+                .transport(RSocketRaftTransport.listening(address))
+                .storage(new MemoryStorage())
+                .start()
+                .block();
+        Recipes embedded = Recipes.over(node);
+        Lease fresh = embedded.lock("x").acquire().block();
+        ClusterId id = node.clusterIds().blockFirst();
+        remote.clusterIds().filter(id::equals).next().and(old.ended()).block();
+
+        assertThat(List.of(old.isHeld(), fresh.isHeld())).containsExactly(false, true);
+        assertThat(recipes.counter("visits")
+                        .add(2)
+                        .then(embedded.counter("visits").add(1))
+                        .block())
+                .isEqualTo(3);
+        embedded.close().block();
     }
 
     @Test

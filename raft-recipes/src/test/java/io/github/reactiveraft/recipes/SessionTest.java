@@ -26,7 +26,6 @@ class SessionTest extends RecipesFixture {
         Lease lease = await(first.recipes.lock("x").acquire());
 
         first.laterIds.tryEmitNext(ClusterId.of(1, 1)).orThrow();
-        first.laterIds.tryEmitNext(ClusterId.of(2, 2)).orThrow();
 
         assertThat(lease.isHeld()).isFalse();
         assertThat(await(first.recipes.lock("y").acquire()).isHeld()).isTrue();

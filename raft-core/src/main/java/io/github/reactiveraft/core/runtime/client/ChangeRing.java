@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.runtime.client;
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.model.SnapshotMeta;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -32,7 +33,7 @@ public final class ChangeRing<R> {
     private long placeOfFirstSlot;
     private long firstPlace;
     private long availableFrom;
-    /** The latest dropped change; null if none was, or if a {@link #jump} came later. */
+    /** The latest dropped change, or the last entry of a snapshot that came later; null if neither is known. */
     private @Nullable WatchPosition lastDropped;
 
     private long lastIndex;
@@ -183,5 +184,13 @@ public final class ChangeRing<R> {
         lastIndex = index;
         availableFrom = index + 1;
         lastDropped = null;
+    }
+
+    /** Lets a position at the very end of a snapshot be compared, from which a watch could continue without a gap. */
+    void beginsAfter(SnapshotMeta snapshot) {
+        if (snapshot.index() > 0 && snapshot.index() == availableFrom - 1) {
+            lastDropped = new WatchPosition(
+                    snapshot.index(), 1, 1, snapshot.lastIncluded().term(), snapshot.timestamp());
+        }
     }
 }

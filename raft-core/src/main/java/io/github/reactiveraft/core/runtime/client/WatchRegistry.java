@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.session.Topics;
 import io.github.reactiveraft.api.spi.TopicEvent;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
@@ -179,6 +180,14 @@ public final class WatchRegistry<R> {
             lastApplied = index;
             endAll(WatchCursor::hasMissedChanges, this::compacted);
             topics.jumped();
+        }
+    }
+
+    /** Likewise, with the newest snapshot: if that is the restored one, it tells which entry has this index. */
+    public void restored(long index, @Nullable SnapshotMeta newest) {
+        jump(index);
+        if (newest != null) {
+            ring.beginsAfter(newest);
         }
     }
 

@@ -286,7 +286,7 @@ public final class NodeRuntime<C, Q, R> {
 
     private void applied(Applier.Slice slice) {
         if (slice.isRestored()) {
-            watches.jump(applier.lastApplied());
+            watches.restored(applier.lastApplied(), snapshots.newest());
         }
         taker.applied(slice);
         roles.announceCommit(watches.lastWithTopic());

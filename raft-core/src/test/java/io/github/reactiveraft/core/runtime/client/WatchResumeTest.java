@@ -2,8 +2,12 @@ package io.github.reactiveraft.core.runtime.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.model.EntryId;
+import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.core.runtime.Words;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +75,15 @@ class WatchResumeTest extends WatchFixture {
 
         assertThat(watchingBehind(new WatchPosition(3, 1, 1, term, timestamp)).end())
                 .isEqualTo("ForeignPosition");
+    }
+
+    @Test
+    void changeOfAnotherLogIsToldAtTheEndOfASnapshot() {
+        Membership members = new Membership(new TreeSet<>(List.of(NodeId.of("n1"))));
+        watches.restored(3, new SnapshotMeta(new EntryId(7, 3), 3_000, members));
+
+        assertThat(watchingBehind(new WatchPosition(3, 1, 1, 7, 3_001)).end()).isEqualTo("ForeignPosition");
+        assertThat(watchingBehind(position(3, 1, 1)).end()).isEqualTo("none");
     }
 
     @Test
