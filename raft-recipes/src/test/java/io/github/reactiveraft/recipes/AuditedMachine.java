@@ -24,8 +24,8 @@ final class AuditedMachine implements StateMachine<RecipeMessage, RecipeMessage,
 
     @Override
     public RecipeMessage apply(RecipeMessage command, ApplyContext<RecipeMessage> context) {
-        LogEntryContext seen =
-                new LogEntryContext(context.index(), context.term(), context.timestamp(), new ArrayList<>());
+        LogEntryContext seen = new LogEntryContext(
+                context.index(), context.term(), context.timestamp(), new ArrayList<>(), context.clusterId());
         RecipeMessage result = machine.apply(command, seen);
         seen.changes().forEach(context::emit);
         log.accept(new LogAudit.Entry(command, result, seen));

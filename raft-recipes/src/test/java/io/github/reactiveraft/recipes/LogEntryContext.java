@@ -1,13 +1,20 @@
 package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.ApplyContext;
+import io.github.reactiveraft.api.ClusterId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** A command's context for tests, which collects the changes. */
-record LogEntryContext(long index, long term, Instant timestamp, List<RecipeMessage> changes)
+record LogEntryContext(
+        long index, long term, Instant timestamp, List<RecipeMessage> changes, Optional<ClusterId> clusterId)
         implements ApplyContext<RecipeMessage> {
+
+    LogEntryContext(long index, long term, Instant timestamp, List<RecipeMessage> changes) {
+        this(index, term, timestamp, changes, Optional.empty());
+    }
 
     @Override
     public RandomGenerator random() {

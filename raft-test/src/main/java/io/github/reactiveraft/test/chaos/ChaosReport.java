@@ -1,9 +1,11 @@
 package io.github.reactiveraft.test.chaos;
 
+import io.github.reactiveraft.test.chaos.mistakes.Mistake;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.FaultCounts;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 
 /**
@@ -14,6 +16,7 @@ import java.util.SortedSet;
  * @param elapsed how long it took, in virtual time
  * @param enabled the kinds of faults that might happen
  * @param faults those that did
+ * @param mistakes how often an operator made each mistake; empty in most runs
  * @param operationCount the client operations that were judged
  * @param takenOverCount how often a member gave up its log for a snapshot of another
  * @param traceHash stands for everything that happened
@@ -26,6 +29,7 @@ public record ChaosReport(
         Duration elapsed,
         SortedSet<Fault> enabled,
         FaultCounts faults,
+        SortedMap<Mistake, Long> mistakes,
         int operationCount,
         long takenOverCount,
         long traceHash,

@@ -8,6 +8,7 @@ import io.github.reactiveraft.test.sim.SimCluster;
 import io.github.reactiveraft.test.wire.RSocketCodec;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -109,6 +110,7 @@ public final class ChaosRun {
                 cluster.simulation().elapsed(),
                 plan.faults(),
                 cluster.faults().counts(),
+                Collections.emptySortedMap(),
                 clientChecks.operationCount(),
                 cluster.checks().takenOverCount(),
                 cluster.simulation().traceHash(),

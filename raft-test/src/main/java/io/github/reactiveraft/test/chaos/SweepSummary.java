@@ -1,12 +1,15 @@
 package io.github.reactiveraft.test.chaos;
 
+import io.github.reactiveraft.test.chaos.mistakes.Mistake;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.FaultCounts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** What became of many runs together. One thread at a time. */
@@ -16,10 +19,12 @@ public final class SweepSummary {
     private final SortedSet<Fault> enabled = new TreeSet<>();
     private final List<ChaosReport> violations = new ArrayList<>();
     private final List<ChaosReport> doubts = new ArrayList<>();
+    private final SortedMap<Mistake, Long> mistakes = new TreeMap<>();
     private Duration elapsed = Duration.ZERO;
     private long operationCount;
     private long takenOverCount;
     private int runCount;
+    private int mistakeRunCount;
 
     /** Starts with nothing. */
     public SweepSummary() {}
@@ -32,6 +37,8 @@ public final class SweepSummary {
         takenOverCount += report.takenOverCount();
         faults.addAll(report.faults());
         enabled.addAll(report.enabled());
+        report.mistakes().forEach((mistake, count) -> mistakes.merge(mistake, count, Long::sum));
+        mistakeRunCount += report.mistakes().isEmpty() ? 0 : 1;
         if (report.violation().isPresent()) {
             violations.add(report);
         } else if (report.doubt().isPresent()) {
@@ -62,6 +69,16 @@ public final class SweepSummary {
     /** What was done to the clusters. */
     public FaultCounts faults() {
         return faults;
+    }
+
+    /** In how many runs an operator made mistakes. */
+    public int mistakeRunCount() {
+        return mistakeRunCount;
+    }
+
+    /** How often operators made this mistake. */
+    public long count(Mistake mistake) {
+        return mistakes.getOrDefault(mistake, 0L);
     }
 
     /** The runs in which something happened that must not happen. */

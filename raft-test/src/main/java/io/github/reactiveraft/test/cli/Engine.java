@@ -15,6 +15,9 @@ interface Engine {
     /** Runs so many seeds. */
     void seeds(long from, int count, ChaosSweep sweep);
 
+    /** Runs so many of the seeds in which an operator makes mistakes. */
+    void mistakes(long from, int count, ChaosSweep sweep);
+
     /** Runs these crash points. */
     void points(List<CrashPoints.Point> points, ChaosSweep sweep);
 

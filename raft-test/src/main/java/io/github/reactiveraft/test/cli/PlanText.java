@@ -1,6 +1,8 @@
 package io.github.reactiveraft.test.cli;
 
 import io.github.reactiveraft.test.chaos.ChaosPlan;
+import io.github.reactiveraft.test.chaos.SweepSeeds;
+import io.github.reactiveraft.test.chaos.mistakes.MistakePlan;
 import io.github.reactiveraft.test.sim.Disturbance;
 import java.util.List;
 
@@ -9,7 +11,28 @@ final class PlanText {
 
     private PlanText() {}
 
-    static List<String> of(ChaosPlan plan) {
+    static List<String> of(long seed) {
+        return SweepSeeds.hasMistakes(seed) ? of(MistakePlan.of(seed)) : of(ChaosPlan.of(seed));
+    }
+
+    private static List<String> of(MistakePlan plan) {
+        return List.of(
+                NumberFormats.format(
+                        "Seed %d: %d initial members of %d nodes, and an operator makes mistakes.",
+                        plan.seed(), plan.voterCount(), plan.nodeCount()),
+                NumberFormats.format(
+                        "Network: %s; what cannot get through ends as %s; %d ms round trip on %s.",
+                        plan.network().carriage(),
+                        plan.network().silence(),
+                        plan.roundTrip().toMillis(),
+                        plan.hasOneFarNode() ? "the links of one node" : "all links"),
+                "Nodes: " + (plan.isStrict() ? "strict" : "default") + " bootstrap, empty members are re-added by "
+                        + (plan.isReadmitting() ? "the leader, " : "the operator, ") + plan.snapshots() + ".",
+                "Mistakes, round by round: " + plan.rounds()
+                        + (plan.hasFaults() ? ", with crashes and partitions." : "."));
+    }
+
+    private static List<String> of(ChaosPlan plan) {
         Disturbance chance = plan.network().disturbance();
         return List.of(
                 NumberFormats.format(

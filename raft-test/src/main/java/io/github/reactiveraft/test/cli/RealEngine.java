@@ -1,10 +1,9 @@
 package io.github.reactiveraft.test.cli;
 
-import io.github.reactiveraft.test.chaos.ChaosPlan;
 import io.github.reactiveraft.test.chaos.ChaosReport;
-import io.github.reactiveraft.test.chaos.ChaosRun;
 import io.github.reactiveraft.test.chaos.ChaosSweep;
 import io.github.reactiveraft.test.chaos.CrashPoints;
+import io.github.reactiveraft.test.chaos.SweepSeeds;
 import io.github.reactiveraft.test.lab.LabOutcome;
 import io.github.reactiveraft.test.lab.LabSweep;
 import io.github.reactiveraft.test.lab.LabTally;
@@ -19,6 +18,11 @@ final class RealEngine implements Engine {
     @Override
     public void seeds(long from, int count, ChaosSweep sweep) {
         sweep.seeds(from, count, REPLAY);
+    }
+
+    @Override
+    public void mistakes(long from, int count, ChaosSweep sweep) {
+        sweep.mistakes(from, count, REPLAY);
     }
 
     @Override
@@ -38,6 +42,6 @@ final class RealEngine implements Engine {
 
     @Override
     public ChaosReport replay(long seed, Consumer<String> events) {
-        return ChaosRun.replay(ChaosPlan.of(seed), REPLAY + seed, events);
+        return SweepSeeds.replay(seed, REPLAY + seed, events);
     }
 }

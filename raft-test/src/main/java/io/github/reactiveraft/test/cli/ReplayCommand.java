@@ -1,6 +1,5 @@
 package io.github.reactiveraft.test.cli;
 
-import io.github.reactiveraft.test.chaos.ChaosPlan;
 import io.github.reactiveraft.test.chaos.ChaosReport;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
@@ -24,7 +23,7 @@ final class ReplayCommand extends SimulationCommand {
     @Override
     Conclusion run() {
         PrintWriter people = people();
-        PlanText.of(ChaosPlan.of(seed)).forEach(people::println);
+        PlanText.of(seed).forEach(people::println);
         people.println();
         long[] eventCount = new long[1];
         ChaosReport report = engine.replay(seed, event -> {

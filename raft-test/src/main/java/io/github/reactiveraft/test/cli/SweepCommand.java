@@ -47,6 +47,11 @@ final class SweepCommand extends SimulationCommand {
             description = "Run all crash points as well, or not (default: ${DEFAULT-VALUE}).")
     private boolean isWithCrashPoints;
 
+    @Option(
+            names = "--only-mistakes",
+            description = "Run only the seeds in which an operator makes mistakes, and no crash points.")
+    private boolean isOnlyMistakes;
+
     @Option(names = "--stop", description = "Begin no run any more after the first finding.")
     private boolean isOverAtFinding;
 
@@ -63,8 +68,9 @@ final class SweepCommand extends SimulationCommand {
         Stopwatch stopwatch = new Stopwatch(nanos);
         Sweeper sweeper =
                 new Sweeper(engine, options, nanos, this, hasFinding -> isWanted(hasFinding, stopwatch.elapsed()));
-        SweepOutcome seeds = sweeper.seeds(from, seedCount);
-        SweepOutcome points = isWithCrashPoints ? sweeper.points(CrashPoints.scripts()) : SweepOutcome.empty();
+        SweepOutcome seeds = isOnlyMistakes ? sweeper.mistakes(from, seedCount) : sweeper.seeds(from, seedCount);
+        SweepOutcome points =
+                isWithCrashPoints && !isOnlyMistakes ? sweeper.points(CrashPoints.scripts()) : SweepOutcome.empty();
         SweepConclusion conclusion = SweepConclusion.of(seeds, points, stopwatch);
         conclusion.tell(people());
         return conclusion;

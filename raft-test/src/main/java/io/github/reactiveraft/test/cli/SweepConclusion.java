@@ -1,6 +1,7 @@
 package io.github.reactiveraft.test.cli;
 
 import io.github.reactiveraft.test.chaos.SweepSummary;
+import io.github.reactiveraft.test.chaos.mistakes.Mistake;
 import io.github.reactiveraft.test.sim.Fault;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -22,6 +23,8 @@ import java.util.Map;
  * @param violations runs in which something happened that must not happen
  * @param unknown runs without a verdict
  * @param missing kinds of faults that seeds might have injected and none did
+ * @param seedsWithMistakes in how many of the seeds an operator made mistakes
+ * @param mistakes how often each mistake was made, by its name
  */
 record SweepConclusion(
         int seeds,
@@ -34,7 +37,9 @@ record SweepConclusion(
         int crashPoints,
         int violations,
         int unknown,
-        List<String> missing)
+        List<String> missing,
+        int seedsWithMistakes,
+        Map<String, Long> mistakes)
         implements Conclusion {
 
     /** With fewer seeds some kind of fault, or a snapshot that is taken over, may be missing by chance. */
@@ -48,6 +53,10 @@ record SweepConclusion(
         for (Fault fault : Fault.values()) {
             faults.put(fault.name(), ofSeeds.faults().count(fault));
         }
+        Map<String, Long> mistakes = new LinkedHashMap<>();
+        for (Mistake mistake : Mistake.values()) {
+            mistakes.put(mistake.name(), ofSeeds.count(mistake));
+        }
         return new SweepConclusion(
                 ofSeeds.runCount(),
                 NumberFormats.rounded(NumberFormats.hours(elapsed)),
@@ -59,13 +68,19 @@ record SweepConclusion(
                 ofPoints.runCount(),
                 seeds.violationCount() + points.violationCount(),
                 seeds.unknownCount() + points.unknownCount(),
-                ofSeeds.missing().stream().map(Fault::name).toList());
+                ofSeeds.missing().stream().map(Fault::name).toList(),
+                ofSeeds.mistakeRunCount(),
+                mistakes);
     }
 
     @Override
     public boolean hasPassed() {
-        boolean isTested = (missing.isEmpty() && snapshotsTakenOver > 0) || seeds < TELLING_SEED_COUNT;
+        boolean isTested = (missing.isEmpty() && snapshotsTakenOver > 0) || hasFewSeeds();
         return violations == 0 && unknown == 0 && isTested;
+    }
+
+    private boolean hasFewSeeds() {
+        return seeds - seedsWithMistakes < TELLING_SEED_COUNT;
     }
 
     /** Says the same to people. */
@@ -83,8 +98,12 @@ record SweepConclusion(
         if (seeds > 0) {
             people.println("Faults: " + faults);
         }
+        if (seedsWithMistakes > 0) {
+            people.println("Operators' mistakes in " + NumberFormats.count(seedsWithMistakes, "seed", "seeds") + ": "
+                    + mistakes);
+        }
         if (!missing.isEmpty()) {
-            String weight = seeds < TELLING_SEED_COUNT ? ", which so few seeds do not make a finding" : "";
+            String weight = hasFewSeeds() ? ", which so few seeds do not make a finding" : "";
             people.println("Enabled, and never injected" + weight + ": " + String.join(", ", missing));
         }
         people.println(NumberFormats.count(violations, "violation", "violations") + ", " + unknown + " unknown.");

@@ -42,6 +42,11 @@ final class Sweeper {
         return run("seeds", count, 0, sweep -> engine.seeds(from, count, sweep));
     }
 
+    /** Runs so many of the seeds in which an operator makes mistakes. */
+    SweepOutcome mistakes(long from, int count) {
+        return run("seeds", count, 0, sweep -> engine.mistakes(from, count, sweep));
+    }
+
     /** Runs every crash point of these scripts. A script that fails without any crash is a violation, too. */
     SweepOutcome points(List<String> scripts) {
         List<CrashPoints.Point> points = new ArrayList<>();

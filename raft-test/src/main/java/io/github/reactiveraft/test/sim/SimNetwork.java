@@ -1,8 +1,13 @@
 package io.github.reactiveraft.test.sim;
 
+import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.model.RaftResponse;
+import io.github.reactiveraft.api.session.ClientBounds;
+import io.github.reactiveraft.api.session.GatewayClient;
+import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.test.sim.check.Fingerprint;
 import java.util.ArrayList;
@@ -11,6 +16,8 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
 
 /**
  * Carries requests and replies between members, and between clients and members, as its {@link NetworkModel} says.
@@ -68,6 +75,18 @@ public final class SimNetwork {
     /** A transport for one process of a node. It stops when the process dies. */
     public RaftTransport transport(SimProcess process, NodeId node) {
         return new SimTransport(this, process, node);
+    }
+
+    /** A production client in another process that knows these nodes. */
+    public <C, Q, R> RaftClient<C, Q, R> client(Codecs<C, Q, R> codecs, NodeId name, List<NodeId> nodes) {
+        return SimGateway.client(codecs, this, name, nodes, ClientBounds.defaults());
+    }
+
+    /** Like {@link #client}, but it knows no cluster ids, as the clients of releases 0.1 and 0.2. */
+    public <C, Q, R> RaftClient<C, Q, R> clientWithoutIds(Codecs<C, Q, R> codecs, NodeId name, List<NodeId> nodes) {
+        Scheduler world = simulation.scheduler();
+        ClientGateway gateway = new GatewayWithoutIds(new SimClientLinks(this, name, nodes), world);
+        return new GatewayClient<>(codecs, gateway, ClientBounds.defaults(), world, Mono.empty());
     }
 
     /** How messages travel. */

@@ -172,6 +172,11 @@ public final class Simulation {
         return Optional.ofNullable(failure);
     }
 
+    /** Adds an event to the trace, so that a replay and a failure show it. */
+    public void note(String event) {
+        note(event, Fingerprint.of(event));
+    }
+
     /** Takes note of something that happened: it becomes part of the trace hash and of what a failure shows. */
     void note(Object what, long fingerprint) {
         trace.note(now, what, fingerprint);

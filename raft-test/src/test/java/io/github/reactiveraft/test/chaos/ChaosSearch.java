@@ -60,8 +60,8 @@ final class ChaosSearch {
         List<Candidate> seeds = new ArrayList<>();
         for (long seed = 1; seed <= upTo; seed++) {
             if (seed % LONG_SEED_EVERY != 0) {
-                ChaosPlan plan = ChaosPlan.of(seed);
-                seeds.add(new Candidate("seed " + seed, () -> ChaosRun.of(plan, "run seed " + plan.seed())));
+                long chosen = seed;
+                seeds.add(new Candidate("seed " + seed, () -> SweepSeeds.run(chosen, "run seed " + chosen)));
             }
         }
         return seeds;

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -63,6 +64,7 @@ class ChaosSweepTest {
                 Duration.ofSeconds(2),
                 new TreeSet<>(List.of(Fault.CRASH, Fault.PAUSE)),
                 counts,
+                new TreeMap<>(),
                 10,
                 3,
                 1,

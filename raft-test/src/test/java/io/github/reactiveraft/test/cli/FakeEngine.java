@@ -3,6 +3,7 @@ package io.github.reactiveraft.test.cli;
 import io.github.reactiveraft.test.chaos.ChaosReport;
 import io.github.reactiveraft.test.chaos.ChaosSweep;
 import io.github.reactiveraft.test.chaos.CrashPoints;
+import io.github.reactiveraft.test.chaos.SweepSeeds;
 import io.github.reactiveraft.test.lab.LabOutcome;
 import io.github.reactiveraft.test.lab.LabSweep;
 import io.github.reactiveraft.test.lab.LabTally;
@@ -81,6 +82,13 @@ final class FakeEngine implements Engine {
     }
 
     @Override
+    public void mistakes(long from, int count, ChaosSweep sweep) {
+        for (int number = 0; number < count; number++) {
+            seeds(SweepSeeds.withMistakes(from, number), 1, sweep);
+        }
+    }
+
+    @Override
     public void points(List<CrashPoints.Point> points, ChaosSweep sweep) {
         for (CrashPoints.Point point : points) {
             if (sweep.mayGoOn().getAsBoolean()) {
@@ -121,6 +129,7 @@ final class FakeEngine implements Engine {
                 Duration.ofHours(1),
                 enabled,
                 new FaultCounts(),
+                new TreeMap<>(),
                 10,
                 takenOverCount,
                 1,

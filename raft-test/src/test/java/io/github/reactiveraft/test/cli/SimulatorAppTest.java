@@ -81,12 +81,28 @@ class SimulatorAppTest {
                         "crashPoints",
                         "violations",
                         "unknown",
-                        "missing");
+                        "missing",
+                        "seedsWithMistakes",
+                        "mistakes");
         assertThat(line.json().get("seeds").asInt()).isEqualTo(2);
         assertThat(line.json().get("clusterHours").asDouble()).isBetween(0.03, 0.2);
         assertThat(line.json().get("operationsChecked").asInt()).isGreaterThan(100);
         assertThat(line.json().get("faults").get("CRASH").asInt()).isPositive();
         assertThat(line.text()).contains("2 seeds and 0 crash points", "0 violations, 0 unknown.");
+    }
+
+    @Test
+    void seedWithMistakesRunsAloneAndIsReplayed() {
+        CommandLineRun sweep = execute("sweep", "--from", "2", "--seeds", "1", "--only-mistakes");
+        CommandLineRun replay = execute("replay", "5");
+
+        assertThat(sweep.exitCode()).as(sweep.text()).isZero();
+        assertThat(sweep.json().get("seedsWithMistakes").asInt()).isEqualTo(1);
+        assertThat(sweep.json().get("crashPoints").asInt()).isZero();
+        assertThat(sweep.text()).contains("Operators' mistakes in 1 seed: {WIPE_MEMBER=");
+        assertThat(replay.out().get(0)).startsWith("Seed 5: ").contains("an operator makes mistakes");
+        assertThat(replay.json().get("operationsChecked"))
+                .isEqualTo(sweep.json().get("operationsChecked"));
     }
 
     @Test

@@ -1,0 +1,151 @@
+package io.github.reactiveraft.recipes;
+
+import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.Codecs;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.core.replicated.Replica;
+import io.github.reactiveraft.recipes.Messages.Numeric;
+import io.github.reactiveraft.test.chaos.mistakes.Histories;
+import io.github.reactiveraft.test.chaos.mistakes.Workload;
+import io.github.reactiveraft.test.sim.Simulation;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+
+/**
+ * Applications that compete for one lock and set expiring keys while clusters come and go. Two clusters can each grant
+ * the lock, but within one, holders never overlap and tokens grow.
+ */
+final class LocksAndKeys implements Workload<RecipeMessage, RecipeMessage, RecipeMessage> {
+
+    private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(4);
+    private static final Duration TIME_TO_LIVE = Duration.ofSeconds(5);
+    private static final Duration TOLERANCE = Duration.ofMillis(1_500);
+    private static final Duration POLL = Duration.ofSeconds(1);
+
+    private final Simulation simulation;
+    private final Histories histories;
+    private final Scheduler timers;
+    private final RandomGenerator random;
+    private final Map<ClaimRules.Granted, Integer> grantedIn = new HashMap<>();
+    private final Map<Integer, Lease> lastHolders = new HashMap<>();
+    private int keyCount;
+    private int operationCount;
+
+    LocksAndKeys(Simulation simulation, Histories histories) {
+        this.simulation = simulation;
+        this.histories = histories;
+        this.timers = simulation.scheduler();
+        this.random = simulation.random("recipes");
+    }
+
+    @Override
+    public StateMachine<RecipeMessage, RecipeMessage, RecipeMessage> machine(int commandVersion, Replica replica) {
+        return new AuditedMachine(this::onApplied);
+    }
+
+    @Override
+    public Codecs<RecipeMessage, RecipeMessage, RecipeMessage> codecs() {
+        return new RecipeMachine();
+    }
+
+    private void onApplied(LogAudit.Entry entry) {
+        int cluster = histories.numberOf(entry.context().clusterId());
+        if (entry.command() instanceof ClaimRules.Acquire acquire && entry.result() instanceof Numeric token) {
+            grantedIn.putIfAbsent(
+                    new ClaimRules.Granted(acquire.session().index(), acquire.id(), token.value()), cluster);
+        }
+        for (RecipeMessage change : entry.context().changes()) {
+            if (change instanceof ClaimRules.Granted grant) {
+                grantedIn.putIfAbsent(grant, cluster);
+            }
+        }
+    }
+
+    @Override
+    public Mono<Void> use(RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client) {
+        Recipes recipes = recipesOver(client);
+        Flux<Long> holds = aWhile().then(recipes.lock("lock").guard(this::hold))
+                .onErrorComplete(failure -> failure instanceof LeaseLostException || failure instanceof RaftException)
+                .repeat();
+        Flux<Void> keys = client.clusterIds()
+                .switchMap(id -> aWhile().then(expire(recipes, histories.numberOf(Optional.of(id))))
+                        .onErrorComplete(RaftException.class)
+                        .repeat());
+        return Mono.when(holds, keys);
+    }
+
+    private Mono<Long> hold(Lease lease) {
+        Integer cluster =
+                grantedIn.get(new ClaimRules.Granted(lease.session().id().index(), lease.claim(), lease.token()));
+        require(cluster != null, "No cluster has granted " + lease);
+        Lease before = lastHolders.put(cluster, lease);
+        if (before != null) {
+            require(!before.isHeld(), "Cluster " + cluster + " has two holders: " + before + " and " + lease);
+            require(before.token() < lease.token(), "In cluster " + cluster + ", " + lease + " follows " + before);
+        }
+        operationCount++;
+        return aWhile();
+    }
+
+    /** Sets a key and waits until it is gone. That is never early, unless all members were down meanwhile. */
+    private Mono<Void> expire(Recipes recipes, int cluster) {
+        return Mono.defer(() -> {
+            Duration sent = simulation.elapsed();
+            return setAndAwaitExpiry(recipes, TIME_TO_LIVE).then(Mono.fromRunnable(() -> {
+                Duration lived = simulation.elapsed().minus(sent);
+                require(
+                        lived.plus(TOLERANCE).compareTo(TIME_TO_LIVE) >= 0 || !histories.hasRunSince(cluster, sent),
+                        "A key for " + TIME_TO_LIVE + " was gone after " + lived);
+                operationCount++;
+            }));
+        });
+    }
+
+    private Mono<Void> setAndAwaitExpiry(Recipes recipes, Duration timeToLive) {
+        ReplicatedMap<String> map = recipes.map("keys", Codec.utf8());
+        String key = "key " + ++keyCount;
+        Mono<Boolean> isThere = map.get(key).hasElement().delaySubscription(POLL, timers);
+        return map.put(key, "", timeToLive)
+                .thenMany(isThere.repeat().takeWhile(Boolean::booleanValue))
+                .then();
+    }
+
+    @Override
+    public Mono<Void> probe(RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client) {
+        AtomicCounter counter = recipesOver(client).counter("probes");
+        return counter.add(1).then(counter.get()).then();
+    }
+
+    @Override
+    public Mono<Void> finish(RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client) {
+        Recipes recipes = recipesOver(client);
+        return Mono.when(recipes.lock("lock").guard(this::hold), setAndAwaitExpiry(recipes, POLL));
+    }
+
+    @Override
+    public int operationCount() {
+        return operationCount;
+    }
+
+    private Recipes recipesOver(RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client) {
+        return Recipes.over(client, SESSION_TIMEOUT, timers);
+    }
+
+    private Mono<Long> aWhile() {
+        return Mono.defer(() -> Mono.delay(Duration.ofMillis(random.nextInt(1_500)), timers));
+    }
+
+    private void require(boolean holds, String otherwise) {
+        if (!holds) {
+            simulation.fail(new AssertionError(otherwise));
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.github.reactiveraft.test.chaos.mistakes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.test.chaos.SweepSeeds;
+import io.github.reactiveraft.test.disk.Quiet;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A slice of the seeds in which an operator makes mistakes. */
+@ExtendWith(Quiet.class)
+class MistakeRunTest {
+
+    private static final long FIRST_SEED = 29;
+    private static final int SEED_COUNT = 10;
+
+    static LongStream seeds() {
+        return IntStream.range(0, SEED_COUNT).mapToLong(number -> SweepSeeds.withMistakes(FIRST_SEED, number));
+    }
+
+    private static MistakeRun<?, ?, ?> runOf(long seed) {
+        return MistakeRun.of(MistakePlan.of(seed), "raft-simulator replay " + seed);
+    }
+
+    @Test
+    void everyMistakeIsMadeSomewhere() {
+        assertThat(Mistake.values())
+                .allMatch(mistake -> seeds().mapToObj(MistakePlan::of).anyMatch(plan -> plan.has(mistake)));
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void nothingIsViolated(long seed) {
+        MistakeReport report = runOf(seed).run();
+
+        assertThat(report.violation()).isEmpty();
+        assertThat(report.operationCount()).isGreaterThan(30);
+    }
+
+    @Test
+    void seedDecidesTheRun() {
+        long trace = runOf(1).run().traceHash();
+
+        assertThat(runOf(1).replay(event -> {}).traceHash()).isEqualTo(trace);
+    }
+}
