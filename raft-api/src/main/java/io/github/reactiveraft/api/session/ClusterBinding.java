@@ -268,7 +268,7 @@ public final class ClusterBinding {
     private void onAnswer(List<NodeReport> reports, int addressCount) {
         if (!isSettled()) {
             ClusterChoice.clusters(reports).stream()
-                    .filter(one -> pinned == null ? one.isMajorityOf(addressCount) : pinned.equals(one.id()))
+                    .filter(one -> pinned == null ? one.isMajorityOf(addressCount) : Objects.equals(pinned, one.id()))
                     .findFirst()
                     .ifPresent(own -> {
                         begin(own);
@@ -281,7 +281,7 @@ public final class ClusterBinding {
         List<Cluster> clusters = ClusterChoice.clusters(reports);
         if (!state.isBound()) {
             ClusterChoice.first(reports).ifPresent(first -> {
-                if (pinned == null || pinned.equals(first.id())) {
+                if (pinned == null || Objects.equals(pinned, first.id())) {
                     begin(first);
                 } else if (first.isMajorityOf(addressCount) && (first.id() != null || first.hasLeader())) {
                     leaveFor(first);
