@@ -181,7 +181,7 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
                     left -> Mono.defer(() -> {
                         Attachment<C> now = attachment();
                         Mono<R> sent = now.session().send(ticket -> attempt(now, submission, ticket, payload), left);
-                        return now == first ? sent : now.versions().before(command, sent);
+                        return now.tie() == first.tie() ? sent : now.versions().before(command, sent);
                     }),
                     submission::refused,
                     () -> admission.release(payload.length()));
