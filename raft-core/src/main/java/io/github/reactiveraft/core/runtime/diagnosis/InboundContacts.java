@@ -81,6 +81,9 @@ public final class InboundContacts implements StepObserver {
         if (event instanceof VoteReceived vote) {
             return vote.from();
         }
+        if (event instanceof Event.HandshakeReceived handshake) {
+            return handshake.from();
+        }
         return event instanceof InstallReceived install ? install.from() : null;
     }
 

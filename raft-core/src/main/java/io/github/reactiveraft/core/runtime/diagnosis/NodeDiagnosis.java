@@ -1,11 +1,15 @@
 package io.github.reactiveraft.core.runtime.diagnosis;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.model.RaftRequest.GetStatus;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.Sender;
+import io.github.reactiveraft.core.protocol.BootstrapRules;
+import io.github.reactiveraft.core.protocol.Handshakes;
 import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.NodeParts;
@@ -14,6 +18,7 @@ import io.github.reactiveraft.core.runtime.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.peer.PeerFacts;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -71,25 +76,56 @@ public final class NodeDiagnosis {
 
     /** From any thread; never blocks. */
     public Diagnosis diagnose() {
-        NodeFacts facts = facts();
-        Diagnosis identity =
-                facts.status().hasEnded() ? null : problems.identity().get();
-        return identity != null ? identity : DiagnosisRules.diagnose(facts);
+        RaftStatus status = problems.status().get();
+        Diagnosis identity = status.hasEnded() ? null : problems.identity().get();
+        if (identity == null) {
+            NodeFacts facts = facts(status, message(problems.lostData().get()));
+            Diagnosis diagnosis = DiagnosisRules.diagnose(facts);
+            Diagnosis successor = !facts.hasLeader() && diagnosis.cause() == Diagnosis.Cause.UNREACHABLE
+                    ? successor(views.get(), diagnosis.members())
+                    : null;
+            return successor != null ? successor : diagnosis;
+        }
+        // Members that are only down come first: with them, nobody may need the lost data.
+        boolean isWeighed = identity.cause() == Diagnosis.Cause.DATA_LOST
+                && views.get().membership().hasMember(parts.self());
+        return isWeighed ? DiagnosisRules.diagnose(facts(status, identity.sentence())) : identity;
     }
 
-    private NodeFacts facts() {
+    /**
+     * After a forced recovery, starting the other lost members again would bring the old cluster back beside the new.
+     */
+    private static @Nullable Diagnosis successor(RaftView view, List<NodeId> unreachable) {
+        ClusterIdentity own = view.binding().bound();
+        for (Handshakes.Received received : view.binding().handshakes().latest()) {
+            ClusterIdentity other = received.handshake().cluster();
+            NodeId node = received.from().node();
+            if (own != null && other != null && other.parent().equals(Optional.of(own.id()))) {
+                return new Diagnosis(
+                        Diagnosis.Cause.OTHER_CLUSTER,
+                        List.of(node),
+                        view.self() + " has no leader, and " + node + " belongs to cluster " + other.id()
+                                + ", which was restored or recovered from this cluster, " + own.id()
+                                + ": if that has replaced this one, move the directory of " + view.self()
+                                + " aside and start it empty; otherwise start " + Phrases.list(unreachable) + " again");
+            }
+        }
+        return null;
+    }
+
+    private NodeFacts facts(RaftStatus status, @Nullable String lostData) {
         RaftView view = views.get();
         Duration silence = contacts.leaderSilence();
         boolean hasLeader = contacts.hasLeader(view);
         return new NodeFacts(
-                problems.status().get(),
+                status,
                 parts.transport().address(),
                 hasLeader ? Duration.ZERO : silence,
                 silence.compareTo(parts.timing().electionTimeoutMax().multipliedBy(PATIENCE)) > 0,
                 pulse.blocked(),
                 pulse.recentStall(),
                 message(problems.wrongMembers().get()),
-                message(problems.lostData().get()),
+                lostData,
                 contacts.lateInterval(),
                 problems.wrongClock().get(),
                 message(problems.removal().get()),
@@ -115,12 +151,28 @@ public final class NodeDiagnosis {
 
     /** Emits what was logged. Also asks members without a leader what keeps them from voting. */
     public Flux<Diagnosis> reports() {
-        return pulse.beats().filter(beat -> !contacts.hasLeader(views.get())).flatMap(beat -> Flux.fromIterable(
-                        peers.get())
-                .filter(peer -> peer.contact().isStatusNeeded())
-                .flatMap(peer -> peer.ask(new GetStatus(), parts.timing().electionTimeoutMax()))
-                .then(Mono.<Diagnosis>empty())
-                .mergeWith(Mono.fromSupplier(this::report)));
+        return pulse.beats()
+                .filter(beat -> !contacts.hasLeader(views.get()))
+                .doOnNext(beat -> noteDenials())
+                .flatMap(beat -> Flux.fromIterable(peers.get())
+                        .filter(peer -> peer.contact().isStatusNeeded())
+                        .flatMap(
+                                peer -> peer.ask(new GetStatus(), parts.timing().electionTimeoutMax()))
+                        .then(Mono.<Diagnosis>empty())
+                        .mergeWith(Mono.fromSupplier(this::report)));
+    }
+
+    /** An empty node starts no election in a cluster that exists, but still has to learn why no leader reaches it. */
+    private void noteDenials() {
+        BootstrapRules.Obstacle obstacle = BootstrapRules.obstacle(views.get());
+        if (obstacle != null
+                && obstacle.kind() == BootstrapRules.Kind.CLUSTER_EXISTS
+                && problems.identity().get() == null
+                && contacts.leaderSilence().compareTo(parts.timing().electionTimeoutMax()) > 0) {
+            peers.get().stream()
+                    .filter(peer -> obstacle.nodes().contains(peer.id()))
+                    .forEach(peer -> peer.contact().deniesVote());
+        }
     }
 
     private @Nullable Diagnosis report() {

@@ -4,13 +4,16 @@ import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.spi.PeerReply;
+import io.github.reactiveraft.core.protocol.Handshake;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
@@ -76,9 +79,16 @@ final class HandshakeRounds {
         }
     }
 
-    /** Whether every member and seed has answered since the start, or has had its time to. */
+    /**
+     * Whether every member and seed has told its cluster since the start, or has had its time to. One that started
+     * later has missed this node's handshake, but sends its own.
+     */
     boolean hasAskedAll() {
-        return hasAskedAll;
+        Set<NodeId> heard = loop.view().binding().handshakes().latest().stream()
+                .filter(received -> !received.handshake().equals(Handshake.UNSUPPORTED))
+                .map(received -> received.from().node())
+                .collect(Collectors.toSet());
+        return hasAskedAll || everybody().stream().map(PeerClient::id).allMatch(heard::contains);
     }
 
     private Mono<PeerReply> exchange(PeerClient peer) {

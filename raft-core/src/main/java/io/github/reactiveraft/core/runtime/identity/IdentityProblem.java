@@ -49,7 +49,8 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
                             view,
                             Cause.CHANGING_MEMBERS,
                             false,
-                            " is being added to cluster " + cluster + ": wait until it has the log");
+                            " is being added to cluster " + cluster
+                                    + ": wait until it has the log, or check that the leader can reach it");
         }
         if (!latest.isCommitted() || !view.memberships().hasNamed(self, directory, latest.asOf())) {
             return null;
@@ -121,7 +122,8 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
                     view,
                     Cause.NOT_ADDED,
                     false,
-                    " waits to be admitted by the leader of " + cluster + ": keep the other members running");
+                    " waits to be admitted by the leader of " + cluster
+                            + ": keep the other members running, and check that they can reach it");
         }
         String remedy = readmitsEmptyMembers
                 ? "the leader re-adds it as soon as a majority of the others runs"

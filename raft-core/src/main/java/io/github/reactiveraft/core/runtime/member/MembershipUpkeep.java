@@ -109,13 +109,15 @@ final class MembershipUpkeep {
     /** Writes the new addresses of members into the log, so that nodes that start later find them. */
     private Flux<NodeId> moves() {
         return Flux.fromIterable(peers.members())
+                .filter(peer -> peer.contact().facts().silence() == null)
                 .map(PeerClient::id)
                 .filter(node -> peers.movedTo(node) != null)
                 .flatMap(this::confirmMove, Membership.MAX_MEMBERS);
     }
 
     /**
-     * After an outage, the transport may have got through at another address first. So it tries the known one again.
+     * After an outage, the transport may have got through at another address first. So it tries the known one again,
+     * once the outage is over.
      */
     private Mono<NodeId> confirmMove(NodeId node) {
         Member member = loop.view().membership().members().get(node);

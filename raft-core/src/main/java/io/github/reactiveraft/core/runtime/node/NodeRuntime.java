@@ -135,25 +135,14 @@ public final class NodeRuntime<C, Q, R> {
         digests = new StateDigests<>(parts, replica, machine.resultCodec());
         snapshots = new SnapshotCatalog(parts, snapshot, log.throttle());
         applier = new Applier<>(parts, log, replica, snapshots, digests, this::publish);
+        ChecksWithoutId withoutId = new ChecksWithoutId(parts, loop, log, recovered, publisher, peers);
         identity = new PeerParts(
-                parts,
-                loop,
-                handshaker,
-                new NodeIdentity(parts, loop, peers, publisher, loggers),
-                new ChecksWithoutId(parts, loop, log, recovered, publisher, peers));
+                parts, loop, handshaker, new NodeIdentity(parts, loop, peers, publisher, loggers), withoutId);
         roles = new RoleFlows(parts, peers, loop::view, loop.views(), loop.milestones(), log, snapshots, disk);
         taker = new SnapshotTaker(
                 parts, replica, index -> loop.view().memberships().at(index), roles::lowestOffer, log.throttle());
         fetcher = new SnapshotFetcher(parts);
-        members = new MemberParts(
-                parts,
-                loop,
-                peers,
-                roles,
-                publisher,
-                replica,
-                frontend,
-                identity.withoutId().firstRelease());
+        members = new MemberParts(parts, loop, peers, roles, publisher, replica, frontend, withoutId.firstRelease());
         survey = new ClusterSurvey(parts, peers::members, loop::view, publisher);
         diagnosis = new NodeDiagnosis(
                 parts, peers::members, loop::view, contacts, identity.problems(publisher::status, logClock::problem));

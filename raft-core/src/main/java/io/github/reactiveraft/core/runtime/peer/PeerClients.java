@@ -43,7 +43,8 @@ public final class PeerClients {
     /** The addresses that nodes have told of themselves. */
     private final Map<NodeId, Told> told = new ConcurrentSkipListMap<>();
 
-    private record Told(Sender by, String address) {}
+    /** @param isNews whether the node has ever told another address than the transport used */
+    private record Told(Sender by, String address, boolean isNews) {}
 
     /**
      * @param onVerdict see {@link PeerClient}
@@ -145,7 +146,10 @@ public final class PeerClients {
         if (address.isEmpty() || isStranger || node.equals(parts.self())) {
             return;
         }
-        told.put(node, new Told(from, address));
+        Told before = told.get(node);
+        boolean isNews = (before != null && before.isNews())
+                || !address.equals(client(node).address());
+        told.put(node, new Told(from, address, isNews));
         locateIfUsable(node, address);
         Sender answering = client(node).answeredBy();
         boolean isMember = view.membership().dataOf(node) == from.incarnation().drawn();
@@ -162,7 +166,9 @@ public final class PeerClients {
         Told latest = told.get(node);
         RaftView view = views.get();
         Member member = view.membership().members().get(node);
+        // A log that release 0.1 can read has no addresses, and stays so unless a member has left that of the settings.
         boolean hasMoved = latest != null
+                && (latest.isNews() || !view.membership().isPlain())
                 && member != null
                 && !latest.address().equals(member.address())
                 && latest.address().equals(client(node).address())

@@ -116,6 +116,12 @@ public final class PeerContact {
         }
     }
 
+    /** This node does not even ask for the peer's vote, because it knows that the peer has more entries. */
+    public void deniesVote() {
+        voteAskedAt = now();
+        deniedAt = voteAskedAt;
+    }
+
     /** The peer sent a request. */
     public void heard() {
         heardAt = now();
