@@ -3,6 +3,8 @@ package io.github.reactiveraft.test.contract;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.Role;
@@ -11,6 +13,7 @@ import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Founding;
 import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.api.model.PeerMessage;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.model.RaftRequest.AppendEntries;
@@ -45,10 +48,13 @@ import io.github.reactiveraft.api.spi.PeerException;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftPeer;
 import io.github.reactiveraft.api.spi.RaftTransport;
+import io.github.reactiveraft.api.spi.RequestHandler;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
@@ -288,5 +294,68 @@ interface TransportMessagesContract extends TransportUnderTest {
 
     private static boolean isAnswerTo(PeerReply reply, long index) {
         return reply.response().equals(new Appended(3, index));
+    }
+
+    /** The defaults put a message into a request, so this holds for any transport that carries messages. */
+    @Test
+    default void messageOfAnyTypeArrivesAsItWasSent() {
+        List<PeerMessage> messages = List.of(
+                new PeerMessage(0, Bytes.empty()),
+                new PeerMessage(4, Bytes.of(new byte[] {1, 2, 3})),
+                new PeerMessage(255, Bytes.empty()),
+                new PeerMessage(128, Bytes.of(new byte[ContractNodes.ENTRY_BYTES - 1])));
+        RaftResponse answer = new Forwarded(Forwarded.Outcome.DONE, Bytes.of(new byte[] {4, 2}), "", null);
+        Queue<Map.Entry<Sender, PeerMessage>> received = new ConcurrentLinkedQueue<>();
+        try (ContractNodes nodes = new ContractNodes(this)) {
+            RaftTransport sender = nodes.start("n1", ContractNodes.answering(answer));
+            assumeTrue(sender.carriesMessages());
+            nodes.start("n2", receiving(received, answer));
+
+            for (PeerMessage message : messages) {
+                StepVerifier.create(sender.peer(NodeId.of("n2")).send(message))
+                        .expectNext(new PeerReply(ContractNodes.local("n2").self(), answer))
+                        .expectComplete()
+                        .verify(ContractNodes.SOON);
+
+                assertEquals(Map.entry(ContractNodes.local("n1").self(), message), received.poll());
+                assertNull(received.poll(), "it arrives only once");
+            }
+        }
+    }
+
+    @Test
+    default void messageFromAnotherClusterIsRefused() {
+        Queue<Map.Entry<Sender, PeerMessage>> received = new ConcurrentLinkedQueue<>();
+        try (ContractNodes nodes = new ContractNodes(this)) {
+            nodes.start("n2", receiving(received, new Appended(1, 1)));
+            RaftTransport stranger = nodes.start(
+                    nodes.transport("n1"),
+                    ContractNodes.local("billing", "main", "n1", 1),
+                    ContractNodes.answering(new Appended(1, 1)));
+            assumeTrue(stranger.carriesMessages());
+
+            StepVerifier.create(stranger.peer(NodeId.of("n2")).send(new PeerMessage(4, Bytes.empty())))
+                    .consumeNextWith(reply -> isRefused(reply, Refused.Reason.CLUSTER))
+                    .expectComplete()
+                    .verify(ContractNodes.SOON);
+
+            assertNull(received.poll());
+        }
+    }
+
+    /** Takes messages in both forms, as a node does. */
+    private static RequestHandler receiving(Queue<Map.Entry<Sender, PeerMessage>> received, RaftResponse answer) {
+        return new RequestHandler() {
+            @Override
+            public Mono<RaftResponse> handle(Sender from, RaftRequest request) {
+                return receive(from, PeerMessage.in(request).orElseThrow());
+            }
+
+            @Override
+            public Mono<RaftResponse> receive(Sender from, PeerMessage message) {
+                received.add(Map.entry(from, message));
+                return Mono.just(answer);
+            }
+        };
     }
 }

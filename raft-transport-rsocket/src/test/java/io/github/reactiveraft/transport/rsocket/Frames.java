@@ -1,5 +1,6 @@
 package io.github.reactiveraft.transport.rsocket;
 
+import io.github.reactiveraft.api.model.PeerMessage;
 import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.Sender;
@@ -19,6 +20,10 @@ final class Frames {
 
     static byte[] bytes(RequestHeader header, RaftRequest request) {
         return bytes(RequestCodec.encode(UnpooledByteBufAllocator.DEFAULT, header.bytes(), request));
+    }
+
+    static byte[] bytes(RequestHeader header, PeerMessage message) {
+        return bytes(RequestCodec.encode(UnpooledByteBufAllocator.DEFAULT, header.bytes(), message));
     }
 
     static byte[] bytes(Sender responder, RaftResponse response) {

@@ -13,6 +13,7 @@ import io.github.reactiveraft.api.model.Founding;
 import io.github.reactiveraft.api.model.Incarnation;
 import io.github.reactiveraft.api.model.Member;
 import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.api.model.PeerMessage;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.model.RaftRequest.AppendEntries;
@@ -87,6 +88,13 @@ final class GoldenFramesTest {
                     assertThat(HEX.formatHex(Frames.bytes(RESPONDER, response))).isEqualTo(HEX.formatHex(bytes));
                     assertThat(Frames.response(bytes)).isEqualTo(new PeerReply(RESPONDER, response));
                 })));
+        messages()
+                .forEach((name, message) -> tests.add(DynamicTest.dynamicTest(name, () -> {
+                    byte[] bytes = Objects.requireNonNull(golden.get(name));
+
+                    assertThat(HEX.formatHex(Frames.bytes(HEADER, message))).isEqualTo(HEX.formatHex(bytes));
+                    assertThat(Frames.request(bytes)).isEqualTo(new Frames.Inbound(HEADER, message.toRequest()));
+                })));
         return tests;
     }
 
@@ -94,6 +102,7 @@ final class GoldenFramesTest {
     void goldenFileAndMessagesAreTheSame() {
         Set<String> messages = new TreeSet<>(requests().keySet());
         messages.addAll(responses().keySet());
+        messages.addAll(messages().keySet());
 
         assertThat(GoldenFrames.read().keySet()).isEqualTo(messages);
     }
@@ -144,6 +153,14 @@ final class GoldenFramesTest {
         requests.put("introduce", new Introduce(new Founding(members("n2"), 0, false), "n2:7000"));
         requests.put("introduce-joining", new Introduce(new Founding(Membership.NONE, 0, false), "n2:7000"));
         return requests;
+    }
+
+    private static Map<String, PeerMessage> messages() {
+        Map<String, PeerMessage> messages = new LinkedHashMap<>();
+        messages.put("message", new PeerMessage(4, text("hello")));
+        messages.put("message-type0", new PeerMessage(0, Bytes.empty()));
+        messages.put("message-type255", new PeerMessage(255, Bytes.empty()));
+        return messages;
     }
 
     private static SnapshotMeta snapshot(long term, long index, long timestamp, String... voters) {

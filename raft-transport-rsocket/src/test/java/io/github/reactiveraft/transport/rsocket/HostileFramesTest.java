@@ -6,7 +6,9 @@ import io.github.reactiveraft.api.fuzz.Checksums;
 import io.github.reactiveraft.api.fuzz.HostileInputs;
 import io.github.reactiveraft.api.fuzz.Mutator;
 import io.github.reactiveraft.api.fuzz.Trials;
+import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Incarnation;
+import io.github.reactiveraft.api.model.PeerMessage;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.transport.rsocket.RaftFrames.Received;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Randomly damaged frames are malformed, or decode to valid messages. */
@@ -30,6 +33,37 @@ final class HostileFramesTest {
     @Test
     void requestsAreMalformedOrMessages() {
         hostile(requests()).feed(frame -> Frames.request(frame)).requireReached(25);
+    }
+
+    @Test
+    void peerMessagesAreMalformedOrMessages() {
+        Samples samples = new Samples(4);
+        List<byte[]> frames = IntStream.range(0, 256)
+                .mapToObj(type -> Frames.bytes(header(samples), message(type)))
+                .toList();
+
+        hostile(frames).feed(frame -> Frames.request(frame)).requireReached(10);
+    }
+
+    @Test
+    void damagedPeerMessagesAreNeverAnotherMessage() {
+        Samples samples = new Samples(7);
+
+        assertNeverAnotherMessage(seed -> Frames.bytes(header(samples), message((int) seed % 256)), Frames::request);
+    }
+
+    @Test
+    void peerMessageWithoutATypeOrOfTypeZeroWithAPayloadIsMalformed() {
+        byte[] valid = Frames.bytes(header(new Samples(1)), message(0));
+
+        for (int length : new int[] {valid.length - 1, valid.length + 1}) {
+            byte[] frame = Frames.resealed(Arrays.copyOf(valid, length));
+            assertThat(Frames.isMessage(() -> Frames.request(frame))).isFalse();
+        }
+    }
+
+    private static PeerMessage message(int type) {
+        return new PeerMessage(type, Bytes.of(new byte[type % 32]));
     }
 
     @Test

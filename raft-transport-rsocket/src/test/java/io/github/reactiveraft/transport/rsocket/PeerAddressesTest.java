@@ -1,6 +1,7 @@
 package io.github.reactiveraft.transport.rsocket;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.RaftRequest.GetStatus;
@@ -87,5 +88,55 @@ class PeerAddressesTest {
         await(caller.peer(N2));
 
         assertThat(caller.peer(N2).address()).isEqualTo(target.address());
+    }
+
+    @Test
+    void preferredAddressReplacesOneThatWorks() {
+        RSocketRaftTransport caller = callerThatKnows(target.address());
+        await(caller.peer(N2));
+        RSocketRaftTransport other =
+                peers.start(RSocketRaftTransport.listening("127.0.0.1:0"), Peers.node("n2"), Peers::echo);
+
+        caller.prefer(N2, other.address());
+
+        await(caller.peer(N2));
+        assertThat(caller.peer(N2).address()).isEqualTo(other.address());
+    }
+
+    @Test
+    void formerAddressIsUsedIfThePreferredOneDoesNotWork() {
+        RSocketRaftTransport caller = callerThatKnows(target.address());
+        await(caller.peer(N2));
+
+        caller.prefer(N2, Peers.freeAddress());
+
+        await(caller.peer(N2));
+        assertThat(caller.peer(N2).address()).isEqualTo(target.address());
+    }
+
+    @Test
+    void forgottenPeerHasOnlyTheAddressOfTheSettings() {
+        String configured = Peers.freeAddress();
+        RSocketRaftTransport caller = callerThatKnows(configured);
+        caller.locate(N2, target.address());
+        await(caller.peer(N2));
+
+        caller.forget(N2);
+
+        assertThat(caller.peer(N2).address()).isEqualTo(configured);
+    }
+
+    @Test
+    void forgottenPeerIsUnknownUntilItIsLocatedAgain() {
+        RSocketRaftTransport caller =
+                peers.start(RSocketRaftTransport.listening("127.0.0.1:0"), Peers.node("n1"), Peers::echo);
+        caller.locate(N2, target.address());
+        await(caller.peer(N2));
+
+        caller.forget(N2);
+
+        assertThatIllegalArgumentException().isThrownBy(() -> caller.peer(N2));
+        caller.locate(N2, target.address());
+        await(caller.peer(N2));
     }
 }
