@@ -60,4 +60,41 @@ class LogTimePaceTest {
             expectPace(cluster);
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void goesOnAtItsPaceWithALeaderThatCaughtUpWhileNobodyWrote(long seed) {
+        RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(Timed::new, spec -> spec.seed(seed));
+        StepVerifier.create(cluster.awaitConverged()).verifyComplete();
+        ClusterNode<Long, String, Long> away = cluster.followers().get(0);
+        cluster.crash(away);
+        expectPace(cluster);
+
+        cluster.advance(Duration.ofSeconds(15));
+        cluster.restart(away);
+        cluster.advance(Duration.ofSeconds(2));
+        StepVerifier.create(cluster.drive(cluster.leader().raft().orElseThrow().transferLeadership(away.id()))
+                        .then())
+                .verifyComplete();
+
+        assertThat(cluster.leader().id()).isEqualTo(away.id());
+        expectPace(cluster);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void goesOnAtItsPaceThroughARollingRestartWhileNobodyWrites(long seed) {
+        RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(Timed::new, spec -> spec.seed(seed));
+        StepVerifier.create(cluster.awaitConverged()).verifyComplete();
+        expectPace(cluster);
+
+        for (ClusterNode<Long, String, Long> node : cluster.nodes()) {
+            StepVerifier.create(cluster.stop(node)).verifyComplete();
+            cluster.advance(Duration.ofSeconds(2));
+            cluster.restart(node);
+            cluster.advance(Duration.ofSeconds(5));
+        }
+
+        expectPace(cluster);
+    }
 }

@@ -1,0 +1,158 @@
+package io.github.reactiveraft.test.identity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.reactiveraft.api.Chunks;
+import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.Diagnosis.Cause;
+import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftSettings;
+import io.github.reactiveraft.core.Backups;
+import io.github.reactiveraft.core.backup.Backup;
+import io.github.reactiveraft.core.backup.BackupProgress;
+import io.github.reactiveraft.core.backup.file.Restore;
+import io.github.reactiveraft.test.disk.CrashDisk;
+import io.github.reactiveraft.test.disk.Quiet;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node with the name of a member, and the data of another cluster. */
+@ExtendWith(Quiet.class)
+class OtherClusterTest {
+    private static final Duration A_WHILE = Duration.ofSeconds(10);
+
+    private final Hosts hosts = new Hosts(1);
+    private final Host n1 = hosts.host("n1");
+    private final Host n2 = hosts.host("n2");
+    private final Host n3 = hosts.host("n3");
+
+    @BeforeEach
+    void readmitEmptyMembers() {
+        hosts.all().forEach(host -> host.settings(RaftSettings.Spec::readmitEmptyMembers));
+    }
+
+    /** Both logs begin with the same terms and indexes, so they would seem to match. */
+    @Test
+    void memberThatBootstrappedAloneAfterLosingItsDiskIsKeptOut() {
+        growFromOneNode();
+        n2.kill();
+        n3.kill();
+        n1.wipe().start();
+        hosts.awaitReady("n1");
+        n1.add(500);
+
+        hosts.forbid(Cause.REMOVED, Cause.DATA_OUTDATED, Cause.STOPPED);
+        n2.start();
+        n3.start();
+        hosts.awaitReady("n2", "n3");
+        hosts.advance(A_WHILE);
+
+        assertThat(n2.add(10)).isEqualTo(11);
+        assertThat(n1.sum()).isEqualTo(500);
+        assertReportsOtherCluster(n2.isLeader() ? n2 : n3, n1);
+        n3.kill();
+        hosts.advance(A_WHILE);
+        assertThat(n2.isLeader()).as("n1 gives it no vote").isFalse();
+    }
+
+    @Test
+    void memberThatBootstrappedAloneIsReaddedOnceItIsEmpty() {
+        growFromOneNode();
+        n1.wipe();
+        hosts.lead("n2");
+        n1.start();
+        hosts.advance(A_WHILE);
+
+        n1.wipe().joining().start();
+        hosts.awaitReady("n1");
+
+        assertThat(n1.clusterId()).isEqualTo(n2.clusterId());
+        assertThat(n1.sum()).isEqualTo(1);
+    }
+
+    private void growFromOneNode() {
+        hosts.bootstrap("n1");
+        n1.add(1);
+        n2.start();
+        n3.start();
+        n1.change(Members.of("n1", "n2", "n3"));
+        hosts.awaitReady("n2", "n3");
+    }
+
+    @Test
+    void nodeThatBootstrappedAloneCannotBeAddedByHand() {
+        hosts.bootstrap("n1", "n2", "n3");
+        n1.add(1);
+        Host stranger = hosts.host("n4").initialMembers("n4").start();
+        hosts.awaitReady("n4");
+        stranger.add(500);
+        Members before = n1.members();
+
+        assertThatThrownBy(() -> n1.change(before.with("n4")))
+                .isInstanceOf(RaftException.Rejected.class)
+                .hasMessageContainingAll(
+                        "n4 cannot be added",
+                        n1.clusterId().toString(),
+                        stranger.clusterId().toString());
+
+        assertThat(n1.members()).isEqualTo(before);
+        assertThat(n1.sum()).isEqualTo(1);
+        assertThat(stranger.sum()).isEqualTo(500);
+    }
+
+    /** Its term and its indexes are higher than any of the running cluster. */
+    @Test
+    void backupThatIsRestoredOnTheMachineOfAMemberDisturbsNobody(@TempDir Path directory) throws IOException {
+        hosts.bootstrap("n2", "n1", "n3");
+        n2.add(1);
+        CrashDisk restored = new CrashDisk();
+        Restore.onOneNode(
+                        backup(n2, directory),
+                        n1.id,
+                        Members.of("n1"),
+                        Instant.parse("2060-01-01T00:00:00Z"),
+                        new SplittableRandom(1))
+                .into(restored, BackupProgress.NONE);
+        long term = n2.node().status().term();
+
+        hosts.forbid(Cause.REMOVED, Cause.DATA_OUTDATED, Cause.STOPPED);
+        n1.disk(restored).initialMembers("n1").start();
+        hosts.advance(A_WHILE);
+
+        assertThat(n2.add(10)).isEqualTo(11);
+        assertThat(n1.sum()).isEqualTo(1);
+        assertThat(n2.node().status().term()).isEqualTo(term);
+        assertReportsOtherCluster(n2, n1);
+        n2.kill().start();
+        n3.kill().start();
+        hosts.awaitReady("n2", "n3");
+    }
+
+    private Backup backup(Host host, Path directory) throws IOException {
+        ByteBuffer whole = hosts.result(Chunks.join(host.node().backup()));
+        byte[] bytes = new byte[whole.remaining()];
+        whole.get(bytes);
+        Path file = Files.write(directory.resolve("orders.backup"), bytes);
+        return Backups.verify(file, BackupProgress.NONE);
+    }
+
+    private static void assertReportsOtherCluster(Host leader, Host stranger) {
+        Diagnosis diagnosis = leader.node().diagnosis();
+
+        assertThat(leader.isReady()).isTrue();
+        assertThat(diagnosis.cause()).as(diagnosis.sentence()).isEqualTo(Cause.OTHER_CLUSTER);
+        assertThat(diagnosis.sentence())
+                .contains(leader.clusterId().toString(), stranger.clusterId().toString());
+    }
+}
