@@ -100,14 +100,14 @@ class MembersTest {
                 leader, Members.of(leader.id().value(), dead.id().value()), "[" + dead.id() + "] do not answer");
     }
 
-    /** It may run the first release, which would refuse the log from then on. */
+    /** In a cluster with an id, every member has shown that it knows changes. */
     @Test
-    void firstChangeTakesAllMembersThatStay() {
+    void firstChangeDoesNotWaitForAMemberThatIsDown() {
         add(1, 1);
         ClusterNode<Long, String, Long> dead = cluster.followers().get(0);
         cluster.crash(dead);
 
-        requireRejected(cluster.leader(), Members.of("n1", "n2", "n3", "n4"), dead.id() + " does not answer");
+        assertThat(change(cluster.leader(), Members.of("n1", "n2", "n3", "n4"))).contains("n4 votes now");
         change(cluster.leader(), now(cluster.leader()).without(dead.id().value()));
         add(2, 3);
     }

@@ -3,6 +3,7 @@ package io.github.reactiveraft.test.lab;
 import static io.github.reactiveraft.test.lab.LabCluster.ELECTION;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.model.PeerMessage;
 import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.model.RaftRequest.AppendEntries;
 import io.github.reactiveraft.api.model.RaftResponse;
@@ -150,9 +151,18 @@ final class LogScenarios {
     }
 
     static void count(LabCluster lab) {
+        long[] handshakeCount = {0};
+        lab.cluster().network().observe(new NetworkObserver() {
+            @Override
+            public void onRequestArrived(NodeId from, NodeId to, RaftRequest request) {
+                handshakeCount[0] += PeerMessage.in(request).isPresent() ? 1 : 0;
+            }
+        });
         lab.oneLeader();
-        Expect.atLeast("requests for the first election", requestCount(lab), 1L);
-        Expect.atMost("requests for the first election", requestCount(lab), 30L);
+        Expect.atLeast("requests for the first election", requestCount(lab) - handshakeCount[0], 1L);
+        Expect.atMost("requests for the first election", requestCount(lab) - handshakeCount[0], 30L);
+        // Each member tells each other one when it starts, when its log proposes the id, and when it is bound.
+        Expect.atMost("handshakes for the bootstrap", handshakeCount[0], 45L);
 
         attempt(lab, LogScenarios::countCommands);
 

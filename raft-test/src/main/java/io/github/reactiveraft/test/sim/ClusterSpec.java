@@ -23,6 +23,7 @@ public final class ClusterSpec {
     private Consumer<RaftSettings.Spec> settings = spec -> {};
     private boolean mayReplicasDiffer;
     private boolean hasElectionOrder;
+    private int maxFeatureLevel = Integer.MAX_VALUE;
     private Media media = (simulation, node) -> new MemoryDisk(new MemoryStorage());
 
     /** What makes the disk of each member. */
@@ -116,6 +117,16 @@ public final class ClusterSpec {
     public ClusterSpec electionsInOrder() {
         this.hasElectionOrder = true;
         return this;
+    }
+
+    /** See {@link io.github.reactiveraft.core.RaftServer#maxFeatureLevel}: with 0, the cluster gets no id. */
+    public ClusterSpec maxFeatureLevel(int level) {
+        this.maxFeatureLevel = level;
+        return this;
+    }
+
+    int maxFeatureLevel() {
+        return maxFeatureLevel;
     }
 
     boolean hasElectionOrder() {

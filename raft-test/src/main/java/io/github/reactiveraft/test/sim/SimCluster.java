@@ -68,7 +68,8 @@ public final class SimCluster<C, Q, R> {
                 watch,
                 checks,
                 (node, isStart, cause) -> failures.onFailure(node, isStart, cause),
-                spec.hasElectionOrder());
+                spec.hasElectionOrder(),
+                spec.maxFeatureLevel());
         List<C> everything = new ArrayList<>();
         for (String name : names) {
             nodes.add(new SimNode<>(

@@ -55,7 +55,8 @@ final class SimNode<C, Q, R> {
             ClusterWatch watch,
             SafetyChecks checks,
             NodeFailures failures,
-            boolean hasElectionOrder) {}
+            boolean hasElectionOrder,
+            int maxFeatureLevel) {}
 
     SimNode(
             Surroundings surroundings,
@@ -105,6 +106,7 @@ final class SimNode<C, Q, R> {
                 .storage(new SimStorage(disk.storage(), id(), surroundings.watch()))
                 .lanes(fresh.loop(), fresh.io())
                 .time(fresh.time())
+                .maxFeatureLevel(surroundings.maxFeatureLevel())
                 .random(random(fresh))
                 .observe(new Observer())
                 .start()

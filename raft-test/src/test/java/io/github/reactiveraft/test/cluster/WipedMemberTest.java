@@ -33,7 +33,7 @@ class WipedMemberTest {
                             .blockFirst(RealCluster.PATIENCE))
                     .as("it says so itself")
                     .asString()
-                    .contains("n3 does not count for", "it lost its disk");
+                    .contains("n3 does not count", "it lost its data");
             assertThat(first.cluster().block(RealCluster.PATIENCE))
                     .filteredOn(member -> member.problem().isPresent())
                     .extracting(member -> member.node().value())

@@ -46,6 +46,9 @@ final class DiagnosedCluster {
     /** Of nodes that are started from now on. */
     String[] members = {"n1", "n2", "n3"};
 
+    /** Likewise; with 0, they give their cluster no id. */
+    int maxFeatureLevel = Integer.MAX_VALUE;
+
     private final Map<String, SimProcess> processes = new TreeMap<>();
     private final Map<String, RaftNode<Long, String, Long>> nodes = new TreeMap<>();
     private final Map<String, Duration> clockErrors = new TreeMap<>();
@@ -96,6 +99,7 @@ final class DiagnosedCluster {
                 .lanes(process.loop(), process.io())
                 .time(clock(process.time(), clockErrors.getOrDefault(name, Duration.ZERO)))
                 .random(process.random("node"))
+                .maxFeatureLevel(maxFeatureLevel)
                 .start()
                 .subscribe(node -> nodes.put(name, node), failures::add);
         await(() -> nodes.containsKey(name) || !failures.isEmpty());

@@ -108,7 +108,8 @@ class MembersInTroubleTest {
         cluster.advance(Duration.ofSeconds(1));
 
         cluster.assertNamed(leader, Cause.DATA_LOST, follower).contains("in the directory that it had before");
-        cluster.assertNamed(follower, Cause.DATA_LOST, follower).startsWith(follower + " does not count for [");
+        cluster.assertNamed(follower, Cause.DATA_LOST, follower)
+                .startsWith(follower + " does not count, because it lost its data");
     }
 
     /** If it is started again, nobody needs the lost data. */

@@ -209,7 +209,20 @@ class NoLeaderTest {
     }
 
     @Test
-    void memberThatWasFoundedAlone() {
+    void emptyMemberThatWouldBootstrapAloneJoinsInstead() {
+        cluster.start("n1");
+        cluster.start("n2");
+        String leader = cluster.awaitLeader();
+        cluster.members = new String[] {"n3"};
+        cluster.start("n3");
+        cluster.advance(Duration.ofSeconds(3));
+
+        cluster.assertNamed("n3", Cause.HEALTHY).contains("n3 follows " + leader);
+    }
+
+    @Test
+    void memberThatBootstrappedAloneBesideAClusterWithoutAnId() {
+        cluster.maxFeatureLevel = 0;
         cluster.start("n1");
         cluster.start("n2");
         String leader = cluster.awaitLeader();

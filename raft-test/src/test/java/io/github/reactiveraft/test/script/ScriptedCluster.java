@@ -158,9 +158,13 @@ final class ScriptedCluster {
                 .subscribe(step -> transcript.add(node + " plans " + step), cluster.simulation()::fail);
     }
 
-    /** Without the seconds, which depend on the seed. */
+    /** Without the seconds and the cluster ids, which depend on the seed. */
     private void diagnose(String node) {
-        transcript.add(running(node).diagnosis().sentence().replaceAll("for \\d+ s", "for some seconds"));
+        transcript.add(running(node)
+                .diagnosis()
+                .sentence()
+                .replaceAll("for \\d+ s", "for some seconds")
+                .replaceAll("[0-9a-f]{32}", "ID"));
     }
 
     private void wipe(String node) {

@@ -23,18 +23,30 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
 @DisplayName("What operators, clients and absent members make of a change of the members")
+@ParameterizedClass(name = "at feature level {0}")
+@ValueSource(ints = {0, 1})
 class ChangeUnderWayTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
     /** n1 leads. */
-    private final SimCluster<Long, String, Long> cluster = SimCluster.of(Sum::new, spec -> spec.nodes(5)
-            .electionsInOrder()
-            .disks(StorageSettings.defaults().withSegmentBytes(1 << 16))
-            .settings(RaftSettings.Spec::readmitEmptyMembers));
+    private final SimCluster<Long, String, Long> cluster;
+
+    private final int featureLevel;
+
+    ChangeUnderWayTest(int featureLevel) {
+        this.featureLevel = featureLevel;
+        this.cluster = SimCluster.of(Sum::new, spec -> spec.nodes(5)
+                .maxFeatureLevel(featureLevel)
+                .electionsInOrder()
+                .disks(StorageSettings.defaults().withSegmentBytes(1 << 16))
+                .settings(RaftSettings.Spec::readmitEmptyMembers));
+    }
 
     @BeforeEach
     void start() {
@@ -71,12 +83,18 @@ class ChangeUnderWayTest {
         cluster.kill(node);
         cluster.renew(node, false);
         cluster.boot(node);
-        await(() -> !committed().hasVoter(cluster.id(node)));
+        await(() -> !counts(node));
+    }
+
+    /** With an id, the member stays a voter, and only its directory is taken out of the membership. */
+    private boolean counts(int node) {
+        NodeId id = cluster.id(node);
+        return committed().hasVoter(id) && (featureLevel == 0 || committed().dataOf(id) != 0);
     }
 
     private void readmit(int node) {
         wipe(node);
-        await(() -> committed().target() == null);
+        await(() -> counts(node) && committed().target() == null);
     }
 
     @Test
@@ -118,9 +136,13 @@ class ChangeUnderWayTest {
         cluster.advance(Duration.ofSeconds(1));
         Members read = members();
 
-        assertThatThrownBy(() -> result(node(0).members(read.without("n5")).then()))
-                .hasCauseInstanceOf(RaftException.Rejected.class)
-                .hasMessageContaining("[n2] would stay without a vote");
+        if (featureLevel == 0) {
+            assertThatThrownBy(() -> result(node(0).members(read.without("n5")).then()))
+                    .hasCauseInstanceOf(RaftException.Rejected.class)
+                    .hasMessageContaining("[n2] would stay without a vote");
+        } else {
+            assertThat(read.voters()).contains(cluster.id(1));
+        }
         result(node(0).members(read.without("n2")).then());
         assertThat(members()).hasToString("[n1, n3, n4, n5] led by [n1]");
     }
@@ -193,9 +215,11 @@ class ChangeUnderWayTest {
     @Test
     void nodeWithOtherDataDoesNotMoveAMember() {
         SimCluster<Long, String, Long> strict = SimCluster.of(Sum::new, spec -> spec.electionsInOrder()
+                .maxFeatureLevel(featureLevel)
                 .disks(StorageSettings.defaults().withSegmentBytes(1 << 16)));
         strict.startAll();
         strict.advance(Duration.ofSeconds(3));
+        Membership before = strict.checks().membership();
         strict.kill(2);
         strict.renew(2, false);
         strict.network().move(strict.id(2));
@@ -203,7 +227,7 @@ class ChangeUnderWayTest {
 
         strict.advance(Duration.ofSeconds(5));
 
-        assertThat(strict.checks().membership()).matches(Membership::isPlain);
+        assertThat(strict.checks().membership()).isEqualTo(before);
     }
 
     @Test

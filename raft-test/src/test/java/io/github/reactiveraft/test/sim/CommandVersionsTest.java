@@ -28,12 +28,16 @@ class CommandVersionsTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
+    private SimCluster<String, String, String> cluster = cluster(Integer.MAX_VALUE);
+
     /** n1 leads at first. */
-    private final SimCluster<String, String, String> cluster =
-            SimCluster.of(() -> new Release(2), spec -> spec.electionsInOrder()
-                    .newcomers(1)
-                    .snapshots(new SnapshotPolicy(20, Long.MAX_VALUE, 0))
-                    .settings(settings -> settings.digests(1)));
+    private static SimCluster<String, String, String> cluster(int maxFeatureLevel) {
+        return SimCluster.of(() -> new Release(2), spec -> spec.electionsInOrder()
+                .maxFeatureLevel(maxFeatureLevel)
+                .newcomers(1)
+                .snapshots(new SnapshotPolicy(20, Long.MAX_VALUE, 0))
+                .settings(settings -> settings.digests(1)));
+    }
 
     /** Answers with the version in force. Release 1 takes the command "new" for any other one. */
     private record Release(int commandVersion) implements StateMachine<String, String, String> {
@@ -108,8 +112,10 @@ class CommandVersionsTest {
                 .hasMessageContaining(why);
     }
 
-    @Test
-    void newCommandIsRefusedUntilTheLastMemberIsUpgraded() {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void newCommandIsRefusedUntilTheLastMemberIsUpgraded(int maxFeatureLevel) {
+        cluster = cluster(maxFeatureLevel);
         start(1, 2, 2);
         assertRefused(1, "has version 2, but 1 is in force (n1 understands 1)");
         assertThatThrownBy(() -> result(cluster.client("c1", LIMIT, 0).submit("new")))
@@ -121,15 +127,15 @@ class CommandVersionsTest {
         assertRefused(1, "(n3 does not answer)");
         assertThat(submit(0, "old")).isEqualTo("old in 1");
         assertThat(cluster.checks().membership().isPlain())
-                .as("the first release can come back")
-                .isTrue();
+                .as("release 0.1 can come back")
+                .isEqualTo(maxFeatureLevel == 0);
 
         restart(2, 2);
 
         assertThat(submit(0, "old")).isEqualTo("old in 2");
         assertThat(submit(2, "new")).isEqualTo("new in 2");
         assertThat(cluster.checks().membership().isPlain())
-                .as("the first release can come back")
+                .as("release 0.1 can come back")
                 .isFalse();
     }
 

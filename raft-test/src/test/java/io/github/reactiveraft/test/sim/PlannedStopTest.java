@@ -48,6 +48,7 @@ class PlannedStopTest {
         leaving.close().subscribe(none -> {}, failure -> {}, () -> closed.add(true));
         await(() -> nodes().anyMatch(node -> node != leader && cluster.isLeader(node)), MOMENT);
         await(() -> !closed.isEmpty(), MOMENT);
+        cluster.advance(MOMENT);
 
         assertThat(failures).as("of those that were taken before").isEmpty();
         assertThat(cluster.applied(leader())).hasSize(21);
