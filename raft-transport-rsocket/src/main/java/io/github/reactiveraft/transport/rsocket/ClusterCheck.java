@@ -33,7 +33,7 @@ final class ClusterCheck implements ClientRequest.TieCheck {
         if (!id.equals(admittedId)) {
             ClusterId wanted = ClusterId.parse(id);
             ClusterId own = NodeReport.clusterIdOf(gateway);
-            if (!wanted.equals(own)) {
+            if (own == null || !own.equals(wanted)) {
                 throw refusal(own, wanted);
             }
             admittedId = id;
