@@ -48,7 +48,7 @@ final class IdentityChecks<C, Q, R> {
         site.require(
                 before == null
                         || before.equals(identity.id())
-                        || identity.isRestored() && !host.node().isPresent(),
+                        || (identity.isRestored() && host.node().isEmpty()),
                 () -> host + " has changed from cluster " + before + " to " + identity + " and kept its directory");
         if (!site.histories().isKnown(identity.id()) && !identity.isRestored()) {
             host.initialMembers().forEach(peer -> requireNoCluster(host, site.host(peer)));

@@ -236,7 +236,7 @@ final class Repairs<C, Q, R> {
         // A restore is refused if its clock is behind that of an earlier recovery, and the nodes' clocks are wrong.
         restoredAt = restoredAt.plus(Duration.ofDays(1));
         Instant now = restoredAt;
-        boolean isOnEveryMember = hosts.size() > 1 || site.random().nextInt(3) == 0 && intent.isDecided();
+        boolean isOnEveryMember = hosts.size() > 1 || (site.random().nextInt(3) == 0 && intent.isDecided());
         for (Host<C, Q, R> host : hosts) {
             Restore restore = isOnEveryMember
                     ? Restore.onEveryMember(backup, host.id(), members, now, now)

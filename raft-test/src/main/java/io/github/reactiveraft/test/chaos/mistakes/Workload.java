@@ -3,7 +3,9 @@ package io.github.reactiveraft.test.chaos.mistakes;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.test.sim.Simulation;
 import java.util.Optional;
 import reactor.core.publisher.Mono;
 
