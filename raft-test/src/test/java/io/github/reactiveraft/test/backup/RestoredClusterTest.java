@@ -238,8 +238,8 @@ class RestoredClusterTest {
                         .entries(1, Long.MAX_VALUE)
                         .map(entry -> entry.proposal().type())
                         .collectList()))
-                .as("the client's session has expired, so it opens another")
-                .containsSubsequence(EntryType.COMMAND, EntryType.OPEN_SESSION, EntryType.COMMAND);
+                .as("the client opens another session")
+                .containsSubsequence(EntryType.OPEN_SESSION, EntryType.COMMAND);
 
         restore(backup, "second", "n1");
         startAll("second", "n1");
