@@ -70,7 +70,7 @@ final class BindingRules {
     /** Binds this node. If it has the entries of another bootstrap, it must be a follower, and first removes them. */
     void begin(ClusterIdentity cluster) {
         boolean isClearing = hasOtherBootstrap(cluster);
-        if (state.view().isEmpty() && !cluster.equals(state.binding().cluster())) {
+        if (state.view().isEmpty() && !Objects.equals(cluster, state.binding().cluster())) {
             state.forgetLeaderOfTerm();
         }
         if (isClearing) {
