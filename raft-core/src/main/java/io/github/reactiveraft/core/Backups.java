@@ -107,7 +107,7 @@ public final class Backups {
      * file, and blocks.
      */
     public static Optional<ClusterIdentity> clusterIdentity(Backup backup) {
-        return Optional.ofNullable(BackupFiles.head(backup.file()).identity());
+        return Optional.ofNullable(BackupFiles.identity(backup.file()));
     }
 
     /**

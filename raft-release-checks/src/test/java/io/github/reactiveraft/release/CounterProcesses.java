@@ -2,7 +2,8 @@ package io.github.reactiveraft.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.reactiveraft.examples.members.FreePorts;
+import io.github.reactiveraft.benchmarks.process.ChildProcess;
+import io.github.reactiveraft.benchmarks.process.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -3,6 +3,7 @@ package io.github.reactiveraft.release;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.reactiveraft.benchmarks.process.ChildProcess;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;

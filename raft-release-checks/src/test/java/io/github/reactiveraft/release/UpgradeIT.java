@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.benchmarks.process.ChildProcess;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
@@ -78,6 +79,24 @@ class UpgradeIT {
             assertThat(UpgradeIT.<ClusterId>ask(
                             nodes, client -> client.clusterIds().next()))
                     .isEqualTo(id);
+
+            Path file = directory.resolve("switched.backup");
+            List<String> backup = List.of(
+                    "-cp",
+                    second,
+                    "io.github.reactiveraft.cli.RaftApp",
+                    "backup",
+                    file.toString(),
+                    "--cluster",
+                    "counter",
+                    "--seeds",
+                    nodes.seeds()[0]);
+            try (ChildProcess released =
+                    ChildProcess.start(directory.resolve("raft-0.2"), ChildProcess.java("128m", backup))) {
+                assertThat(released.exitCode()).as("%s", released.errLines()).isZero();
+            }
+            assertThat(Backups.clusterIdentity(Backups.verify(file, BackupProgress.NONE)))
+                    .contains(ClusterIdentity.of(id));
 
             nodes.start(0, second);
             assertThat(nodes.process(0).exitCode()).isNotZero();

@@ -85,14 +85,14 @@ class BackupFileTest {
         isRefused(Reason.VERSION, whole);
     }
 
-    /** Release 0.2 reads version 1 only. It would copy the old cluster's id into the new one. */
+    /** A client of release 0.2 verifies a file while it saves it, and reads version 1 only. */
     @Test
-    void onlyAFileWithAClusterIdHasTheNewVersion() throws IOException {
+    void fileWithAClusterIdKeepsItsVersion() throws IOException {
         ClusterId id = ClusterId.of(1, 2);
         byte[] withId = Samples.backup(id, 40);
 
         assertThat(ByteBuffer.wrap(whole).getInt(8)).isEqualTo(1);
-        assertThat(ByteBuffer.wrap(withId).getInt(8)).isEqualTo(2);
+        assertThat(ByteBuffer.wrap(withId).getInt(8)).isEqualTo(1);
         assertThat(Backups.clusterIdentity(Backups.verify(Files.write(file, whole), NONE)))
                 .isEmpty();
         assertThat(Backups.clusterIdentity(Backups.verify(Files.write(file, withId), NONE)))

@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.backup.format.BackupEncoder;
 import io.github.reactiveraft.core.backup.format.BackupHead;
+import io.github.reactiveraft.core.replicated.SnapshotStart;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -27,19 +28,26 @@ final class Samples {
     private Samples() {}
 
     static byte[] backup(String cluster, String state) {
-        return backup(new BackupHead(100, new EntryId(3, 40), 5, cluster, "g", null), state);
+        return backup(
+                new BackupHead(100, new EntryId(3, 40), 5, cluster, "g"),
+                Bytes.of(state.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** A backup of cluster {@code c} up to this index. */
     static byte[] backup(@Nullable ClusterId id, long index) {
-        ClusterIdentity identity = id == null ? null : ClusterIdentity.of(id);
-        return backup(new BackupHead(100, new EntryId(3, index), 5, "c", "g", identity), "the state");
+        ByteBuffer state = ByteBuffer.wrap("the state".getBytes(StandardCharsets.UTF_8));
+        if (id != null) {
+            SnapshotStart start = new SnapshotStart();
+            start.take(state);
+            state = start.with(ClusterIdentity.of(id));
+        }
+        return backup(new BackupHead(100, new EntryId(3, index), 5, "c", "g"), Bytes.copyOf(state));
     }
 
-    private static byte[] backup(BackupHead described, String state) {
+    private static byte[] backup(BackupHead described, Bytes state) {
         BackupEncoder encoder = new BackupEncoder();
         Bytes head = encoder.head(described);
-        Bytes chunk = encoder.chunk(Bytes.of(state.getBytes(StandardCharsets.UTF_8)));
+        Bytes chunk = encoder.chunk(state);
         Bytes end = encoder.end();
         return ByteBuffer.allocate(head.length() + chunk.length() + end.length())
                 .put(head.buffer())

@@ -1,9 +1,9 @@
 package io.github.reactiveraft.core.backup.file;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
-import io.github.reactiveraft.core.backup.format.BackupHead;
 import io.github.reactiveraft.core.backup.format.BackupReader;
 import io.github.reactiveraft.core.runtime.IoLane;
 import io.github.reactiveraft.core.storage.Disk;
@@ -109,10 +109,16 @@ public final class BackupFiles {
         }
     }
 
-    /** Reads only the head, which is not verified. Blocks. */
-    public static BackupHead head(Path file) {
+    /** The identity of the cluster whose backup this is; null if it had none. Blocks, and verifies nothing. */
+    public static @Nullable ClusterIdentity identity(Path file) {
+        return describe(file).identity();
+    }
+
+    /** Reads only the start of a file, which is not verified. Blocks. */
+    static Retention.Saved describe(Path file) {
         try (InputStream content = Files.newInputStream(file)) {
-            return new BackupReader(file, content).head();
+            BackupReader reader = new BackupReader(file, content);
+            return new Retention.Saved(String.valueOf(file.getFileName()), reader.head(), reader.identity());
         } catch (IOException e) {
             throw failed("Reading the backup " + file, e);
         }

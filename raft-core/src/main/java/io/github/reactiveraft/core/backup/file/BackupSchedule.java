@@ -108,7 +108,7 @@ public final class BackupSchedule {
 
     private boolean isOf(ClusterId id, String name) {
         return read(name)
-                .map(saved -> saved.head().identity())
+                .map(Saved::identity)
                 .filter(identity -> identity.id().equals(id))
                 .isPresent();
     }
@@ -135,8 +135,7 @@ public final class BackupSchedule {
         }
         // Those with later names were saved before the clock was set back.
         others.sort(Comparator.comparing(other -> other.name().compareTo(newest) < 0));
-        for (Saved replaced :
-                Retention.replacedBy(new Saved(newest, BackupFiles.head(saved.file())), others, keepCount)) {
+        for (Saved replaced : Retention.replacedBy(BackupFiles.describe(saved.file()), others, keepCount)) {
             AtomicFile.deleteIfExists(disk, replaced.name());
         }
         return saved;
@@ -144,7 +143,7 @@ public final class BackupSchedule {
 
     private Optional<Saved> read(String name) {
         try {
-            return Optional.of(new Saved(name, BackupFiles.head(files.path(name))));
+            return Optional.of(BackupFiles.describe(files.path(name)));
         } catch (StorageException unreadable) {
             LOG.warn("{} is neither counted nor deleted: {}", files.path(name), unreadable.toString());
             return Optional.empty();

@@ -89,7 +89,7 @@ public final class Restore {
     public ClusterIdentity into(Disk disk, InputStream content, BackupProgress progress) {
         try {
             BackupReader reader = new BackupReader(backup.file(), content);
-            ClusterIdentity parent = reader.head().identity();
+            ClusterIdentity parent = reader.identity();
             ClusterIdentity identity = ClusterIdentity.restored(beginning.id(), parent == null ? null : parent.id());
             OwnerStamp owner = new OwnerStamp(
                     backup.cluster(),

@@ -1,11 +1,13 @@
 package io.github.reactiveraft.core.backup.file;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Era;
 import io.github.reactiveraft.core.backup.format.BackupHead;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the backups that a new one replaces. Only those of its own history are counted and deleted. Otherwise a
@@ -16,21 +18,21 @@ final class Retention {
     private Retention() {}
 
     /** A backup in the directory. */
-    record Saved(String name, BackupHead head) {}
+    record Saved(String name, BackupHead head, @Nullable ClusterIdentity identity) {}
 
     /** @param earlier all other backups in the directory, in the order in which they were saved */
     static List<Saved> replacedBy(Saved newest, List<Saved> earlier, int keepCount) {
         List<Saved> own = new ArrayList<>(earlier);
-        own.removeIf(other -> !isOfSameCluster(other.head(), newest.head()));
+        own.removeIf(other -> !isOfSameCluster(other, newest));
         own.add(newest);
-        int first = newest.head().identity() == null ? firstReplaceable(own) : 0;
+        int first = newest.identity() == null ? firstReplaceable(own) : 0;
         return own.subList(first, Math.max(first, own.size() - keepCount));
     }
 
     /** A file without an id is never replaced by one with an id: nothing proves that they have the same history. */
-    private static boolean isOfSameCluster(BackupHead one, BackupHead other) {
-        return one.cluster().equals(other.cluster())
-                && one.group().equals(other.group())
+    private static boolean isOfSameCluster(Saved one, Saved other) {
+        return one.head().cluster().equals(other.head().cluster())
+                && one.head().group().equals(other.head().group())
                 && Objects.equals(one.identity(), other.identity());
     }
 

@@ -1,6 +1,5 @@
 package io.github.reactiveraft.core.backup.format;
 
-import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.spi.StorageException;
 import java.io.DataInputStream;
@@ -9,7 +8,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The start of a backup file; see {@code docs/backups.md}. Its first 16 bytes mean the same in every version, so that a
@@ -18,15 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param expectedBytes roughly the length of the file
  * @param last the last entry that the state includes
  * @param timestamp the log time of that entry
- * @param identity that of the cluster; null if it had none
  */
-public record BackupHead(
-        long expectedBytes,
-        EntryId last,
-        long timestamp,
-        String cluster,
-        String group,
-        @Nullable ClusterIdentity identity) {
+public record BackupHead(long expectedBytes, EntryId last, long timestamp, String cluster, String group) {
 
     /** The position of {@link #expectedBytes} in the file. */
     public static final int EXPECTED_AT = 16;
@@ -34,24 +25,16 @@ public record BackupHead(
     /** "FRAFBAK1", as bytes. */
     private static final long MAGIC = 0x4652_4146_4241_4B31L;
 
-    /** The format version of a backup without a cluster id, which release 0.2 reads. */
-    private static final int PLAIN = 1;
-
-    private static final int WITH_IDENTITY = 2;
+    private static final int VERSION = 1;
 
     ByteBuffer encode() {
         byte[] clusterName = cluster.getBytes(StandardCharsets.UTF_8);
         byte[] groupName = group.getBytes(StandardCharsets.UTF_8);
-        int version = identity == null ? PLAIN : WITH_IDENTITY;
-        ByteBuffer head = ByteBuffer.allocate(EXPECTED_AT
-                        + 4 * Long.BYTES
-                        + 2 * Short.BYTES
-                        + clusterName.length
-                        + groupName.length
-                        + ClusterIdentity.BYTES)
+        return ByteBuffer.allocate(
+                        EXPECTED_AT + 4 * Long.BYTES + 2 * Short.BYTES + clusterName.length + groupName.length)
                 .putLong(MAGIC)
-                .putInt(version)
-                .putInt(checksum(version))
+                .putInt(VERSION)
+                .putInt(checksum(VERSION))
                 .putLong(expectedBytes)
                 .putLong(last.term())
                 .putLong(last.index())
@@ -59,11 +42,8 @@ public record BackupHead(
                 .putShort((short) clusterName.length)
                 .put(clusterName)
                 .putShort((short) groupName.length)
-                .put(groupName);
-        if (identity != null) {
-            identity.writeTo(head);
-        }
-        return head.flip();
+                .put(groupName)
+                .flip();
     }
 
     static BackupHead read(DataInputStream in, Path file) throws IOException {
@@ -77,12 +57,11 @@ public record BackupHead(
         if (in.readInt() != checksum(version)) {
             throw BackupReader.damaged(file, "its format version is unreadable");
         }
-        if (version != PLAIN && version != WITH_IDENTITY) {
+        if (version != VERSION) {
             throw new StorageException(
                     StorageException.Reason.VERSION,
-                    file + " has format version " + Integer.toUnsignedString(version)
-                            + ", but this release reads only up to " + WITH_IDENTITY
-                            + ": use the release that wrote it, or a newer one",
+                    file + " has format version " + Integer.toUnsignedString(version) + ", but this release reads only "
+                            + VERSION + ": use the release that wrote it, or a newer one",
                     null);
         }
         long expectedBytes = in.readLong();
@@ -92,23 +71,7 @@ public record BackupHead(
         if (term < 1 || index < 1 || timestamp < 0) {
             throw BackupReader.damaged(file, "it names no entry of a log");
         }
-        return new BackupHead(
-                expectedBytes,
-                new EntryId(term, index),
-                timestamp,
-                text(in),
-                text(in),
-                version == PLAIN ? null : identity(in, file));
-    }
-
-    private static ClusterIdentity identity(DataInputStream in, Path file) throws IOException {
-        byte[] bytes = new byte[ClusterIdentity.BYTES];
-        in.readFully(bytes);
-        try {
-            return ClusterIdentity.readFrom(ByteBuffer.wrap(bytes));
-        } catch (IllegalArgumentException invalid) {
-            throw BackupReader.damaged(file, "its cluster id is unreadable");
-        }
+        return new BackupHead(expectedBytes, new EntryId(term, index), timestamp, text(in), text(in));
     }
 
     private static String text(DataInputStream in) throws IOException {

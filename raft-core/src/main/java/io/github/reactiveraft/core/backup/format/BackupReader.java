@@ -1,8 +1,10 @@
 package io.github.reactiveraft.core.backup.format;
 
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
+import io.github.reactiveraft.core.replicated.SnapshotStart;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -16,21 +18,28 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a backup file once, a chunk at a time. Nothing of it can be trusted until {@link #read} has returned. */
 public final class BackupReader {
+
+    /** Enough for the identity, even if each record has one byte. */
+    private static final int PEEK_BYTES = 1024;
 
     private final MessageDigest digest = BackupEncoder.sha256();
     private final Path file;
     private final DataInputStream in;
     private final BackupHead head;
+    private final @Nullable ClusterIdentity identity;
 
     /** Reads the head. The caller closes the stream. */
     public BackupReader(Path file, InputStream content) throws IOException {
         this.file = file;
-        this.in = new DataInputStream(new DigestInputStream(new BufferedInputStream(content), digest));
+        BufferedInputStream buffered = new BufferedInputStream(content);
+        this.in = new DataInputStream(new DigestInputStream(buffered, digest));
         try {
             this.head = BackupHead.read(in, file);
+            this.identity = peekIdentity(buffered);
         } catch (EOFException end) {
             throw damaged(file, "it is cut off");
         }
@@ -38,6 +47,32 @@ public final class BackupReader {
 
     public BackupHead head() {
         return head;
+    }
+
+    /** That of the cluster; null if it had none. */
+    public @Nullable ClusterIdentity identity() {
+        return identity;
+    }
+
+    /** The identity is in the first bytes of the snapshot, so that clients of release 0.2 can still save the file. */
+    private @Nullable ClusterIdentity peekIdentity(BufferedInputStream content) throws IOException {
+        content.mark(PEEK_BYTES);
+        ByteBuffer records = ByteBuffer.wrap(content.readNBytes(PEEK_BYTES));
+        content.reset();
+        SnapshotStart start = new SnapshotStart();
+        while (!start.isFull() && records.remaining() >= Integer.BYTES) {
+            int length = Math.min(records.getInt(), records.remaining());
+            if (length <= 0) {
+                break;
+            }
+            start.take(records.slice(records.position(), length));
+            records.position(records.position() + length);
+        }
+        try {
+            return start.cluster();
+        } catch (IllegalArgumentException invalid) {
+            throw damaged(file, "its cluster id is unreadable");
+        }
     }
 
     /** Passes on the chunks of the snapshot, and verifies the whole file, which has so many bytes. */

@@ -1,6 +1,5 @@
 package io.github.reactiveraft.core.runtime.admin;
 
-import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.SnapshotMeta;
@@ -8,10 +7,7 @@ import io.github.reactiveraft.api.spi.SnapshotReader;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.backup.format.BackupEncoder;
 import io.github.reactiveraft.core.backup.format.BackupHead;
-import io.github.reactiveraft.core.replicated.SnapshotStart;
 import io.github.reactiveraft.core.runtime.NodeParts;
-import java.util.ArrayDeque;
-import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,9 +27,6 @@ final class BackupStream {
 
     // On the io lane only.
     private final BackupEncoder encoder = new BackupEncoder();
-    /** The first few chunks, which were read for the cluster id in the head. */
-    private final Queue<Bytes> readAhead = new ArrayDeque<>();
-
     private @Nullable SnapshotReader reader;
     private boolean hasEnded;
 
@@ -72,23 +65,11 @@ final class BackupStream {
                     snapshot.lastIncluded(),
                     snapshot.timestamp(),
                     parts.settings().cluster(),
-                    parts.settings().group(),
-                    identity(reader)));
+                    parts.settings().group()));
         }
-        Bytes chunk = readAhead.isEmpty() ? reader.next() : readAhead.remove();
+        Bytes chunk = reader.next();
         hasEnded = chunk.length() == 0;
         return hasEnded ? encoder.end() : encoder.chunk(chunk);
-    }
-
-    private @Nullable ClusterIdentity identity(SnapshotReader opened) {
-        SnapshotStart start = new SnapshotStart();
-        Bytes chunk;
-        do {
-            chunk = opened.next();
-            readAhead.add(chunk);
-            start.take(chunk.buffer());
-        } while (chunk.length() > 0 && !start.isFull());
-        return start.cluster();
     }
 
     /** The node goes on: its state is sound, and its next snapshot replaces this one. */
