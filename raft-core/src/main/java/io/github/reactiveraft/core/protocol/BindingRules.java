@@ -48,11 +48,23 @@ final class BindingRules {
         state.bind(binding.with(binding.handshakes().with(from, told, state.membership())));
         identities.meet(from);
         ClusterIdentity cluster = told.cluster();
+        boolean isNamed = told.receiver().directory() == binding.directory();
         boolean isAdmitted = told.isBound()
                 && binding.stage() == Stage.UNBOUND
                 && binding.options().supportedLevel() > 0
-                && (told.receiver().directory() == binding.directory() || Objects.equals(cluster, binding.cluster()));
+                && (Objects.equals(cluster, binding.cluster())
+                        || (isNamed && (state.view().isEmpty() || knows(from))));
         return isAdmitted ? cluster : null;
+    }
+
+    /**
+     * A node with data and without the id has missed the switch, or has run in another cluster since it was named. Only
+     * in the first case it knows the directories of the members.
+     */
+    private boolean knows(Sender from) {
+        Incarnation met = state.hardState().incarnations().get(from.node());
+        return state.membership().dataOf(from.node()) == from.incarnation().drawn()
+                || (met != null && from.incarnation().continues(met));
     }
 
     /**

@@ -23,7 +23,9 @@ import static io.github.reactiveraft.core.protocol.IdentityFixture.withoutId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.model.EntryBatch;
+import io.github.reactiveraft.api.model.Incarnation;
 import io.github.reactiveraft.api.model.Proposal;
+import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.core.protocol.Binding.Stage;
 import io.github.reactiveraft.core.protocol.Effect.Commit;
 import io.github.reactiveraft.core.protocol.Event.HandshakeReceived;
@@ -125,5 +127,14 @@ class FeatureSwitchTest {
         assertThat(core.step(new HandshakeReceived(sender(N2), boundTo(OURS, 1))))
                 .isEmpty();
         assertThat(core.view().binding().stage()).isEqualTo(Stage.WRITING);
+    }
+
+    @Test
+    void nodeWithDataIsNotBoundByADirectoryThatItHasNeverKnown() {
+        RaftCore core = withoutId(OPTIONS);
+
+        core.step(new Event.HandshakeReceived(new Sender(N2, Incarnation.of(99)), boundTo(OURS, 1)));
+
+        assertThat(core.view().binding().stage()).isEqualTo(Stage.UNBOUND);
     }
 }
