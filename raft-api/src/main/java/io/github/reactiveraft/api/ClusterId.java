@@ -2,6 +2,7 @@ package io.github.reactiveraft.api;
 
 import java.util.HexFormat;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The 128 random bits that tell one cluster from all others, also from those of the same name. A cluster gets its id
@@ -55,7 +56,7 @@ public final class ClusterId {
     }
 
     @Override
-    public boolean equals(Object other) {
+    public boolean equals(@Nullable Object other) {
         return other instanceof ClusterId id && high == id.high && low == id.low;
     }
 

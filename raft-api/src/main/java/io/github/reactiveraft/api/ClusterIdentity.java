@@ -86,7 +86,7 @@ public final class ClusterIdentity {
     }
 
     @Override
-    public boolean equals(Object other) {
+    public boolean equals(@Nullable Object other) {
         return other instanceof ClusterIdentity identity
                 && id.equals(identity.id)
                 && isRestored == identity.isRestored

@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.protocol;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.NodeId;
 import java.util.Collections;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,7 @@ public record Handshake(
 
     /** Whether the node belongs to this cluster for good. */
     public boolean isBoundTo(ClusterIdentity identity) {
-        return isBound && identity.equals(cluster);
+        return isBound && Objects.equals(identity, cluster);
     }
 
     /** Whether this cluster can take the node in: it has nothing to lose, or belongs to it already. */

@@ -58,14 +58,16 @@ public final class SnapshotMembersGuard implements LogStorage {
         changedSince = note == null ? 0 : note.drawn();
         state = new HardState(found.hardState().term(), found.hardState().votedFor(), met);
         SnapshotMeta snapshot = found.snapshot();
-        boolean isLost = snapshot != null
+        if (snapshot != null
                 && changedSince > 0
                 && snapshot.index() >= changedSince
-                && snapshot.membership().isPlain();
+                && snapshot.membership().isPlain()) {
+            snapshot = fromImage(snapshot);
+        }
         return new Recovered(
                 found.incarnation(),
                 state,
-                isLost ? fromImage(snapshot) : snapshot,
+                snapshot,
                 found.base(),
                 found.termRuns(),
                 found.lastIndex(),

@@ -101,7 +101,7 @@ public final class NodeIdentity {
             ClusterIdentity other = received.handshake().cluster();
             if (own != null && other != null && received.handshake().isBound() && !other.equals(own)) {
                 now.put(node, other);
-                if (!other.equals(strangers.get(node))) {
+                if (!Objects.equals(other, strangers.get(node))) {
                     logger.warn(
                             "node={} of cluster {} ignores {}, which belongs to cluster {}",
                             parts.self(),

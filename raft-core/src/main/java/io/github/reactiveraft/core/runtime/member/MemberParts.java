@@ -10,7 +10,7 @@ import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
 import io.github.reactiveraft.core.runtime.role.RoleFlows;
-import java.util.Set;
+import java.util.Collections;
 import reactor.core.publisher.Mono;
 
 /** Builds the parts of this package for one node. */
@@ -42,7 +42,7 @@ public final class MemberParts {
                         loop,
                         firstRelease,
                         node -> newcomers.ask(node, "", 0).map(Newcomers.Newcomer::sender),
-                        (wanted, node) -> proposer.begin(0, wanted, Set.of(node)))
+                        (wanted, node) -> proposer.begin(0, wanted, Collections.singleton(node)))
                 .run(roles.otherData());
     }
 

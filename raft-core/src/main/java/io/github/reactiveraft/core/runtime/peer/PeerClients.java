@@ -166,10 +166,11 @@ public final class PeerClients {
         Told latest = told.get(node);
         RaftView view = views.get();
         Member member = view.membership().members().get(node);
+        if (latest == null || member == null) {
+            return null;
+        }
         // A log that release 0.1 can read has no addresses, and stays so unless a member has left that of the settings.
-        boolean hasMoved = latest != null
-                && (latest.isNews() || !view.membership().isPlain())
-                && member != null
+        boolean hasMoved = (latest.isNews() || !view.membership().isPlain())
                 && !latest.address().equals(member.address())
                 && latest.address().equals(client(node).address())
                 && latest.by().equals(client(node).answeredBy())
