@@ -55,14 +55,19 @@ public final class NodeReport {
     private static NodeReport of(NodeId node, ClientGateway gateway, boolean isAdded) {
         Optional<LeaderChange> leader = present(gateway.leaders());
         ClusterId id = clusterIdOf(gateway);
-        boolean isEmpty = id == null && leader.filter(now -> now.term() == 0).isPresent();
+        // A client must not take a cluster that is about to get its id for one of an earlier release.
+        boolean isEmpty = id == null
+                && (gateway.isBootstrapping()
+                        || leader.filter(now -> now.term() == 0).isPresent());
         boolean isRestored =
                 gateway.clusterIdentity().filter(ClusterIdentity::isRestored).isPresent();
         int voterCount = present(gateway.knownMembers())
                 .map(members -> members.voters().size())
                 .orElse(0);
-        List<String> flags =
-                List.of(isAdded && !isEmpty ? MEMBER : "", hasLeader(gateway) ? LED : "", isRestored ? RESTORED : "");
+        List<String> flags = List.of(
+                isAdded && !isEmpty ? MEMBER : "",
+                hasLeader(gateway) && !isEmpty ? LED : "",
+                isRestored ? RESTORED : "");
         return new NodeReport(node.value(), node.value(), id, voterCount, flags);
     }
 

@@ -81,6 +81,11 @@ public interface ClientGateway {
         return Optional.empty();
     }
 
+    /** Whether the node is part of a bootstrap that has not ended: it may know a leader, but cannot tell its id yet. */
+    default boolean isBootstrapping() {
+        return false;
+    }
+
     /** The members, as the leader knows them. */
     default Mono<Members> members() {
         return Mono.error(ClientGateway::withoutMembers);

@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.RoleChange;
 import io.github.reactiveraft.api.StorageHealth;
+import io.github.reactiveraft.core.protocol.Binding;
 import io.github.reactiveraft.core.protocol.RaftView;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,7 @@ public final class StatusPublisher {
     private final Sinks.One<ClusterId> clusterId = Sinks.one();
 
     private volatile RaftStatus status;
-    private RaftView view;
+    private volatile RaftView view;
     private long lastApplied;
     private StorageHealth disk = StorageHealth.OK;
     private @Nullable RaftException identityProblem;
@@ -88,6 +89,16 @@ public final class StatusPublisher {
     /** Known before {@link #clusterIds} emits its id. */
     public Optional<ClusterIdentity> clusterIdentity() {
         return Optional.ofNullable(bound);
+    }
+
+    /**
+     * Whether the node has nothing but what a bootstrap with an id has written, and is not bound yet. From any thread.
+     */
+    public boolean isBootstrapping() {
+        Binding binding = view.binding();
+        return !binding.isBound()
+                && binding.options().allowedLevel() > 0
+                && (binding.entryIndex() == 1 || view.log().lastIndex() == 0);
     }
 
     /** The id of the cluster as soon as there is one. Ends with the node, as its leaders do. */

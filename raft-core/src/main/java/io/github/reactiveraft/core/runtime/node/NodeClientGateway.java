@@ -132,6 +132,11 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
     }
 
     @Override
+    public boolean isBootstrapping() {
+        return publisher.isBootstrapping();
+    }
+
+    @Override
     public Mono<CommandVersions> commandVersions() {
         return UserCodeGuard.around(cluster.memberships().commandVersions());
     }

@@ -42,6 +42,11 @@ class MistakeRunTest {
     }
 
     @Test
+    void clientDoesNotFollowAClusterThatIsStillBeingBootstrapped() {
+        assertThat(runOf(3149).run().violation()).isEmpty();
+    }
+
+    @Test
     void seedDecidesTheRun() {
         long trace = runOf(1).run().traceHash();
 
