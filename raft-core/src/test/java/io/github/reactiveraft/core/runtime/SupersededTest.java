@@ -61,7 +61,7 @@ class SupersededTest {
 
         assertThat(ends).singleElement().isInstanceOfSatisfying(Fatal.class, fatal -> assertThat(fatal)
                 .hasMessageContaining("n2 refuses this node: n1 is an older copy")
-                .hasMessageContaining("replace the member by one with a new name")
+                .hasMessageContaining("start it with an empty one, and add it again")
                 .cause()
                 .isInstanceOfSatisfying(StorageException.class, cause -> assertThat(cause.reason())
                         .isEqualTo(StorageException.Reason.SUPERSEDED)));

@@ -69,7 +69,7 @@ final class DiagnosisRules {
             return about(
                     Cause.DATA_OUTDATED,
                     self + " stopped because of outdated data: start it in the directory that it had last, or, if that"
-                            + " is lost, replace the member by one with a new name");
+                            + " is lost, with an empty one, and add it again");
         }
         return about(
                 Cause.STOPPED,

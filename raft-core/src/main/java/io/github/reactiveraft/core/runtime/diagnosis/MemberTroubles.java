@@ -96,7 +96,10 @@ final class MemberTroubles {
                 trouble(
                         Cause.DATA_LOST,
                         "does not count, because of lost data or another directory",
-                        "start %s in the directory that it had before, or replace it if that is lost");
+                        "start %s in the directory that it had before, or "
+                                + (hasLeader
+                                        ? "replace it if that is lost"
+                                        : "if a majority has lost its data, recover by force (raft log unsafe-recover) or restore a backup"));
         };
     }
 

@@ -10,6 +10,7 @@ import io.github.reactiveraft.core.protocol.Handshakes.Received;
 import io.github.reactiveraft.core.protocol.RaftView;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
@@ -27,12 +28,51 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
     static @Nullable IdentityProblem of(RaftView view, boolean readmitsEmptyMembers) {
         ClusterIdentity cluster = view.binding().bound();
         if (cluster != null) {
-            return ofBound(view, cluster);
+            IdentityProblem rival = hasJustBeenRestored(view) ? ofRestored(view, cluster) : null;
+            return rival != null ? rival : ofBound(view, cluster, readmitsEmptyMembers);
         }
         return view.isEmpty() ? ofEmpty(view, readmitsEmptyMembers) : null;
     }
 
-    private static @Nullable IdentityProblem ofBound(RaftView view, ClusterIdentity cluster) {
+    /** Whether the node alone has been restored or recovered for several members, and has never led since. */
+    static boolean hasJustBeenRestored(RaftView view) {
+        ClusterIdentity cluster = view.binding().bound();
+        return cluster != null
+                && cluster.isRestored()
+                && view.membership().target() != null
+                && view.membership().voters().size() == 1
+                && view.log().runs().isEmpty();
+    }
+
+    /**
+     * A majority of the members that it is to have still runs another cluster. Most likely somebody has tried to repair
+     * one member with a backup, and it would serve the old state beside them.
+     */
+    private static @Nullable IdentityProblem ofRestored(RaftView view, ClusterIdentity cluster) {
+        SortedSet<NodeId> wanted = view.membership().end().voters();
+        List<Received> others = view.binding().handshakes().latest().stream()
+                .filter(received -> wanted.contains(received.from().node()))
+                .filter(received ->
+                        received.handshake().hasData() && !received.handshake().isBoundTo(cluster))
+                .toList();
+        if (2 * others.size() <= wanted.size()) {
+            return null;
+        }
+        List<NodeId> names =
+                others.stream().map(received -> received.from().node()).toList();
+        return problem(
+                view,
+                Cause.OTHER_CLUSTER,
+                true,
+                " does not begin cluster " + cluster + ", because " + names + " still run cluster "
+                        + Objects.toString(others.get(0).handshake().cluster(), "without an id")
+                        + ": to keep that one, move the directory of " + view.self()
+                        + " aside and start it empty; to replace it, and lose"
+                        + " what it has done since, stop all its nodes, move their directories aside and start them empty");
+    }
+
+    private static @Nullable IdentityProblem ofBound(
+            RaftView view, ClusterIdentity cluster, boolean readmitsEmptyMembers) {
         NodeId self = view.self();
         long directory = view.binding().directory();
         Listing own = view.listing(self);
@@ -64,8 +104,11 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
                 view,
                 Cause.DATA_OUTDATED,
                 true,
-                " was re-added with another directory since it ran with this one:"
-                        + " start it with the directory that it had last, or remove it from the members and add it again");
+                " was re-added with another directory since it ran with this one: "
+                        + (readmitsEmptyMembers
+                                ? "wait until the leader has re-added it with this one, unless " + self
+                                        + " still runs elsewhere"
+                                : "start it with the directory that it had last, or remove it from the members and add it again"));
     }
 
     private static @Nullable IdentityProblem ofEmpty(RaftView view, boolean readmitsEmptyMembers) {
@@ -133,9 +176,10 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
                 Cause.DATA_LOST,
                 true,
                 " does not count, because it lost its data or has the wrong directory (it is empty, but " + cluster
-                        + ", knows it with another one): start it with the directory that it had before; if that is lost, "
+                        + ", knows it with another one): start it with the directory that it had before, or under another name if "
+                        + view.self() + " runs elsewhere; if that directory is lost, "
                         + remedy
-                        + "; if a majority has lost its data, recover the cluster by force from a member that has its own, or restore a backup");
+                        + "; if a majority has lost its data, recover by force (raft log unsafe-recover) on a member that has its own, or restore a backup");
     }
 
     private static IdentityProblem problem(RaftView view, Cause cause, boolean isLasting, String predicate) {

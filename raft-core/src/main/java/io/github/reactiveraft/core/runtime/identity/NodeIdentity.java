@@ -84,6 +84,9 @@ public final class NodeIdentity {
                                     != lasting.diagnosis().cause())) {
                 logger.warn("node={} {}", parts.self(), lasting.diagnosis().sentence());
             }
+            if (lasting == null) {
+                logger.info("node={} no longer has the problem that it has warned of", parts.self());
+            }
             reported = lasting;
             publisher.identityProblem(
                     lasting == null
@@ -125,9 +128,15 @@ public final class NodeIdentity {
         return problem == null ? null : problem.diagnosis();
     }
 
-    /** Whether the node may start an election; on the loop only. An empty one first asks its peers for a cluster. */
+    /**
+     * Whether the node may start an election; on the loop only. An empty or restored one first asks its peers for a
+     * cluster.
+     */
     public boolean mayStand(RaftView view) {
-        return view.isEmpty() ? rounds.hasAskedAll() : reported == null;
+        if (view.isEmpty()) {
+            return rounds.hasAskedAll();
+        }
+        return reported == null && (!IdentityProblem.hasJustBeenRestored(view) || rounds.hasAskedAll());
     }
 
     /** Gives the core a new id, for a cluster that has none; on the loop only. */

@@ -36,6 +36,6 @@ public final class StaleCopyCheck {
     private static String why(PeerReply reply, Refused refused) {
         return reply.from().node() + " refuses this node: " + refused.message()
                 + ". Its directory cannot be used any more: start the node with the one it had last, if that is"
-                + " still there; else replace the member by one with a new name";
+                + " still there; else start it with an empty one, and add it again";
     }
 }

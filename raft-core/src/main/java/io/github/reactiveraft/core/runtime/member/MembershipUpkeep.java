@@ -63,6 +63,7 @@ final class MembershipUpkeep {
         return Mono.when(
                 roles.otherData().doOnNext(from -> loop.execute(() -> admit(from))),
                 leading.doOnNext(tick -> switchFeatures(offerId))
+                        .doOnNext(tick -> loop.execute(this::moveSelf))
                         .onBackpressureDrop()
                         .concatMap(tick -> moves(), 0));
     }
@@ -134,6 +135,13 @@ final class MembershipUpkeep {
                             refused.getMessage());
                     return Mono.empty();
                 });
+    }
+
+    private void moveSelf() {
+        String address = peers.ownMove();
+        if (address != null && propose(parts.self(), member -> member.at(address))) {
+            LOG.info("node={} has moved to {}", parts.self(), address);
+        }
     }
 
     private @Nullable NodeId move(NodeId node) {

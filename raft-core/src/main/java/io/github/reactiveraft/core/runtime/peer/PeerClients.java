@@ -178,6 +178,28 @@ public final class PeerClients {
         return hasMoved ? latest.address() : null;
     }
 
+    /**
+     * The address of this node, if the log has another one and this one is certainly right; else null. It is if there
+     * is no other member, or if the node listens where its settings name it. Otherwise others may know it by a host
+     * name.
+     */
+    public @Nullable String ownMove() {
+        Membership members = views.get().membership();
+        Member logged = members.members().get(parts.self());
+        String own = parts.transport().advertisedAddress();
+        if (logged == null
+                || members.isPlain()
+                || own.isEmpty()
+                || own.equals(logged.address())
+                || !Member.isAddress(own)) {
+            return null;
+        }
+        boolean isCertain = members.members().size() == 1
+                || (parts.transport().known().contains(parts.self())
+                        && own.equals(parts.transport().peer(parts.self()).address()));
+        return isCertain ? own : null;
+    }
+
     /** Where this node reaches the members and is reached itself, as far as the transport has addresses. */
     public SortedMap<NodeId, String> addresses() {
         SortedMap<NodeId, String> addresses = new TreeMap<>();
@@ -202,7 +224,7 @@ public final class PeerClients {
     public void prune() {
         RaftView view = views.get();
         Set<NodeId> seeds = parts.transport().known();
-        for (NodeId node : clients.keySet()) {
+        for (NodeId node : List.copyOf(clients.keySet())) {
             boolean isNeeded = view.membership().hasMember(node)
                     || view.membership().end().hasMember(node)
                     || view.memberships().at(view.commitIndex()).hasMember(node)

@@ -106,7 +106,7 @@ public final class StorageErrors {
                         + " was superseded: other members know this node with a later start of the same data, so this is"
                         + " an older copy of it, or the copy of a running node; or they lost their majority for good and"
                         + " went on without this node. Start the node with the directory it had"
-                        + " last, if that is still there; else replace the member by one with a new name. This directory"
+                        + " last, if that is still there; else start it with an empty one, and add it again. This directory"
                         + " would forget votes and entries",
                 null);
     }
