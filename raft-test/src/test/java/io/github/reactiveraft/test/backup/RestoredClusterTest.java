@@ -288,6 +288,27 @@ class RestoredClusterTest {
         assertThat(node("n2").status().problem()).isEmpty();
     }
 
+    @Test
+    void nodeThatWasRestoredForAllServesOnlyOnceTheOthersHaveLeftTheOldCluster() {
+        startAll("old", THREE);
+        write(1);
+        Backup backup = await(Backups.save(client.backup(), root.resolve("backup"), NONE));
+        await(node("n1").close().thenReturn(true));
+        restore(backup, "new", THREE);
+
+        start("new", "n1", THREE);
+
+        assertThat(awaitOtherCluster("n1").sentence()).contains("[n2, n3] still run cluster");
+        assertThat(entries("n2", write(2).index())).containsExactly(1L, 2L);
+        assertThat(node("n1").status().leader()).isEmpty();
+
+        for (String name : List.of("n2", "n3")) {
+            await(node(name).close().thenReturn(true));
+            start("new", name, THREE);
+        }
+        assertThat(entries("n1", await(node("n1").submit(3L)))).containsExactly(1L, 3L);
+    }
+
     /** The survivor never got the entry that opened the old client's session. */
     @Test
     void clientFromBeforeAForcedRecoverySharesNoSessionWithANewOne() {

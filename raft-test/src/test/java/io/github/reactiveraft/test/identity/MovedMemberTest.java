@@ -59,6 +59,19 @@ class MovedMemberTest {
         assertThat(n1.members().addresses()).containsEntry(n2.id, "sim://n2");
     }
 
+    @Test
+    void leaderThatIsAloneNotesItsOwnMove() {
+        Hosts others = new Hosts(2);
+        others.bootstrap("n1");
+        Host alone = others.host("n1").kill();
+
+        others.network.move(alone.id);
+        alone.start();
+        others.advance(Duration.ofSeconds(5));
+
+        assertThat(alone.members().addresses()).containsEntry(alone.id, others.network.address(alone.id));
+    }
+
     /** After a failure, uses the advertised address for as long as nobody prefers the name. */
     private final class HostNames extends ForwardingTransport {
         private final Set<NodeId> failed = new TreeSet<>();
