@@ -46,7 +46,7 @@ public final class ReadmissionWithoutId {
         this.begin = begin;
     }
 
-    /** @param otherData senders that answer this leader under the name of a member, but with other data */
+    /** Re-adds these senders, which answer this leader under the name of a member, but with other data. */
     public Mono<Void> run(Flux<Sender> otherData) {
         return otherData
                 .map(Sender::node)
