@@ -87,7 +87,7 @@ final class HandshakeRounds {
         Set<NodeId> heard = loop.view().binding().handshakes().latest().stream()
                 .filter(received -> !received.handshake().equals(Handshake.UNSUPPORTED))
                 .map(received -> received.from().node())
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(TreeSet::new));
         return hasAskedAll || everybody().stream().map(PeerClient::id).allMatch(heard::contains);
     }
 
