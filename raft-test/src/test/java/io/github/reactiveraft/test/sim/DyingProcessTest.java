@@ -126,11 +126,11 @@ class DyingProcessTest {
         bench.cluster.powerCut(0);
 
         assertThat(disk.operationCount()).isEqualTo(before);
-bench.cluster.boot(0);
-bench.leader();
-bench.advance(1_000);
-assertThat(bench.cluster.applied(0)).containsExactly(1L);
-assertThat(bench.cluster.status(0).orElseThrow().lastApplied()).isGreaterThan(2);
+        bench.cluster.boot(0);
+        bench.leader();
+        bench.advance(1_000);
+        assertThat(bench.cluster.applied(0)).containsExactly(1L);
+        assertThat(bench.cluster.status(0).orElseThrow().lastApplied()).isGreaterThan(2);
     }
 
     @Test
