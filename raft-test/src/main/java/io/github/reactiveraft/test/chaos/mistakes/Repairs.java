@@ -1,6 +1,7 @@
 package io.github.reactiveraft.test.chaos.mistakes;
 
 import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
@@ -151,6 +152,9 @@ final class Repairs<C, Q, R> {
                         .map(host -> RaftStorage.on(host.disk().copy()))
                         .toList())
                 .isMajorityLeft()) {
+            if (survivors.stream().anyMatch(Repairs::isWaitingForAnotherCluster)) {
+                replaceOtherClusters();
+            }
             site.require(
                     site.await(() -> intent.leader().isPresent(), ELECTION_LIMIT),
                     () -> "The directories of a majority are left, but " + survivors + " elect no leader");
@@ -159,6 +163,18 @@ final class Repairs<C, Q, R> {
             intent.abandon();
             intent.adopt(recover(survivors).orElseThrow());
         }
+    }
+
+    private static boolean isWaitingForAnotherCluster(Host<?, ?, ?> host) {
+        return host.node()
+                .filter(node -> node.diagnosis().cause() == Diagnosis.Cause.OTHER_CLUSTER)
+                .isPresent();
+    }
+
+    /** What a restored node advises while a majority of its members still runs the old cluster. */
+    private void replaceOtherClusters() {
+        site.hosts(host -> intent.isStranger(host) && host.node().isPresent())
+                .forEach(host -> startEmpty(host, intent.voters()));
     }
 
     /**
