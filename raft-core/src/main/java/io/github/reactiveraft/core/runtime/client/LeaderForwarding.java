@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.runtime.client;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftTiming;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.RaftRequest.Forward;
 import io.github.reactiveraft.api.model.RaftRequest.Forward.Kind;
@@ -10,6 +11,7 @@ import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded.Outcome;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.PeerException;
+import io.github.reactiveraft.core.protocol.Binding;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.peer.PeerRetry;
@@ -98,8 +100,21 @@ public final class LeaderForwarding {
     }
 
     private Mono<Bytes> answer(NodeId leader, Forward request) {
+        RaftTiming timing = parts.timing();
+        return send(leader, request, timing.electionTimeoutMax().dividedBy(timing.heartbeat()))
+                .map(response -> result(leader, response));
+    }
+
+    /**
+     * While a cluster gets its id, a follower knows its leader before both are bound. The leader's next heartbeats
+     * bring the handshake, and a refused request has changed nothing, so it is sent again.
+     */
+    private Mono<RaftResponse> send(NodeId leader, Forward request, long repeatsLeft) {
         return Mono.defer(() -> parts.transport().peer(leader).call(request))
-                .map(reply -> result(leader, reply.response()));
+                .flatMap(reply -> repeatsLeft > 0 && Binding.asksForHandshake(reply.response())
+                        ? Mono.delay(parts.timing().heartbeat(), parts.loop())
+                                .then(send(leader, request, repeatsLeft - 1))
+                        : Mono.just(reply.response()));
     }
 
     /** Fails when this node no longer believes in the leader, or stops. In both cases the leader may go on. */

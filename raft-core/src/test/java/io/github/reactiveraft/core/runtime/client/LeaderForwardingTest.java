@@ -14,6 +14,7 @@ import io.github.reactiveraft.api.RaftException.OutcomeUnknown;
 import io.github.reactiveraft.api.RaftException.Overloaded;
 import io.github.reactiveraft.api.RaftException.Rejected;
 import io.github.reactiveraft.api.RaftException.Unavailable;
+import io.github.reactiveraft.api.RaftTiming;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.RaftRequest.Forward;
@@ -41,6 +42,8 @@ class LeaderForwardingTest {
 
     private static final Bytes COMMAND = Bytes.of(new byte[] {1, 2});
     private static final Bytes RESULT = Bytes.of(new byte[] {3});
+    private static final Refused HANDSHAKE_FIRST =
+            new Refused(Refused.Reason.SENDER, "The receiver has had no handshake from this start of the sender yet");
 
     private final Bench bench = new Bench();
     private final StatusPublisher publisher = new StatusPublisher(view(Role.FOLLOWER, N2, 5), new NOPLoggerFactory());
@@ -131,6 +134,31 @@ class LeaderForwardingTest {
         hear(forwarding().submit(N2, null, COMMAND));
 
         bench.n2.last().answer(response);
+
+        assertThat(heard).singleElement().isInstanceOf(Unavailable.class);
+    }
+
+    @Test
+    void commandIsSentAgainUntilTheLeaderHasTheHandshake() {
+        hear(forwarding().submit(N2, null, COMMAND));
+
+        bench.n2.last().answer(HANDSHAKE_FIRST);
+        bench.pass(bench.parts().timing().heartbeat());
+        bench.n2.last().answer(LeaderForwarding.done(RESULT));
+
+        assertThat(bench.n2.calls()).hasSize(2);
+        assertThat(heard).containsExactly(RESULT);
+    }
+
+    @Test
+    void leaderThatNeverGetsTheHandshakeIsUnavailable() {
+        RaftTiming timing = bench.parts().timing();
+        hear(forwarding().submit(N2, null, COMMAND));
+
+        for (long beat = 0; beat <= timing.electionTimeoutMax().dividedBy(timing.heartbeat()); beat++) {
+            bench.n2.last().answer(HANDSHAKE_FIRST);
+            bench.pass(timing.heartbeat());
+        }
 
         assertThat(heard).singleElement().isInstanceOf(Unavailable.class);
     }
