@@ -10,9 +10,11 @@ import io.github.reactiveraft.core.protocol.Handshakes.Received;
 import io.github.reactiveraft.core.protocol.RaftView;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -50,22 +52,27 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
      */
     private static @Nullable IdentityProblem ofRestored(RaftView view, ClusterIdentity cluster) {
         SortedSet<NodeId> wanted = view.membership().end().voters();
-        List<Received> others = view.binding().handshakes().latest().stream()
+        Map<String, List<NodeId>> others = view.binding().handshakes().latest().stream()
                 .filter(received -> wanted.contains(received.from().node()))
                 .filter(received ->
                         received.handshake().hasData() && !received.handshake().isBoundTo(cluster))
-                .toList();
-        if (2 * others.size() <= wanted.size()) {
+                .collect(Collectors.groupingBy(
+                        received -> Objects.toString(received.handshake().cluster(), "without an id"),
+                        TreeMap::new,
+                        Collectors.mapping(received -> received.from().node(), Collectors.toList())));
+        Map.Entry<String, List<NodeId>> majority = others.entrySet().stream()
+                .filter(other -> 2 * other.getValue().size() > wanted.size())
+                .findFirst()
+                .orElse(null);
+        if (majority == null) {
             return null;
         }
-        List<NodeId> names =
-                others.stream().map(received -> received.from().node()).toList();
         return problem(
                 view,
                 Cause.OTHER_CLUSTER,
                 true,
-                " does not begin cluster " + cluster + ", because " + names + " still run cluster "
-                        + Objects.toString(others.get(0).handshake().cluster(), "without an id")
+                " does not begin cluster " + cluster + ", because " + majority.getValue() + " still run cluster "
+                        + majority.getKey()
                         + ": to keep that one, move the directory of " + view.self()
                         + " aside and start it empty; to replace it, and lose"
                         + " what it has done since, stop all its nodes, move their directories aside and start them empty");
