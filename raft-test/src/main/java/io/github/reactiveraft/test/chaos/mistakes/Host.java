@@ -37,6 +37,7 @@ final class Host<C, Q, R> {
     private @Nullable ClusterIdentity identity;
 
     // Virtual times, for the checks of a bootstrap.
+    private Optional<ClusterId> recoveredFrom = Optional.empty();
     private Duration emptiedAt = Duration.ZERO;
     private Duration boundAt = Duration.ZERO;
     private Duration startedAt = Duration.ZERO;
@@ -143,7 +144,7 @@ final class Host<C, Q, R> {
         }
         site.note(id + " starts with the initial members " + initialMembers);
         RaftServer<C, Q, R> configured =
-                RaftServer.of(site.workload().machine(commandVersion, this::clusterId), settings());
+                RaftServer.of(site.workload().machine(commandVersion, this::replicatedCluster), settings());
         configured = site.plan().isStrict() ? configured.strictBootstrap() : configured;
         configured = isHeldAtLevelZero ? configured.maxFeatureLevel(0) : configured;
         server.host(configured, this::onIdentity)
@@ -155,6 +156,11 @@ final class Host<C, Q, R> {
                 })
                 .flatMap(RaftNode::terminated)
                 .subscribe(none -> {}, this::onFailure);
+    }
+
+    /** A forced recovery replays entries that the old cluster may never commit, before it stores the new id. */
+    private Optional<ClusterId> replicatedCluster() {
+        return clusterId().equals(recoveredFrom) ? Optional.empty() : clusterId();
     }
 
     private void onFailure(Throwable failure) {
@@ -198,7 +204,15 @@ final class Host<C, Q, R> {
         stop(false);
         server.disk().replaceBy(disk);
         identity = null;
+        recoveredFrom = Optional.empty();
         emptiedAt = Duration.ZERO;
+    }
+
+    /** The disk was recovered by force, so the node leaves its cluster with the next start. */
+    void onRecovered() {
+        Optional<ClusterId> before = clusterId();
+        mount(disk());
+        recoveredFrom = before;
     }
 
     @Override

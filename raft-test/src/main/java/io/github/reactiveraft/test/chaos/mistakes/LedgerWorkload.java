@@ -188,7 +188,10 @@ final class LedgerWorkload implements Workload<Long, Long, Receipt> {
         int number = numberOf(next.receipt());
         Acknowledged before = history(number).latest;
         history(number).latest = next;
-        if (before != null && histories.hasRunSince(number, before.sent())) {
+        // A repeated command gets the result of its first attempt, which may be the earlier of the two.
+        if (before != null
+                && histories.hasRunSince(number, before.sent())
+                && histories.hasRunSince(number, next.sent())) {
             long passed = next.receipt().millis() - before.receipt().millis();
             long least = next.sent().minus(before.answered()).toMillis() - PACE_TOLERANCE_MILLIS;
             long most = next.answered().minus(before.sent()).toMillis() + PACE_TOLERANCE_MILLIS;

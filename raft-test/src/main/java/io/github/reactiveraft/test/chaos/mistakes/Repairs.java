@@ -212,7 +212,7 @@ final class Repairs<C, Q, R> {
         }
         site.note(best + " is recovered by force, of " + survivors);
         Optional<ClusterId> before = best.clusterId();
-        best.mount(best.disk());
+        best.onRecovered();
         survivors.forEach(Host::start);
         awaitNewId(best, before);
         return Optional.of(best);

@@ -47,6 +47,16 @@ class MistakeRunTest {
     }
 
     @Test
+    void uncommittedEntriesOfARecoveredNodeDoNotCountForTheOldCluster() {
+        assertThat(runOf(1309).run().violation()).isEmpty();
+    }
+
+    @Test
+    void resultFromBeforeAFullOutageSaysNothingAboutThePaceOfTime() {
+        assertThat(runOf(2413).run().violation()).isEmpty();
+    }
+
+    @Test
     void seedDecidesTheRun() {
         long trace = runOf(1).run().traceHash();
 
