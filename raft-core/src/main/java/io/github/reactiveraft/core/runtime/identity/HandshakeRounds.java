@@ -10,6 +10,7 @@ import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -51,7 +52,7 @@ final class HandshakeRounds {
                 .concatMapIterable(tick -> loop.view().leader() == null ? everybody() : due());
         Flux<PeerClient> changes = loop.milestones()
                 .distinctUntilChanged(view ->
-                        List.of(view.memberships().index(), view.binding().stage()))
+                        List.of(view.memberships().index(), view.binding().stage(), Optional.ofNullable(view.leader())))
                 .skip(1)
                 .concatMapIterable(view -> due());
         Mono<Void> first = Flux.defer(() -> Flux.fromIterable(everybody()))

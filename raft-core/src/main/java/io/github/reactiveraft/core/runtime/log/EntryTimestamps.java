@@ -63,6 +63,11 @@ public final class EntryTimestamps implements StepObserver {
         logClock.follow(other, parts.time().nanos());
     }
 
+    /** The current leader has just told its time. */
+    public void heardLeader(LogClock.Reading leader) {
+        logClock.followLeader(leader, parts.time().nanos());
+    }
+
     @Override
     public void onStep(Event event, List<Effect> effects, RaftView view) {
         for (Effect effect : effects) {

@@ -20,6 +20,9 @@ public final class LogClock {
     /** No cluster is stopped for longer: a wall clock that says so is wrong. */
     private static final long LONGEST_STOP = Duration.ofDays(3_650).toMillis();
 
+    /** An answer may be this many nanoseconds old, so a smaller lead over it is no disagreement. */
+    private static final long LONGEST_TRANSIT = Duration.ofMillis(500).toNanos();
+
     /** In nanoseconds since the epoch, as of {@link #updatedAt}. */
     private long time;
 
@@ -98,6 +101,19 @@ public final class LogClock {
             isEmpty = false;
             isUncertain = other.ageMillis() != Long.MAX_VALUE;
             runningSince = isUncertain ? nanos - toNanos(other.ageMillis()) : runningSince;
+        }
+    }
+
+    /**
+     * Takes over the time of the current leader. The two differ if this member ran on, cut off or removed, while all
+     * others were restarted. If it kept its own and led later, the log's time would jump.
+     */
+    void followLeader(Reading leader, long nanos) {
+        follow(leader, nanos);
+        if (leader.ageMillis() == Long.MAX_VALUE) {
+            advance(nanos);
+            long told = toNanos(leader.millis());
+            time = time - told > LONGEST_TRANSIT ? told : Math.max(time, told);
         }
     }
 

@@ -44,14 +44,23 @@ public final class Handshaker {
         this.addresses = addresses;
     }
 
-    /** What a peer must have been told before it gets any other request. */
-    record News(@Nullable ClusterIdentity cluster, boolean isBound, boolean isMember, long directory) {}
+    /**
+     * What a peer must have been told before it gets any other request.
+     *
+     * @param leadsIn the term if the peer leads, else 0: each new leader is asked for the log's time
+     */
+    record News(@Nullable ClusterIdentity cluster, boolean isBound, boolean isMember, long directory, long leadsIn) {}
 
     News newsFor(NodeId peer) {
         RaftView view = view();
         Binding binding = view.binding();
         Membership members = view.membership();
-        return new News(binding.cluster(), binding.isBound(), members.hasMember(peer), members.dataOf(peer));
+        return new News(
+                binding.cluster(),
+                binding.isBound(),
+                members.hasMember(peer),
+                members.dataOf(peer),
+                binding.isBound() && peer.equals(view.leader()) ? view.term() : 0);
     }
 
     RaftView view() {
@@ -83,7 +92,11 @@ public final class Handshaker {
             loops.get().step(new Event.HandshakeReceived(from, message.handshake()));
             // Only an answer is known to be recent: a request may have been on its way for any time.
             if (view().strangerRefusal(from) == null && view().handshakeRefusal(from, message.handshake()) == null) {
-                logTime.heard(message.logTime());
+                if (peer.equals(view().leader())) {
+                    logTime.heardLeader(message.logTime());
+                } else {
+                    logTime.heard(message.logTime());
+                }
             }
         } else if (PeerClient.isUnknown(response)) {
             loops.get().step(new Event.HandshakeReceived(from, Handshake.UNSUPPORTED));

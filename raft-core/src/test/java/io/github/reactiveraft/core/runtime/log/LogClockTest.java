@@ -201,6 +201,18 @@ class LogClockTest {
     }
 
     @Test
+    void memberThatRanOnThroughARestartOfAllOthersTakesTheLeadersTime() {
+        LogClock time = started(0);
+        take(time);
+
+        time.followLeader(new LogClock.Reading(START - 100, Long.MAX_VALUE), nanos());
+        assertThat(time.reading(nanos()).millis()).isEqualTo(START);
+
+        time.followLeader(new LogClock.Reading(START - MINUTE, Long.MAX_VALUE), nanos());
+        assertThat(time.reading(nanos()).millis()).isEqualTo(START - MINUTE);
+    }
+
+    @Test
     void memberWithoutEntriesSetsNobodysTime() {
         LogClock empty = new LogClock(0, nanos(), wall + HOUR);
         pass(MINUTE);
