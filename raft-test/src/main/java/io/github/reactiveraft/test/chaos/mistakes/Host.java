@@ -137,7 +137,7 @@ final class Host<C, Q, R> {
         });
     }
 
-    /** Starts the node unless it runs. Nothing in these runs gives a node a reason to stop by itself. */
+    /** Starts the node unless it runs. Nothing in these runs gives a member a reason to stop by itself. */
     void start() {
         if (isUp()) {
             return;
@@ -164,10 +164,21 @@ final class Host<C, Q, R> {
     }
 
     private void onFailure(Throwable failure) {
-        // The file operation that a kill interrupts fails as well.
-        if (isUp()) {
+        if (hasMissedVersionSwitch(failure)) {
+            stop(false);
+            upgrade();
+            start();
+        } else if (isUp()) {
+            // The file operation that a kill interrupts fails as well.
             site.simulation().fail(new AssertionError(id + " has stopped: " + failure.getMessage(), failure));
         }
+    }
+
+    /** A version switch does not wait for a removed node, which may get that entry along with its removal. */
+    private boolean hasMissedVersionSwitch(Throwable failure) {
+        return view != null
+                && !view.membership().hasMember(id)
+                && String.valueOf(failure.getMessage()).contains("Command version 2 is in force");
     }
 
     private void onIdentity(ClusterIdentity stored) {

@@ -50,6 +50,7 @@ final class Repairs<C, Q, R> {
     private final Site<C, Q, R> site;
     private final Intent<C, Q, R> intent;
     private final List<byte[]> backups = new ArrayList<>();
+    private final Set<NodeId> wiped = new TreeSet<>();
     private Disposable change = Disposables.disposed();
     private @Nullable Members goal;
     private Instant restoredAt = Instant.parse("2026-01-01T00:00:00Z");
@@ -63,6 +64,7 @@ final class Repairs<C, Q, R> {
     /** Lets time pass until the cluster has exactly these voters, each with the directory that it runs with. */
     void reach(Members wanted) {
         Duration end = site.now().plus(LIMIT);
+        wiped.clear();
         while (!isInOrder(wanted)) {
             site.require(
                     site.now().compareTo(end) < 0,
@@ -103,7 +105,13 @@ final class Repairs<C, Q, R> {
                     && (now.hasMember(host.id())
                             ? lost.contains(host) && host.clusterId().isPresent()
                             : host.clusterId().isEmpty() && site.plan().has(Mistake.FEATURE_SWITCH));
-            if (isNeeded && (intent.isStranger(host) || hasOldData)) {
+            if (isNeeded && intent.isStranger(host) && !wiped.add(host.id())) {
+                // The other cluster names this node too and has taken it again, so that cluster has to go.
+                Optional<ClusterId> rival = host.clusterId();
+                site.hosts(other ->
+                                other.clusterId().equals(rival) && other.node().isPresent())
+                        .forEach(other -> startEmpty(other, now.voters()));
+            } else if (isNeeded && (intent.isStranger(host) || hasOldData)) {
                 startEmpty(host, now.voters());
             }
         }
@@ -152,9 +160,7 @@ final class Repairs<C, Q, R> {
                         .map(host -> RaftStorage.on(host.disk().copy()))
                         .toList())
                 .isMajorityLeft()) {
-            if (survivors.stream().anyMatch(Repairs::isWaitingForAnotherCluster)) {
-                replaceOtherClusters();
-            }
+            survivors.stream().filter(Repairs::isWaitingForAnotherCluster).forEach(this::replaceOtherClusters);
             site.require(
                     site.await(() -> intent.leader().isPresent(), ELECTION_LIMIT),
                     () -> "The directories of a majority are left, but " + survivors + " elect no leader");
@@ -172,9 +178,10 @@ final class Repairs<C, Q, R> {
     }
 
     /** What a restored node advises while a majority of its members still runs the old cluster. */
-    private void replaceOtherClusters() {
+    private void replaceOtherClusters(Host<C, Q, R> restored) {
+        Set<NodeId> voters = restored.view().orElseThrow().membership().end().voters();
         site.hosts(host -> intent.isStranger(host) && host.node().isPresent())
-                .forEach(host -> startEmpty(host, intent.voters()));
+                .forEach(host -> startEmpty(host, voters));
     }
 
     /**

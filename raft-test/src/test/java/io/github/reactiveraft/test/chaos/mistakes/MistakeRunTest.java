@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A slice of the seeds in which an operator makes mistakes. */
 @ExtendWith(Quiet.class)
@@ -54,6 +55,12 @@ class MistakeRunTest {
     @Test
     void resultFromBeforeAFullOutageSaysNothingAboutThePaceOfTime() {
         assertThat(runOf(2413).run().violation()).isEmpty();
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {3897, 5757, 7465})
+    void nodeThatRanOnThroughARestartOfAllOthersDoesNotMakeTheTimeJump(long seed) {
+        assertThat(runOf(seed).run().violation()).isEmpty();
     }
 
     @Test
