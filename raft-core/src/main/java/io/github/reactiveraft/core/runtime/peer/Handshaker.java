@@ -49,7 +49,15 @@ public final class Handshaker {
      *
      * @param leadsIn the term if the peer leads, else 0: each new leader is asked for the log's time
      */
-    record News(@Nullable ClusterIdentity cluster, boolean isBound, boolean isMember, long directory, long leadsIn) {}
+    record News(@Nullable ClusterIdentity cluster, boolean isBound, boolean isMember, long directory, long leadsIn) {
+
+        /** That a peer no longer leads is no news: the request for its vote must not wait for a handshake. */
+        boolean addsTo(@Nullable News told) {
+            return told == null
+                    || !told.equals(
+                            new News(cluster, isBound, isMember, directory, leadsIn == 0 ? told.leadsIn : leadsIn));
+        }
+    }
 
     News newsFor(NodeId peer) {
         RaftView view = view();

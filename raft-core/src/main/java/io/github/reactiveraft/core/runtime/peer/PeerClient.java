@@ -116,7 +116,7 @@ public final class PeerClient implements RaftPeer {
         Sender sender = answeredBy;
         return sender == null
                 || handshaker.view().strangerRefusal(sender) != null
-                || !handshaker.newsFor(id).equals(told);
+                || handshaker.newsFor(id).addsTo(told);
     }
 
     void told(Handshaker.News news) {
