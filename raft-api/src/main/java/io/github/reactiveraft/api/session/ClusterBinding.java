@@ -170,9 +170,15 @@ public final class ClusterBinding {
         }
     }
 
-    boolean isSettled() {
+    /** Whether the client has found the cluster that it works with. */
+    public boolean isSettled() {
         State now = state;
         return now.isBound() && now.refusal() == null;
+    }
+
+    /** Completes when the client has found its cluster, however long that takes. */
+    public Mono<Void> bound() {
+        return states.asFlux().filter(State::isBound).next().then();
     }
 
     /**

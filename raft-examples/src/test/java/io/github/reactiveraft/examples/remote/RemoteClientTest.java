@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -62,10 +63,10 @@ class RemoteClientTest {
     @Test
     void clusterIsUsedLikeAMember() {
         RaftClient<Long, String, Long> client = client();
-        List<Change<Long>> changes = new CopyOnWriteArrayList<>();
         ReadToken token = ReadToken.start();
         client.leaders().filter(change -> change.leader().isPresent()).blockFirst(LIMIT);
-        client.watch().subscribe(changes::add, failure -> {});
+        CompletableFuture<List<Long>> watched =
+                client.watch().map(Change::value).take(3).collectList().toFuture();
 
         StepVerifier.create(client.submit(5L)
                         .concatWith(client.submitAll(Flux.just(1L, 2L)))
@@ -76,10 +77,7 @@ class RemoteClientTest {
                 .verify(LIMIT);
 
         assertThat(token.index()).isGreaterThanOrEqualTo(5);
-        Flux.interval(Duration.ofMillis(10))
-                .takeUntil(tick -> changes.size() >= 3)
-                .blockLast(LIMIT);
-        assertThat(changes).extracting(Change::value).contains(5L, 6L, 8L);
+        assertThat(watched).succeedsWithin(LIMIT).isEqualTo(List.of(5L, 6L, 8L));
     }
 
     /** Each add is answered with the total, so one that was executed twice, or lost, would show. */

@@ -115,7 +115,7 @@ final class ClientCalls implements ClientGateway {
 
     @Override
     public Flux<Change<Bytes>> watch() {
-        return watches.changes(-1, Bytes.empty());
+        return watches.fromNow();
     }
 
     @Override

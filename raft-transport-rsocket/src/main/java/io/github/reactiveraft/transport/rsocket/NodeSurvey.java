@@ -83,12 +83,19 @@ final class NodeSurvey implements ClusterBinding.Nodes {
                 .flatMap(report -> isUseful(report)
                         ? Mono.just(report)
                         : once(node)
-                                .filter(other ->
-                                        isUseful(other) && !other.toString().equals(report.toString()))
-                                .doOnNext(other -> open.socket().dispose())
+                                .filter(this::isUseful)
+                                .flatMap(other -> askAgainOrClose(node, open.socket(), other))
                                 .timeout(LOOKUP_TIMEOUT, links.timers())
                                 .onErrorReturn(report)
                                 .defaultIfEmpty(report));
+    }
+
+    /** The other connection may have reached the same node, which has just become a member. */
+    private Mono<NodeReport> askAgainOrClose(Endpoint node, RSocket socket, NodeReport other) {
+        return ask(node, socket).filter(this::isUseful).switchIfEmpty(Mono.fromSupplier(() -> {
+            socket.dispose();
+            return other;
+        }));
     }
 
     private boolean isUseful(NodeReport report) {

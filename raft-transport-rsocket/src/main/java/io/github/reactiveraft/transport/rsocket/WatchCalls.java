@@ -7,6 +7,8 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.spi.TopicEvent;
 import io.rsocket.Payload;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -24,7 +26,27 @@ final class WatchCalls {
         this.requests = requests;
     }
 
-    /** Changes after a position or, if that is empty, from an index on; a negative index means new changes only. */
+    /**
+     * A client that has not found its cluster yet cannot name its id. If the node refused the watch for that, the
+     * client's next commands could overtake it. So the watch begins without an id, and its changes wait until the node
+     * has proved to be of the client's cluster.
+     */
+    Flux<Change<Bytes>> fromNow() {
+        ClientRequest request = ClientRequest.watch(-1, Bytes.empty());
+        return atTarget(target -> {
+            if (links.binding().isSettled()) {
+                return watch(target, () -> requests.payload(request), PositionCodec::change);
+            }
+            Mono<?> proof = links.binding()
+                    .bound()
+                    .then(links.reports(target, requests).next())
+                    .cache();
+            return watch(target, () -> request.payload(requests.prefix()), PositionCodec::change)
+                    .delayUntil(change -> proof);
+        });
+    }
+
+    /** Changes after a position or, if that is empty, from an index on. */
     Flux<Change<Bytes>> changes(long fromIndex, Bytes position) {
         return stream(ClientRequest.watch(fromIndex, position), PositionCodec::change);
     }
@@ -38,16 +60,20 @@ final class WatchCalls {
     }
 
     private <T> Flux<T> stream(ClientRequest request, BiFunction<Bytes, Bytes, T> decoder) {
-        return requests.tie().stream(Flux.defer(() -> {
-            Endpoint target = links.tracker().target().endpoint();
-            return links.connection(target)
-                    .flatMapMany(open -> open.socket()
-                            .requestStream(requests.payload(request))
-                            .map(payload -> read(payload, decoder)))
-                    .takeUntilOther(links.tracker().members().left(target).then(Mono.error(() -> removed(target))))
-                    .limitRate(WATCH_DEMAND)
-                    .onErrorMap(failure -> ended(target, failure));
-        }));
+        return atTarget(target -> watch(target, () -> requests.payload(request), decoder));
+    }
+
+    private <T> Flux<T> atTarget(Function<Endpoint, Flux<T>> watch) {
+        return requests.tie().stream(
+                Flux.defer(() -> watch.apply(links.tracker().target().endpoint())));
+    }
+
+    private <T> Flux<T> watch(Endpoint target, Supplier<Payload> request, BiFunction<Bytes, Bytes, T> decoder) {
+        return links.connection(target)
+                .flatMapMany(open -> open.socket().requestStream(request.get()).map(payload -> read(payload, decoder)))
+                .takeUntilOther(links.tracker().members().left(target).then(Mono.error(() -> removed(target))))
+                .limitRate(WATCH_DEMAND)
+                .onErrorMap(failure -> ended(target, failure));
     }
 
     private static RaftException removed(Endpoint target) {

@@ -3,6 +3,7 @@ package io.github.reactiveraft.transport.rsocket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.Diagnosis;
@@ -21,6 +22,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -100,6 +103,70 @@ class ClientIdentityTest {
 
         assertThat(id).isEqualTo(OWN);
         assertThat(gateway.tickets).extracting(ticket -> ticket.sequence()).containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
+    void watchFromNowBeginsThoughTheClusterHasJustGotItsId() {
+        ScriptedGateway gateway = member(null, 0, null);
+        Endpoint node = Endpoint.toReach(peers.start("n1", gateway).address());
+        ClusterLinks links = new ClusterLinks(ClientSettings.of("orders").withSeeds(List.of(node)), null);
+        WatchCalls watches =
+                new WatchCalls(links, links.requests(links.binding().tie()));
+        gateway.watching(from -> Flux.just(new Change<>(2, Bytes.empty())));
+
+        // The result of a survey is used for a while, so the client does not know the id when this watch begins.
+        Flux<Change<Bytes>> watch = links.binding()
+                .settled()
+                .then(Mono.fromRunnable(() -> gateway.bootstrap(OWN, "n1")))
+                .thenMany(watches.fromNow());
+
+        StepVerifier.create(watch.map(Change::index))
+                .expectNext(2L)
+                .thenCancel()
+                .verify(Peers.SOON);
+        links.close().block(Peers.SOON);
+    }
+
+    @Test
+    void watchThatBeganBeforeTheClientFoundItsClusterShowsNothingOfAnotherOne() {
+        List<ScriptedGateway> gateways = List.of(member(null, 0, null), member(null, 0, null), member(null, 0, null));
+        List<Endpoint> nodes = IntStream.range(0, 3)
+                .mapToObj(i ->
+                        Endpoint.toReach(peers.start("n" + i, gateways.get(i)).address()))
+                .toList();
+        ClusterLinks links = new ClusterLinks(ClientSettings.of("orders").withSeeds(nodes), null);
+        WatchCalls watches =
+                new WatchCalls(links, links.requests(links.binding().tie()));
+        gateways.get(0).watching(from -> {
+            gateways.get(1).bootstrap(OWN, "n1");
+            gateways.get(2).bootstrap(OWN, "n1");
+            return Flux.just(new Change<>(2, Bytes.empty()));
+        });
+
+        StepVerifier.create(watches.fromNow())
+                .expectError(RaftException.Unavailable.class)
+                .verify(Peers.SOON);
+        links.close().block(Peers.SOON);
+    }
+
+    @Test
+    void nodeThatBecomesAMemberDuringASurveyKeepsItsConnection() {
+        ScriptedGateway gateway = member(null, 0, null);
+        AtomicInteger reportCount = new AtomicInteger();
+        gateway.beforeDiagnosis = () -> {
+            if (reportCount.incrementAndGet() == 2) {
+                gateway.bootstrap(OWN, "n1");
+            }
+        };
+        Endpoint node = Endpoint.toReach(peers.start("n1", gateway).address());
+        ClusterLinks links = new ClusterLinks(ClientSettings.of("orders").withSeeds(List.of(node)), null);
+        RSocket first = links.connection(node).block(Peers.SOON).socket();
+
+        links.binding().bound().block(Peers.SOON);
+
+        assertThat(links.connection(node).block(Peers.SOON).socket()).isSameAs(first);
+        assertThat(first.isDisposed()).isFalse();
+        links.close().block(Peers.SOON);
     }
 
     @Test

@@ -43,6 +43,7 @@ final class ScriptedGateway implements ClientGateway, RequestHandler {
     final List<Members> wanted = new CopyOnWriteArrayList<>();
     volatile Diagnosis diagnosis = MembersTextTest.DIAGNOSIS;
     volatile @Nullable ClusterIdentity identity;
+    volatile Runnable beforeDiagnosis = () -> {};
     private final long session;
     private volatile Function<Bytes, Mono<Bytes>> read = Mono::just;
     private volatile LongFunction<Flux<Change<Bytes>>> watch = from -> Flux.never();
@@ -64,6 +65,11 @@ final class ScriptedGateway implements ClientGateway, RequestHandler {
     ScriptedGateway reading(Function<Bytes, Mono<Bytes>> script) {
         read = script;
         return this;
+    }
+
+    void bootstrap(ClusterId id, String leader) {
+        ids.tryEmitNext(id).orThrow();
+        leads(1, leader);
     }
 
     void leads(long term, String leader) {
@@ -103,7 +109,7 @@ final class ScriptedGateway implements ClientGateway, RequestHandler {
 
     @Override
     public Flux<Change<Bytes>> watch() {
-        return changes.asFlux();
+        return changes.asFlux().mergeWith(watch.apply(-1));
     }
 
     @Override
@@ -152,6 +158,7 @@ final class ScriptedGateway implements ClientGateway, RequestHandler {
 
     @Override
     public Mono<Diagnosis> diagnose() {
+        beforeDiagnosis.run();
         return Mono.just(diagnosis);
     }
 
