@@ -81,8 +81,8 @@ final class MembershipRules {
     }
 
     /**
-     * In a cluster without an id, names the data of founders too, before there are voters that have not met them: these
-     * would take the vote of a founder that has lost its data.
+     * In a cluster without an id, names the directories of the initial members too, before there are voters that have
+     * not met them: these would take the vote of an initial member that has lost its data.
      */
     private Membership withKnownData(Membership next) {
         SortedMap<NodeId, Member> members = new TreeMap<>(next.members());

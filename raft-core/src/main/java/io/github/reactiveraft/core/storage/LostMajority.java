@@ -113,7 +113,9 @@ public final class LostMajority {
                     damage);
         }
         if (found.identity() == null || found.log().lastEntry().equals(EntryId.NONE)) {
-            throw unfit(found.directory() + " has no entries, so there is nothing to go on from: leave it out");
+            throw unfit(
+                    found.directory() + " has no entries, so there is nothing to go on from: leave it out. If no"
+                            + " directory has entries, restore a backup, or start all members empty to bootstrap a new cluster");
         }
         return new Survivor(storage, found, inspector.membership(), inspector.cluster(), inspector.isChosen());
     }

@@ -20,6 +20,8 @@ final class MemberTroubles {
 
     private static final String CORRECT_ADDRESS = "correct the address of %s";
     private static final String SEE_TO_DISK = "free some space on the machine of %s, or check the device";
+    private static final String IF_MAJORITY_IS_LOST =
+            "if a majority has lost its data, recover by force (raft log unsafe-recover) or restore a backup";
 
     /** Whoever refuses for one of these reasons is not meant, so its data is of no interest. */
     private static final Set<Reason> MISDIRECTED =
@@ -91,15 +93,14 @@ final class MemberTroubles {
                         "does not count before a leader has admitted its empty directory",
                         hasLeader
                                 ? "wait a moment for %s"
-                                : "start the members that have run before; %s cannot stand in for them yet");
+                                : "start the members that have run before, for which %s cannot stand in yet, or "
+                                        + IF_MAJORITY_IS_LOST);
             default ->
                 trouble(
                         Cause.DATA_LOST,
                         "does not count, because of lost data or another directory",
                         "start %s in the directory that it had before, or "
-                                + (hasLeader
-                                        ? "replace it if that is lost"
-                                        : "if a majority has lost its data, recover by force (raft log unsafe-recover) or restore a backup"));
+                                + (hasLeader ? "replace it if that is lost" : IF_MAJORITY_IS_LOST));
         };
     }
 

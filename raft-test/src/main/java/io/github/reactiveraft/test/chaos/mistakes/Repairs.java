@@ -184,9 +184,7 @@ final class Repairs<C, Q, R> {
                 .forEach(host -> startEmpty(host, voters));
     }
 
-    /**
-     * Takes a cluster that was bootstrapped meanwhile, or the backup, or waits for the initial members to bootstrap.
-     */
+    /** Takes a cluster that was bootstrapped meanwhile, or the backup, or lets the initial members bootstrap. */
     private void goOnWithoutSurvivors() {
         List<Host<C, Q, R>> bound = site.hosts(host -> host.clusterId().isPresent() && host.hasEntries());
         if (!bound.isEmpty() && (backups.isEmpty() || site.random().nextBoolean())) {
@@ -194,6 +192,13 @@ final class Repairs<C, Q, R> {
         } else if (!backups.isEmpty()) {
             site.count(Mistake.RESTORE_ALL);
             restoreAll();
+        } else {
+            // A node can be bound before it has got an entry. It keeps the others from another bootstrap.
+            for (Host<C, Q, R> host : site.hosts(host -> host.clusterId().isPresent())) {
+                intent.abandon();
+                host.wipe();
+                host.start();
+            }
         }
     }
 

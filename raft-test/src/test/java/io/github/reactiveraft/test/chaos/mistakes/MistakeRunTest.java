@@ -64,6 +64,11 @@ class MistakeRunTest {
     }
 
     @Test
+    void clusterWhoseOnlySurvivorHasNoEntriesIsBootstrappedAgain() {
+        assertThat(runOf(12_505).run().violation()).isEmpty();
+    }
+
+    @Test
     void seedDecidesTheRun() {
         long trace = runOf(1).run().traceHash();
 
