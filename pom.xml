@@ -32,6 +32,7 @@
         <module>raft-core</module>
         <module>raft-transport-rsocket</module>
         <module>raft-micrometer</module>
+        <module>raft-recipes</module>
         <module>raft-cli</module>
         <module>raft-examples</module>
     </modules>
@@ -617,7 +618,6 @@
             </activation>
             <modules>
                 <module>raft-test</module>
-                <module>raft-recipes</module>
                 <module>raft-server</module>
                 <module>raft-spring-boot-starter</module>
                 <module>raft-spring-boot-example</module>
