@@ -221,7 +221,7 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
         }));
     }
 
-    /** Fails when the watched member is lost, because it may have applied changes that were never sent. */
+    /** Fails when the watched member is lost or cut off, because it may have applied changes that were never sent. */
     @Override
     public Flux<Change<R>> watch() {
         return watched(ClusterWatches::fromNow);

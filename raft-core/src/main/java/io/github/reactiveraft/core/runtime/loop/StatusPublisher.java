@@ -42,6 +42,7 @@ public final class StatusPublisher {
     private @Nullable RaftException wrongMembers;
     private @Nullable RaftException removal;
     private volatile @Nullable ClusterIdentity bound;
+    private volatile boolean hasHadLeader;
     private RoleChange role;
     private LeaderChange leader;
 
@@ -151,9 +152,15 @@ public final class StatusPublisher {
         LeaderChange newLeader = new LeaderChange(now.term(), now.leader());
         if (!newLeader.equals(leader)) {
             leader = newLeader;
+            hasHadLeader = hasHadLeader || now.leader().isPresent();
             leaders.emitNext(newLeader, FAIL_FAST);
         }
         statuses.emitNext(now, FAIL_FAST);
+    }
+
+    /** Whether the node has known a leader since its start. From any thread. */
+    public boolean hasHadLeader() {
+        return hasHadLeader;
     }
 
     /** Never older than what the streams below have published. */

@@ -23,9 +23,11 @@ import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.TopicEvent;
 import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.admin.Administration;
 import io.github.reactiveraft.core.runtime.admin.Administration.Caller;
 import io.github.reactiveraft.core.runtime.client.ClientFrontend;
+import io.github.reactiveraft.core.runtime.client.StaleWatchGuard;
 import io.github.reactiveraft.core.runtime.client.WatchRegistry;
 import io.github.reactiveraft.core.runtime.diagnosis.NodeDiagnosis;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
@@ -45,6 +47,7 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
     private final StateMachine<C, Q, R> machine;
     private final ClientFrontend<C, Q, R> frontend;
     private final WatchRegistry<R> watches;
+    private final StaleWatchGuard staleWatches;
     private final StatusPublisher publisher;
     private final PayloadCodec payloads;
     private final Cluster cluster;
@@ -63,14 +66,15 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
             ClientFrontend<C, Q, R> frontend,
             WatchRegistry<R> watches,
             StatusPublisher publisher,
-            int entryBytes,
+            NodeParts parts,
             NodeMeters meters,
             Cluster cluster) {
         this.machine = machine;
         this.frontend = frontend;
         this.watches = watches;
         this.publisher = publisher;
-        this.payloads = new PayloadCodec(entryBytes);
+        this.staleWatches = new StaleWatchGuard(parts, publisher);
+        this.payloads = new PayloadCodec(parts.settings().limits().entryBytes());
         this.cluster = cluster;
         this.meters = meters;
     }
@@ -94,22 +98,26 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
 
     @Override
     public Flux<Change<Bytes>> watch() {
-        return UserCodeGuard.around(watches.watch().map(this::encoded));
+        return watched(watches.watch().map(this::encoded));
     }
 
     @Override
     public Flux<Change<Bytes>> watch(long fromIndex) {
-        return UserCodeGuard.around(watches.watch(fromIndex).map(this::encoded));
+        return watched(watches.watch(fromIndex).map(this::encoded));
     }
 
     @Override
     public Flux<Change<Bytes>> watch(WatchPosition position) {
-        return UserCodeGuard.around(watches.watch(position).map(this::encoded));
+        return watched(watches.watch(position).map(this::encoded));
     }
 
     @Override
     public Flux<TopicEvent<Bytes>> watch(String topic, WatchPosition position) {
-        return UserCodeGuard.around(watches.watchWithBookmarks(topic, position).map(event -> event.map(this::encoded)));
+        return watched(watches.watchWithBookmarks(topic, position).map(event -> event.map(this::encoded)));
+    }
+
+    private <T> Flux<T> watched(Flux<T> watch) {
+        return UserCodeGuard.around(staleWatches.guard(watch));
     }
 
     private Change<Bytes> encoded(Change<R> change) {

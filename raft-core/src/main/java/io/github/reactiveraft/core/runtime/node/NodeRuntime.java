@@ -152,7 +152,7 @@ public final class NodeRuntime<C, Q, R> {
                 frontend,
                 watches,
                 publisher,
-                settings.limits().entryBytes(),
+                parts,
                 meters,
                 new NodeClientGateway.Cluster(members.requests().once(), survey, diagnosis, administration));
         rpcs = new InboundRpcs(loop, publisher, roles::preVoted, router(log));

@@ -1,0 +1,64 @@
+package io.github.reactiveraft.core.runtime.client;
+
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.api.RaftTiming;
+import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
+import java.time.Duration;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * Ends the watches of clients in other processes when this member no longer gets the log, because it has no leader or
+ * cannot write. The client cannot tell that from a quiet cluster, and another member may have the changes. From any
+ * thread.
+ */
+public final class StaleWatchGuard {
+
+    /** In election timeouts. After a start, the other members may still be starting. */
+    private static final int FIRST_LEADER_TIMEOUT = 10;
+
+    /** One timer for all watches, which runs only while there are any. */
+    private final Flux<String> reasons;
+
+    public StaleWatchGuard(NodeParts parts, StatusPublisher publisher) {
+        this.reasons = publisher
+                .statuses()
+                // The watches end by themselves when the node does.
+                .onErrorComplete()
+                .distinctUntilChanged(StaleWatchGuard::getsTheLog)
+                .switchMap(status -> getsTheLog(status)
+                        ? Flux.<String>empty()
+                        : Flux.interval(timeout(parts.timing(), publisher.hasHadLeader()), parts.loop())
+                                .map(tick -> reason(publisher.status())))
+                .concatWith(Mono.never())
+                .share();
+    }
+
+    private static boolean getsTheLog(RaftStatus status) {
+        return status.hasEnded()
+                || (status.leader().isPresent() && status.storage().isWritable());
+    }
+
+    /**
+     * Longer than an ordinary election. With the time that a leader takes to notice the loss of its quorum, it makes
+     * two election timeouts.
+     */
+    private static Duration timeout(RaftTiming timing, boolean hasHadLeader) {
+        return hasHadLeader
+                ? timing.electionTimeoutMax().minus(timing.electionTimeoutMin().dividedBy(2))
+                : timing.electionTimeoutMax().multipliedBy(FIRST_LEADER_TIMEOUT);
+    }
+
+    private static String reason(RaftStatus status) {
+        return status.node() + (status.storage().isWritable() ? " has no leader" : " cannot write its log")
+                + ", so it gets no more changes: watch another member";
+    }
+
+    /** Fails the watch with {@link RaftException.Unavailable} once it may be stale. */
+    public <T> Flux<T> guard(Flux<T> watch) {
+        return watch.takeUntilOther(
+                reasons.next().flatMap(reason -> Mono.error(new RaftException.Unavailable(reason))));
+    }
+}
