@@ -20,6 +20,16 @@ spec:
   ports:
     - {name: http, port: 8080}
 ---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: counter
+data:
+  # A pod that has moved has another IP address, so Java keeps names, and failed lookups, for a second only.
+  dns.security: |
+    networkaddress.cache.ttl=1
+    networkaddress.cache.negative.ttl=1
+---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -36,9 +46,10 @@ metadata:
 spec:
   serviceName: counter-members
   replicas: 3
-  # One pod alone never gets ready. Updates still go one by one.
+  # One pod alone never gets ready.
   podManagementPolicy: Parallel
-  minReadySeconds: 5
+  # With that policy, a rolling update stops a second member while one is down. So update.sh replaces the pods.
+  updateStrategy: {type: OnDelete}
   selector:
     matchLabels: {app: counter}
   template:
@@ -52,10 +63,18 @@ spec:
         runAsNonRoot: true
         fsGroup: 10001
         seccompProfile: {type: RuntimeDefault}
+      # Two members never share a machine. If there are several zones, they are spread over them.
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: {app: counter}
       topologySpreadConstraints:
-        - topologyKey: kubernetes.io/hostname
+        - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
-          whenUnsatisfiable: DoNotSchedule
+          whenUnsatisfiable: ScheduleAnyway
+          nodeTaintsPolicy: Honor
           labelSelector:
             matchLabels: {app: counter}
       containers:
@@ -65,8 +84,7 @@ spec:
             - name: POD
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
-          # The first three pods bootstrap the cluster, if all of them are empty; later ones wait to be added. A pod
-          # that has moved has another IP address, so Java keeps names for a second only.
+          # The first three pods bootstrap the cluster, if all of them are empty; later ones wait to be added.
           command:
             - sh
             - -c
@@ -75,7 +93,7 @@ spec:
               peers=$peers,counter-1=counter-1.counter-members:7001
               peers=$peers,counter-2=counter-2.counter-members:7001
               [ "${POD##*-}" -lt 3 ] || { join=--join; peers=$peers,$POD=$POD.counter-members:7001; }
-              exec java -Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1 -jar /opt/counter/counter.jar node \
+              exec java -Djava.security.properties=/etc/counter/dns.security -jar /opt/counter/counter.jar node \
                 --id "$POD" --listen 0.0.0.0:7001 --http 0.0.0.0:8080 --peers "$peers" $join --strict-bootstrap \
                 --refill-empty-disks --data /var/lib/counter/data --tls "/etc/counter/$POD" --admin admin
           ports:
@@ -106,15 +124,16 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: data, mountPath: /var/lib/counter}
-            - {name: tls, mountPath: /etc/counter, readOnly: true}
+            - {name: config, mountPath: /etc/counter, readOnly: true}
             - {name: tmp, mountPath: /tmp}
       volumes:
         - name: tmp
           emptyDir: {}
-        - name: tls
+        - name: config
           projected:
             defaultMode: 0440
             sources:
+              - configMap: {name: counter}
               - secret:
                   name: counter-0
                   items:

@@ -1,6 +1,6 @@
 # promtool test rules alerts-test.yml
 # Each alert is quiet for 20 good minutes, and fires in the bad ones that follow.
-rule_files: [alerts.yml]
+rule_files: [alerts.yml, server-alerts.yml]
 tests:
   - interval: 1m
     input_series:
@@ -86,6 +86,23 @@ tests:
     alert_rule_test:
       - {alertname: RaftCertificateExpires, eval_time: 20m, exp_alerts: []}
       - {alertname: RaftTlsFilesUnusable, eval_time: 20m, exp_alerts: []}
+    promql_expr_test:
+      - expr: count(ALERTS{alertstate="firing"})
+        eval_time: 35m
+        exp_samples: [{labels: "{}", value: 2}]
+  - interval: 1m
+    input_series:
+      - series: raft_recipes_used_bytes{raft_cluster="c",node="n1"}
+        values: 700x20 900x20
+      - series: raft_recipes_quota_bytes{raft_cluster="c",node="n1"}
+        values: 1000x40
+      - series: raft_backups_total{raft_cluster="c",node="n1",outcome="saved"}
+        values: 5x40
+      - series: raft_backups_total{raft_cluster="c",node="n1",outcome="failed"}
+        values: 0x20 1x20
+    alert_rule_test:
+      - {alertname: RaftRecipesQuotaNearlyUsed, eval_time: 20m, exp_alerts: []}
+      - {alertname: RaftBackupFails, eval_time: 20m, exp_alerts: []}
     promql_expr_test:
       - expr: count(ALERTS{alertstate="firing"})
         eval_time: 35m

@@ -1,0 +1,40 @@
+#!/bin/sh
+# Replaces the outdated pods of a StatefulSet, one by one: update.sh NAME [kubectl options]
+#
+# Each pod is evicted, so the disruption budget decides: no pod goes while another member is down or catches up.
+# It is safe to interrupt this script and to run it again.
+set -eu
+name=${1:?Usage: update.sh NAME [kubectl options]}
+shift
+
+# Without the budget, all pods would go at once.
+allowed=$(kubectl "$@" get poddisruptionbudget "$name" -o jsonpath='{.spec.maxUnavailable}')
+[ "$allowed" = 1 ] || { echo "The disruption budget $name must have maxUnavailable: 1" >&2; exit 1; }
+
+last=
+while :; do
+    state=$(kubectl "$@" get statefulset "$name" -o go-template='{{.metadata.namespace}} {{.metadata.generation}}
+        {{- " "}}{{.status.observedGeneration}} {{.status.updateRevision}} {{.spec.replicas}} {{or .status.readyReplicas 0}}
+        {{- " "}}{{or .status.updatedReplicas 0}}')
+    read -r namespace generation observed revision wanted ready updated <<END
+$state
+END
+    if [ "$generation" = "$observed" ]; then
+        progress="$updated of $wanted pods are up to date, and $ready are ready"
+        [ "$progress" = "$last" ] || echo "$progress"
+        last=$progress
+        [ "$updated $ready" != "$wanted $wanted" ] || exit 0
+
+        outdated=$(kubectl "$@" get pods -l "app=$name,controller-revision-hash!=$revision" -o jsonpath='{.items[*].metadata.name}')
+        for pod in $outdated; do
+            eviction='{"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": "'$pod'"}}'
+            if ! answer=$(echo "$eviction" | kubectl "$@" create --raw "/api/v1/namespaces/$namespace/pods/$pod/eviction" -f - 2>&1); then
+                case $answer in
+                    *TooManyRequests* | *NotFound*) ;; # The budget allows it later, or the pod is gone.
+                    *) echo "$answer" >&2; exit 1 ;;
+                esac
+            fi
+        done
+    fi
+    sleep 2
+done
