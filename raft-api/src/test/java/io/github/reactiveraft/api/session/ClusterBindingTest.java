@@ -1,5 +1,6 @@
 package io.github.reactiveraft.api.session;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.ClusterId;
@@ -125,7 +126,7 @@ class ClusterBindingTest implements ClusterBinding.Nodes {
 
         assertThat(ids).containsExactly(OWN, OTHER);
         assertThat(first.id()).isEqualTo(OWN);
-        assertThat(first.end().message()).contains(OWN.toString(), OTHER.toString());
+        assertThat(requireNonNull(first.end()).message()).contains(OWN.toString(), OTHER.toString());
     }
 
     @Test

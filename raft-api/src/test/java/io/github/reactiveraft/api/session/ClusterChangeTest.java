@@ -1,5 +1,6 @@
 package io.github.reactiveraft.api.session;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.Change;
@@ -110,7 +111,7 @@ class ClusterChangeTest implements ClientGateway {
 
     @Override
     public Mono<Bytes> submit(@Nullable Ticket ticket, Bytes command) {
-        sessions.add(ticket.session());
+        sessions.add(requireNonNull(ticket).session());
         return answer == null ? Mono.just(command) : answer;
     }
 

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.core.protocol;
 
 import static io.github.reactiveraft.core.protocol.Fixture.N1;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.NodeId;
@@ -84,6 +85,8 @@ class KnownStartsTest {
 
         HardState next = KnownStarts.with(full(), restarted, members(ROOM, number -> true), true);
 
-        assertThat(next.incarnations()).hasSize(ROOM).containsEntry(restarted.node(), restarted.incarnation());
+        assertThat(requireNonNull(next).incarnations())
+                .hasSize(ROOM)
+                .containsEntry(restarted.node(), restarted.incarnation());
     }
 }

@@ -20,6 +20,7 @@ import static io.github.reactiveraft.core.protocol.IdentityFixture.member;
 import static io.github.reactiveraft.core.protocol.IdentityFixture.named;
 import static io.github.reactiveraft.core.protocol.IdentityFixture.proposing;
 import static io.github.reactiveraft.core.protocol.IdentityFixture.run;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.NodeId;
@@ -95,7 +96,7 @@ class StrangerTest {
 
         List<Effect> effects = core.step(append(7, N2, 1, EntryId.NONE, 1, first(1, OURS, named(99, 2, 3))));
 
-        assertThat(effects).containsExactly(reply(7, core.view().strangerRefusal(sender(N2))));
+        assertThat(effects).containsExactly(reply(7, requireNonNull(core.view().strangerRefusal(sender(N2)))));
         assertThat(core.view().term()).isZero();
     }
 

@@ -98,8 +98,8 @@ class ChangeLivenessTest {
         hosts.advance(Duration.ofSeconds(3));
         Members before = n2.members();
 
-        assertThatThrownBy(
-                        () -> hosts.result(n2.node().plan(before.without("n1")).then()))
+        assertThatThrownBy(() ->
+                        hosts.complete(n2.node().plan(before.without("n1")).then()))
                 .isInstanceOf(RaftException.Rejected.class)
                 .hasMessageContaining("[n3] do not answer");
         assertThatThrownBy(() -> n2.change(before.without("n1")))

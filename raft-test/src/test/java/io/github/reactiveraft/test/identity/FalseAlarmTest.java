@@ -79,7 +79,7 @@ class FalseAlarmTest {
         n3.start();
         hosts.await(() -> isEmpty || n3.membership().target() != null);
         hosts.forbid(Cause.REMOVED, Cause.DATA_OUTDATED);
-        hosts.result(Mono.fromFuture(change));
+        hosts.complete(Mono.fromFuture(change).then());
 
         hosts.awaitReady("n3");
         assertThat(n3.sum()).isEqualTo(1);

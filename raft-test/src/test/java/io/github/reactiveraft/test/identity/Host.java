@@ -127,7 +127,7 @@ final class Host {
 
     /** Shuts the node down in an orderly way. */
     Host stop() {
-        hosts.result(node().close());
+        hosts.complete(node().close());
         return kill();
     }
 
@@ -170,7 +170,7 @@ final class Host {
     }
 
     void change(Members wanted) {
-        hosts.result(node().members(wanted).then());
+        hosts.complete(node().members(wanted).then());
     }
 
     @Override

@@ -131,6 +131,11 @@ final class Hosts {
     <T> T result(Mono<T> call) {
         CompletableFuture<T> result = call.toFuture();
         await(result::isDone);
-        return Mono.fromFuture(result).block();
+        return Mono.fromFuture(result).blockOptional().orElseThrow();
+    }
+
+    /** Likewise for a call without a result. */
+    void complete(Mono<Void> call) {
+        result(call.thenReturn(true));
     }
 }

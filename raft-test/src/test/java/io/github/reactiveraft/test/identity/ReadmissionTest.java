@@ -62,7 +62,7 @@ class ReadmissionTest {
 
         readd(n2);
 
-        hosts.result(Mono.fromFuture(change));
+        hosts.complete(Mono.fromFuture(change).then());
         assertThat(n1.members()).hasToString("[n1, n2]");
         assertThat(n1.add(1)).isEqualTo(1);
     }

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.transport.rsocket;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -52,7 +53,7 @@ class ClientIdentityTest {
         ScriptedGateway gateway = member(OWN, 1, "n1");
         Endpoint node = Endpoint.toReach(peers.start("n1", gateway).address());
         ClusterLinks links = new ClusterLinks(ClientSettings.of("orders").withSeeds(List.of(node)), null);
-        RSocket socket = links.connection(node).block(Peers.SOON).socket();
+        RSocket socket = socket(links, node);
 
         for (Operation operation : Operation.values()) {
             ClientRequest request = ClientRequest.of(operation, Bytes.empty());
@@ -63,7 +64,8 @@ class ClientIdentityTest {
                     socket.requestStream(ClientRequest.forClusterWithoutId(request.payload(prefix))));
             StepVerifier.create(answers)
                     .expectErrorSatisfies(failure -> assertThat(failure.getSuppressed())
-                            .filteredOn(one -> one.getMessage().startsWith("UNAVAILABLE OTHER_CLUSTER n1"))
+                            .filteredOn(
+                                    one -> String.valueOf(one.getMessage()).startsWith("UNAVAILABLE OTHER_CLUSTER n1"))
                             .hasSize(2))
                     .verify(Peers.SOON);
         }
@@ -160,11 +162,11 @@ class ClientIdentityTest {
         };
         Endpoint node = Endpoint.toReach(peers.start("n1", gateway).address());
         ClusterLinks links = new ClusterLinks(ClientSettings.of("orders").withSeeds(List.of(node)), null);
-        RSocket first = links.connection(node).block(Peers.SOON).socket();
+        RSocket first = socket(links, node);
 
         links.binding().bound().block(Peers.SOON);
 
-        assertThat(links.connection(node).block(Peers.SOON).socket()).isSameAs(first);
+        assertThat(socket(links, node)).isSameAs(first);
         assertThat(first.isDisposed()).isFalse();
         links.close().block(Peers.SOON);
     }
@@ -244,14 +246,15 @@ class ClientIdentityTest {
         member.stop().block(Peers.SOON);
 
         assertThat(withMember).isEqualTo(MembersTextTest.DIAGNOSIS);
-        assertThat(client.diagnose().block(Peers.SOON).cause()).isEqualTo(Diagnosis.Cause.NOT_ADDED);
+        assertThat(client.diagnose().map(Diagnosis::cause).block(Peers.SOON)).isEqualTo(Diagnosis.Cause.NOT_ADDED);
     }
 
     @Test
     void nameOfManyNodesDoesNotStickToOneThatWaits() throws UnknownHostException {
         int port = Endpoint.toReach(peers.start("n4", waitingNode()).address()).port();
         peers.start(RSocketRaftTransport.listening("127.0.0.2:" + port), Peers.node("n1"), member(OWN, 1, "n1"));
-        List<InetAddress> pods = List.of(InetAddress.getByName("127.0.0.1"), InetAddress.getByName("127.0.0.2"));
+        List<InetAddress> pods =
+                List.of(InetAddress.getAllByName("127.0.0.1")[0], InetAddress.getAllByName("127.0.0.2")[0]);
         ClientSettings settings = ClientSettings.of("orders").withSeeds(List.of(new Endpoint("localhost", port)));
         ClusterLinks links = new ClusterLinks(settings, null, host -> Mono.just(pods));
 
@@ -260,7 +263,7 @@ class ClientIdentityTest {
         Endpoint target = links.tracker().target().endpoint();
         links.close().block(Peers.SOON);
 
-        assertThat(best.node()).isEqualTo("n1");
+        assertThat(requireNonNull(best).node()).isEqualTo("n1");
         assertThat(target).isEqualTo(new Endpoint("127.0.0.2", port));
     }
 
@@ -273,6 +276,10 @@ class ClientIdentityTest {
         StepVerifier.create(client.watch("session/" + session, session + 1))
                 .expectError(RaftException.Compacted.class)
                 .verify(Peers.SOON);
+    }
+
+    private static RSocket socket(ClusterLinks links, Endpoint node) {
+        return links.connection(node).blockOptional(Peers.SOON).orElseThrow().socket();
     }
 
     private static ScriptedGateway member(@Nullable ClusterId id, long term, @Nullable String leader) {

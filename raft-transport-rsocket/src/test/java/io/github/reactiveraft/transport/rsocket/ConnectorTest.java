@@ -26,7 +26,7 @@ class ConnectorTest {
         Connector connector = new Connector(
                 loops, new OpenChannels(), tcp -> tcp.option(ChannelOption.ALLOCATOR, allocator), 4096, 1024);
 
-        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getAllByName("127.0.0.1")[0])) {
             Endpoint endpoint = Endpoint.toReach("127.0.0.1:" + server.getLocalPort());
             // On the loop, so that the connection cannot be there before the attempt is known.
             loops.first()
