@@ -79,12 +79,12 @@ class ServerAppTest {
         }
     }
 
-    private static String refusal(String... options) {
+    private static String refusal(int exitCode, String... options) {
         StringWriter err = new StringWriter();
         assertThat(new CommandLine(new NodeCommand())
                         .setErr(new PrintWriter(err, true))
                         .execute(options))
-                .isEqualTo(2);
+                .isEqualTo(exitCode);
         return err.toString().lines().findFirst().orElseThrow();
     }
 
@@ -136,7 +136,7 @@ class ServerAppTest {
     @Test
     void busyHttpPortLeavesTheNodeClosed() throws IOException {
         try (ServerSocket busy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            assertThat(refusal(node(busy.getLocalPort()))).startsWith("Cannot listen for HTTP");
+            assertThat(refusal(75, node(busy.getLocalPort()))).startsWith("Cannot listen for HTTP");
         }
         assertThat(get(start(new NodeCommand(), node(0)), "/health/live")).startsWith("200 ");
     }
@@ -157,7 +157,7 @@ class ServerAppTest {
         Files.writeString(directory.resolve("short.token"), "secret");
         Files.createDirectory(directory.resolve("empty"));
 
-        assertThat(refusal(node(0, options.split(" ", -1)))).contains(message).doesNotContain("secret");
+        assertThat(refusal(2, node(0, options.split(" ", -1)))).contains(message).doesNotContain("secret");
         assertThat(directory.resolve("data")).doesNotExist();
     }
 }
