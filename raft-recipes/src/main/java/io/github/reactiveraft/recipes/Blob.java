@@ -3,18 +3,34 @@ package io.github.reactiveraft.recipes;
 import io.github.reactiveraft.api.Codec;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** An encoded value of the application. Immutable. */
+/**
+ * An encoded value of the application. Immutable. A large one is a chain of parts, because G1 rounds each array of half
+ * a region or more up to whole regions, which could double the heap that the quota needs.
+ */
 final class Blob {
-
     static final Blob EMPTY = new Blob(new byte[0]);
 
-    private final byte[] bytes;
+    private static final int PART_BYTES = 64 << 10;
 
-    /** Takes the array over. */
+    private final byte[] part;
+    private final @Nullable Blob rest;
+    private final int length;
+
+    /** Copies the bytes. */
     Blob(byte[] bytes) {
-        Limits.check("The size of a value in bytes", bytes.length, 0, Limits.VALUE_BYTES);
-        this.bytes = bytes;
+        this(ByteBuffer.wrap(bytes));
+    }
+
+    /** Copies the remaining bytes. */
+    Blob(ByteBuffer bytes) {
+        length = bytes.remaining();
+        Limits.check("The size of a value in bytes", length, 0, Limits.VALUE_BYTES);
+        part = new byte[Math.min(length, PART_BYTES)];
+        bytes.get(part);
+        rest = bytes.hasRemaining() ? new Blob(bytes) : null;
     }
 
     static <T> Blob of(Codec<T> codec, T value) {
@@ -22,25 +38,33 @@ final class Blob {
     }
 
     ByteBuffer buffer() {
-        return ByteBuffer.wrap(bytes).asReadOnlyBuffer();
+        return (rest == null
+                        ? ByteBuffer.wrap(part)
+                        : writeTo(ByteBuffer.allocate(length)).flip())
+                .asReadOnlyBuffer();
+    }
+
+    ByteBuffer writeTo(ByteBuffer out) {
+        out.put(part);
+        return rest == null ? out : rest.writeTo(out);
     }
 
     int length() {
-        return bytes.length;
+        return length;
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Blob blob && Arrays.equals(bytes, blob.bytes);
+        return other instanceof Blob blob && Arrays.equals(part, blob.part) && Objects.equals(rest, blob.rest);
     }
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(bytes);
+        return 31 * Arrays.hashCode(part) + Objects.hashCode(rest);
     }
 
     @Override
     public String toString() {
-        return bytes.length + " bytes";
+        return length + " bytes";
     }
 }

@@ -4,6 +4,7 @@ import io.github.reactiveraft.recipes.Messages.Command;
 import io.github.reactiveraft.recipes.Messages.Event;
 import io.github.reactiveraft.recipes.Messages.Numeric;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -78,14 +79,26 @@ final class ClaimRules {
         }
     }
 
+    /** Also tells of a revocation, by the token {@link #REVOKED}. */
     record Granted(long session, long claim, long token) implements Event {
+        static final long REVOKED = -1;
+
+        /** As the claim of a revocation: the session itself. */
+        static final long WHOLE_SESSION = 0;
+
+        private static final String TOPIC_PREFIX = "session/";
+
+        static boolean isTopic(String topic) {
+            return topic.startsWith(TOPIC_PREFIX);
+        }
+
         @Override
         public String topic() {
             return topicOf(session);
         }
 
         static String topicOf(long session) {
-            return "session/" + session;
+            return TOPIC_PREFIX + session;
         }
     }
 
@@ -107,7 +120,7 @@ final class ClaimRules {
                 return new Numeric(repeated.get().token());
             }
             Claim claim = new Claim(session.index(), id, resource, store.index(), 0);
-            store.requireRoom(Limits.STATE_BYTES);
+            QuotaRules.requireSpaceForLeases(store);
             resource.check(store, claim);
             long token = resource.take(
                     store, claim, firstInLine(store, resource.name(), "").isEmpty());
@@ -119,13 +132,27 @@ final class ClaimRules {
             }
             return new Numeric(token);
         }
+
+        @Override
+        public List<String> touched() {
+            return List.of(resource.name());
+        }
     }
 
     record Release(SessionRules.Id session, long id) implements Command<Numeric> {
         @Override
         public Numeric apply(Store store) {
-            find(store, session, id).ifPresent(claim -> release(store, claim));
+            session.in(store).ifPresent(live -> RevocationRules.acknowledge(store, live.id(), id));
+            // A revoked claim stays until its time, so that the cancelled work can stop.
+            find(store, session, id)
+                    .filter(claim -> !RevocationRules.isEvicted(store, claim.key()))
+                    .ifPresent(claim -> release(store, claim));
             return Numeric.NONE;
+        }
+
+        @Override
+        public List<String> touched() {
+            return List.of();
         }
     }
 
@@ -135,7 +162,7 @@ final class ClaimRules {
 
     static List<Granted> heldBy(Store store, long session) {
         return claimsOf(store, session).stream()
-                .filter(claim -> claim.token() > 0)
+                .filter(claim -> claim.token() > 0 && !RevocationRules.isEvicted(store, claim.key()))
                 .map(claim -> new Granted(session, claim.id(), claim.token()))
                 .toList();
     }
@@ -144,11 +171,11 @@ final class ClaimRules {
         List.copyOf(claimsOf(store, session)).forEach(claim -> release(store, claim));
     }
 
-    private static Collection<Claim> claimsOf(Store store, long session) {
+    static Collection<Claim> claimsOf(Store store, long session) {
         return store.table(Claim.class).between(Key.of(session, 0), Key.of(session + 1, 0));
     }
 
-    private static void release(Store store, Claim claim) {
+    static void release(Store store, Claim claim) {
         store.remove(claim);
         if (claim.token() > 0) {
             claim.resource().giveBack(store, claim);
@@ -180,6 +207,23 @@ final class ClaimRules {
                 handOver(store, name, itsOwner);
             }
         }
+    }
+
+    /** The claims that hold this name, the oldest first. */
+    static List<Claim> holders(Store store, String name) {
+        return Stream.concat(
+                        store.table(PermitRules.Holder.class).named(Key.of(name)).stream()
+                                .map(PermitRules.Holder::claimKey),
+                        QueueRules.taken(store, name).map(Row::key))
+                .flatMap(key -> store.table(Claim.class).get(key).stream())
+                .sorted(Comparator.comparingLong(Claim::arrival))
+                .toList();
+    }
+
+    /** The claims that wait for this name, in their order. */
+    static Stream<Claim> waiters(Store store, String name) {
+        return store.table(Waiter.class).between(Key.of(name), Key.of(name, "\0")).stream()
+                .flatMap(waiter -> store.table(Claim.class).get(Key.of(waiter.session(), waiter.claim())).stream());
     }
 
     /** @param owner empty for the line of all */

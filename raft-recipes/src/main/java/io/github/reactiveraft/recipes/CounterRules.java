@@ -3,6 +3,7 @@ package io.github.reactiveraft.recipes;
 import io.github.reactiveraft.recipes.Messages.Command;
 import io.github.reactiveraft.recipes.Messages.Numeric;
 import io.github.reactiveraft.recipes.Messages.Query;
+import java.util.List;
 
 /** Counters in the replicated state; id ranges are counters too. A counter at 0 takes no room. */
 final class CounterRules {
@@ -29,7 +30,7 @@ final class CounterRules {
                 throw Store.refusal(name + " is " + old + ": adding " + delta + " would overflow");
             }
             if (old == 0) {
-                store.requireRoom(Limits.DATA_BYTES);
+                QuotaRules.requireSpaceForData(store);
             }
             Count count = new Count(name, old + delta);
             if (count.value() == 0) {
@@ -39,12 +40,22 @@ final class CounterRules {
             }
             return new Numeric(count.value());
         }
+
+        @Override
+        public List<String> touched() {
+            return List.of(name);
+        }
     }
 
     record Get(String name) implements Query<Numeric> {
         @Override
         public Numeric answer(Store store) {
             return new Numeric(valueOf(store, name));
+        }
+
+        @Override
+        public List<String> touched() {
+            return List.of(name);
         }
     }
 

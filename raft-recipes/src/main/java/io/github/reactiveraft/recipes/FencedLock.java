@@ -17,6 +17,8 @@ import reactor.util.context.ContextView;
  */
 public final class FencedLock {
 
+    private static final String NAMED = "named/";
+
     private final Leases leases;
     private final PermitRules.Permits permits;
     private final boolean isReentrant;
@@ -41,7 +43,12 @@ public final class FencedLock {
             throw new UnsupportedOperationException("The permits of a semaphore have no owner");
         }
         Limits.checkText(owner);
-        return new FencedLock(leases, withOwner("named/" + owner), true);
+        return new FencedLock(leases, withOwner(NAMED + owner), true);
+    }
+
+    /** What {@link #ownedBy} got for this owner; empty if it is another kind of owner. */
+    static String givenName(String owner) {
+        return owner.startsWith(NAMED) ? owner.substring(NAMED.length()) : "";
     }
 
     /**

@@ -2,6 +2,7 @@ package io.github.reactiveraft.recipes;
 
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
+import io.github.reactiveraft.recipes.internal.Texts;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -12,8 +13,8 @@ import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
 
 /**
- * The right to a lock, to permits, to the lead or to an item of a queue. It lasts until it is released or its session
- * is lost. For any thread.
+ * The right to a lock, to permits, to the lead or to an item of a queue. It lasts until it is released or revoked, or
+ * its session is lost. For any thread.
  */
 public final class Lease {
 
@@ -24,6 +25,7 @@ public final class Lease {
     private final Mono<Void> release;
     private final AtomicLong token = new AtomicLong();
     private final AtomicBoolean hasEnded = new AtomicBoolean();
+    private volatile boolean isRevoked;
     private final Sinks.Empty<Void> granted = Sinks.empty();
     private final Sinks.Empty<Void> ended = Sinks.empty();
 
@@ -53,7 +55,10 @@ public final class Lease {
         return token.get() > 0 && !hasEnded.get() && session.isLive();
     }
 
-    /** Completes when it is not held any more: because its session is lost or closed, or by {@link #release}. */
+    /**
+     * Completes when it is not held any more: because it is revoked, its session is lost or closed, or by
+     * {@link #release}.
+     */
     public Mono<Void> lost() {
         return ended().publishOn(signals);
     }
@@ -112,6 +117,18 @@ public final class Lease {
         }
     }
 
+    boolean isRevoked() {
+        return isRevoked;
+    }
+
+    /** Ends it because an operator has taken it away. */
+    void revoke() {
+        if (!hasEnded.get()) {
+            isRevoked = true;
+        }
+        end();
+    }
+
     /** Ends it in this process; returns whether this call did. */
     boolean end() {
         boolean isFirst = hasEnded.compareAndSet(false, true);
@@ -123,6 +140,6 @@ public final class Lease {
 
     @Override
     public String toString() {
-        return resource.name() + " with token " + token.get();
+        return Texts.printable(resource.name()) + " with token " + token.get();
     }
 }

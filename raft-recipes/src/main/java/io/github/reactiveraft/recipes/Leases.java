@@ -20,13 +20,14 @@ final class Leases {
 
     private final RecipeClient client;
     private final Duration timeout;
+    private final String description;
     private final AtomicLong lastOwner = new AtomicLong();
     private final Mono<Void> close = Mono.defer(this::closeSession).cache();
     private @Nullable Mono<Session> opening;
     private volatile @Nullable Session latest;
     private volatile boolean isClosed;
 
-    /** Starts a claim again in a new session. It never reaches the application. */
+    /** Starts a claim again, after it or its session was lost. It never reaches the application. */
     private static final class SessionLost extends RuntimeException {
         private static final Retry RETRY = Retry.indefinitely().filter(SessionLost.class::isInstance);
 
@@ -35,7 +36,8 @@ final class Leases {
         }
     }
 
-    Leases(RecipeClient client, Duration timeout) {
+    Leases(RecipeClient client, Duration timeout, String description) {
+        this.description = description;
         this.client = client;
         this.timeout = timeout;
     }
@@ -54,7 +56,7 @@ final class Leases {
         }
         if (opening == null) {
             // Twice, because the first may have been slow only while the cluster had no leader.
-            Mono<Session> inTime = Session.open(client, timeout).filter(Session::isLive);
+            Mono<Session> inTime = Session.open(client, timeout, description).filter(Session::isLive);
             opening = inTime.switchIfEmpty(inTime)
                     .switchIfEmpty(Mono.error(() -> new RaftException.Unavailable(
                             "The cluster answers too slowly for a session timeout of " + timeout + ": raise it")))
@@ -162,7 +164,7 @@ final class Leases {
     }
 
     private static <T> Mono<T> requireLive(Lease lease) {
-        return Mono.defer(() -> lease.session().isLive()
+        return Mono.defer(() -> lease.session().isLive() && !lease.isRevoked()
                 ? Mono.empty()
                 : Mono.error(lease.session().lastingFailure().orElseGet(SessionLost::new)));
     }

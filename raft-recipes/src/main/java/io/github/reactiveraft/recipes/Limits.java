@@ -1,5 +1,6 @@
 package io.github.reactiveraft.recipes;
 
+import io.github.reactiveraft.recipes.internal.Texts;
 import java.time.Duration;
 
 /** The limits of the recipes. They are constants because all replicas must refuse the same commands. */
@@ -15,11 +16,8 @@ final class Limits {
 
     static final int CLAIMS_PER_SESSION = 65_536;
 
-    /** From this size of the state on, no data is added. */
-    static final long DATA_BYTES = 256L << 20;
-
-    /** Sessions and claims have more room, so that locks work and queues can be emptied when data is refused. */
-    static final long STATE_BYTES = DATA_BYTES + (64L << 20);
+    /** For what a client says about itself. */
+    static final int DESCRIPTION_LENGTH = 256;
 
     static final Duration LONGEST_TIME = Duration.ofDays(3_650);
     static final Duration SHORTEST_SESSION = Duration.ofMillis(500);
@@ -56,7 +54,8 @@ final class Limits {
     static void checkText(String text) {
         check("The length of a name, key or owner", text.length(), 0, TEXT_LENGTH);
         if (text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)) {
-            throw new IllegalArgumentException("'" + text + "' is not valid Unicode: it has half a surrogate pair");
+            throw new IllegalArgumentException(
+                    "'" + Texts.printable(text) + "' is not valid Unicode: it has half a surrogate pair");
         }
     }
 

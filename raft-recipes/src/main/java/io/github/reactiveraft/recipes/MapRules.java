@@ -43,6 +43,11 @@ final class MapRules {
         public String topic() {
             return map;
         }
+
+        /** Keys are removed in portions, so a row may outlast its time. */
+        boolean isLive(Store store) {
+            return expiresAt > store.now();
+        }
     }
 
     record Removed(String topic, String key, boolean isExpired) implements Event {}
@@ -66,13 +71,23 @@ final class MapRules {
                 return Numeric.NONE;
             }
             if (old.isEmpty() || old.get().valueBytes() < value.length()) {
-                store.requireRoom(Limits.DATA_BYTES);
+                QuotaRules.requireSpaceForData(store);
             }
             Stored stored =
                     new Stored(map, key, value, store.index(), timeToLive == 0 ? Row.NEVER : store.now() + timeToLive);
             store.put(stored);
             store.emit(stored);
             return new Numeric(stored.version());
+        }
+
+        @Override
+        public List<String> touched() {
+            return List.of(map);
+        }
+
+        @Override
+        public int valueBytes() {
+            return value.length();
         }
     }
 
@@ -85,6 +100,16 @@ final class MapRules {
                             .isPresent()
                     ? put.apply(store)
                     : Numeric.NONE;
+        }
+
+        @Override
+        public List<String> touched() {
+            return List.of(put.map());
+        }
+
+        @Override
+        public int valueBytes() {
+            return expected.length() + put.valueBytes();
         }
     }
 
@@ -105,6 +130,11 @@ final class MapRules {
             store.emit(new Removed(map, key, false));
             return new Numeric(old.get().version());
         }
+
+        @Override
+        public List<String> touched() {
+            return List.of(map);
+        }
     }
 
     record Get(String map, String key) implements Query<Page> {
@@ -114,7 +144,18 @@ final class MapRules {
 
         @Override
         public Page answer(Store store) {
-            return new Page(store.index(), key, find(store, map, key).stream().toList(), false);
+            return new Page(
+                    store.index(),
+                    key,
+                    store.table(Stored.class).get(Key.of(map, key)).stream()
+                            .filter(found -> found.isLive(store))
+                            .toList(),
+                    false);
+        }
+
+        @Override
+        public List<String> touched() {
+            return List.of(map);
         }
     }
 
@@ -127,10 +168,17 @@ final class MapRules {
             long byteCount = 0;
             while (rest.hasNext() && byteCount < PAGE_BYTES) {
                 Stored next = rest.next();
-                entries.add(next);
-                byteCount += Table.bytes(next.key(), next);
+                if (next.isLive(store)) {
+                    entries.add(next);
+                    byteCount += Table.bytes(next.key(), next);
+                }
             }
             return new Page(store.index(), from, List.copyOf(entries), rest.hasNext());
+        }
+
+        @Override
+        public List<String> touched() {
+            return List.of(map);
         }
     }
 
@@ -142,7 +190,14 @@ final class MapRules {
         }
     }
 
+    /** For commands. From version 2 on, a key whose time is over expires now, also if many others are due before it. */
     private static Optional<Stored> find(Store store, String map, String key) {
-        return store.table(Stored.class).get(Key.of(map, key));
+        Optional<Stored> found = store.table(Stored.class).get(Key.of(map, key));
+        if (found.isEmpty() || found.get().isLive(store) || store.version() == 1) {
+            return found;
+        }
+        store.remove(found.get());
+        found.get().expired(store);
+        return Optional.empty();
     }
 }

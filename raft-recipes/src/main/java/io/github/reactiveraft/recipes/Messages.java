@@ -1,17 +1,46 @@
 package io.github.reactiveraft.recipes;
 
+import java.util.List;
+
 /** The kinds of messages, and the results that all recipes share. Each message is a record listed in {@link Schema}. */
 final class Messages {
 
     private Messages() {}
 
-    /** Checks its fields when it is created, and so also when it is decoded. */
-    interface Command<R extends RecipeMessage> extends RecipeMessage {
-        /** May throw {@link Store#refusal}, before it changes anything. */
-        R apply(Store store);
+    /** A command or a query. */
+    interface Request extends RecipeMessage {
+        /** The names that it reads or changes, each with its kind; see {@link RecipeAccess}. */
+        List<String> touched();
     }
 
-    interface Query<R extends RecipeMessage> extends RecipeMessage {
+    /** Checks its fields when it is created, and so also when it is decoded. */
+    interface Command<R extends RecipeMessage> extends Request {
+        /** May throw {@link Store#refusal}, before it changes anything. */
+        R apply(Store store);
+
+        /** The command version that brought it. */
+        default int version() {
+            return 1;
+        }
+
+        /** The size of the values that it carries. */
+        default int valueBytes() {
+            return 0;
+        }
+    }
+
+    /** A command that release 0.2 does not know. */
+    interface SecondVersion<R extends RecipeMessage> extends Command<R> {
+        @Override
+        default int version() {
+            return 2;
+        }
+    }
+
+    /** A command that only operators and members should send. */
+    interface Administrative {}
+
+    interface Query<R extends RecipeMessage> extends Request {
         R answer(Store store);
     }
 
@@ -33,12 +62,22 @@ final class Messages {
         public Numeric apply(Store store) {
             return Numeric.NONE;
         }
+
+        @Override
+        public List<String> touched() {
+            return List.of();
+        }
     }
 
     record LastIndex() implements Query<Numeric> {
         @Override
         public Numeric answer(Store store) {
             return new Numeric(store.index());
+        }
+
+        @Override
+        public List<String> touched() {
+            return List.of();
         }
     }
 }

@@ -2,10 +2,13 @@ package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.recipes.Messages.Event;
+import io.github.reactiveraft.recipes.Messages.Numeric;
 import io.github.reactiveraft.recipes.Messages.Query;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Permits in the replicated state. A semaphore is just that. A writer takes all permits of a lock, a reader one. A
@@ -38,8 +41,13 @@ final class PermitRules {
 
         @Override
         public void check(Store store, ClaimRules.Claim claim) {
+            Optional<Size> size = size(store, name);
+            if (size.isPresent() && count > size.get().permits()) {
+                throw Store.refusal(name + " was resized to " + size.get().permits() + " permits, so " + count
+                        + " are never free: ask for fewer");
+            }
             int inUse = usage(store).capacity();
-            if (inUse != capacity) {
+            if (size.isEmpty() && inUse != capacity) {
                 throw Store.refusal(name + " is in use with " + inUse + " permits, not " + capacity
                         + ": give all clients the same number");
             }
@@ -58,7 +66,8 @@ final class PermitRules {
         public long take(Store store, ClaimRules.Claim claim, boolean isFirst) {
             Optional<Holder> own = ownHold(store, claim).filter(holder -> holder.count() >= count);
             Usage usage = usage(store);
-            if (own.isEmpty() && !(isFirst && usage.taken() + count <= capacity)) {
+
+            if (own.isEmpty() && !(isFirst && usage.taken() + count <= limit(store))) {
                 return 0;
             }
             // An owner keeps its token, or an inner hold would fence off the outer one.
@@ -79,6 +88,10 @@ final class PermitRules {
             return 2 * (name.length() + owner.length()) + note.length();
         }
 
+        int limit(Store store) {
+            return size(store, name).map(Size::permits).orElse(capacity);
+        }
+
         private Usage usage(Store store) {
             return store.table(Usage.class).get(Key.of(name)).orElse(new Usage(name, capacity, 0));
         }
@@ -95,10 +108,15 @@ final class PermitRules {
             }
         }
 
+        /** A revoked hold lets nobody in, or its owner could escape the revocation. */
         private Optional<Holder> ownHold(Store store, ClaimRules.Claim claim) {
-            return owner.isEmpty()
+            String own = ownerOf(claim);
+            return own.isEmpty()
                     ? Optional.empty()
-                    : store.table(Holder.class).first(Key.of(name, ownerOf(claim)));
+                    : store.table(Holder.class).between(Key.of(name, own), Key.of(name, own + '\0')).stream()
+                            .filter(holder ->
+                                    !RevocationRules.isEvicted(store, Key.of(claim.session(), holder.claim())))
+                            .findFirst();
         }
 
         private Optional<Integer> ownWish(Store store, ClaimRules.Claim claim) {
@@ -125,6 +143,16 @@ final class PermitRules {
     }
 
     record Holder(String name, String owner, int count, long claim, long token, Blob note) implements Row {
+        Key claimKey() {
+            return Key.of(Long.parseLong(owner.substring(0, owner.indexOf('/'))), claim);
+        }
+
+        /** Equal for the holds of one registration, in whichever session. */
+        Object identity() {
+            String own = owner.substring(owner.indexOf('/') + 1);
+            return own.isEmpty() ? claimKey() : own;
+        }
+
         /** An owner's largest hold comes first. */
         @Override
         public Key key() {
@@ -137,15 +165,71 @@ final class PermitRules {
         }
     }
 
+    /** The permits of a semaphore that was resized. It overrules the number that clients name. */
+    record Size(String name, int permits) implements Row {
+        @Override
+        public Key key() {
+            return Key.of(name);
+        }
+    }
+
+    /** @param permits 0 removes the size */
+    record Resize(String name, int permits) implements Messages.SecondVersion<Numeric> {
+        Resize {
+            Limits.checkName(name);
+            Limits.check("The number of permits", permits, 0, Integer.MAX_VALUE);
+        }
+
+        @Override
+        public Numeric apply(Store store) {
+            boolean isResized = size(store, name).isPresent();
+            if (permits == 0) {
+                if (isResized && store.table(Usage.class).get(Key.of(name)).isPresent()) {
+                    throw Store.refusal(name + " is in use: reset its size when nobody holds a permit");
+                }
+                store.table(Size.class).remove(Key.of(name));
+                return Numeric.NONE;
+            }
+            if (ClaimRules.waiters(store, name)
+                    .anyMatch(claim -> claim.resource() instanceof Permits wish && wish.count() > permits)) {
+                throw Store.refusal("A claim waits for more than " + permits + " permits of " + name
+                        + ": resize it when that claim is granted or cancelled");
+            }
+            if (!isResized) {
+                QuotaRules.requireSpaceForData(store);
+            }
+            store.put(new Size(name, permits));
+            ClaimRules.handOver(store, name);
+            return Numeric.NONE;
+        }
+
+        @Override
+        public List<String> touched() {
+            return List.of(name);
+        }
+    }
+
+    private static Optional<Size> size(Store store, String name) {
+        return store.table(Size.class).get(Key.of(name));
+    }
+
     record HoldersChanged(String topic) implements Event {}
 
     record ListHolders(String name) implements Query<Notes> {
         @Override
         public Notes answer(Store store) {
+            // A lost session lasts a while, and its instance may have registered again meanwhile.
+            Set<Object> listed = new HashSet<>();
             return new Notes(store.table(Holder.class).named(Key.of(name)).stream()
                     .sorted(Comparator.comparingLong(Holder::token))
+                    .filter(holder -> listed.add(holder.identity()))
                     .map(Holder::note)
                     .toList());
+        }
+
+        @Override
+        public List<String> touched() {
+            return List.of(name);
         }
     }
 

@@ -5,6 +5,7 @@ import io.github.reactiveraft.recipes.Messages.Numeric;
 import io.github.reactiveraft.recipes.Messages.Query;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Queues in the replicated state. An item is delayed, then ready, then taken by a claim; only an acknowledgement
@@ -30,6 +31,11 @@ final class QueueRules {
         public int valueBytes() {
             return value.length();
         }
+
+        @Override
+        public long number() {
+            return id;
+        }
     }
 
     record Delayed(Item item) implements Row {
@@ -51,6 +57,11 @@ final class QueueRules {
         @Override
         public void expired(Store store) {
             enqueue(store, item);
+        }
+
+        @Override
+        public long number() {
+            return item.id();
         }
     }
 
@@ -102,9 +113,19 @@ final class QueueRules {
 
         @Override
         public Numeric apply(Store store) {
-            store.requireRoom(Limits.DATA_BYTES);
+            QuotaRules.requireSpaceForData(store);
             enqueue(store, new Item(queue, store.now() + delay, store.index(), 0, value));
             return new Numeric(store.index());
+        }
+
+        @Override
+        public List<String> touched() {
+            return List.of(queue);
+        }
+
+        @Override
+        public int valueBytes() {
+            return value.length();
         }
     }
 
@@ -131,6 +152,11 @@ final class QueueRules {
             }
             return new Numeric(item.id());
         }
+
+        @Override
+        public List<String> touched() {
+            return List.of();
+        }
     }
 
     record Fetch(SessionRules.Id session, long claim) implements Query<Fetched> {
@@ -139,17 +165,28 @@ final class QueueRules {
             return new Fetched(
                     find(store, session, claim).map(Taken::item).stream().toList());
         }
+
+        @Override
+        public List<String> touched() {
+            return List.of();
+        }
     }
 
     /** @param items the claim's item, or none if the claim has ended */
     record Fetched(List<Item> items) implements RecipeMessage {}
 
-    private static Optional<Taken> find(Store store, SessionRules.Id session, long claim) {
+    /** The items of a queue that consumers have. Their table is in the order of the sessions, and all of it is read. */
+    static Stream<Taken> taken(Store store, String queue) {
+        return store.table(Taken.class).all().stream()
+                .filter(taken -> taken.item().queue().equals(queue));
+    }
+
+    static Optional<Taken> find(Store store, SessionRules.Id session, long claim) {
         return ClaimRules.find(store, session, claim)
                 .flatMap(found -> store.table(Taken.class).get(found.key()));
     }
 
-    private static void enqueue(Store store, Item item) {
+    static void enqueue(Store store, Item item) {
         if (item.due() > store.now()) {
             store.put(new Delayed(item));
         } else {

@@ -2,11 +2,12 @@ package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.recipes.Messages.Command;
 import io.github.reactiveraft.recipes.Messages.Numeric;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * Rate limits in the replicated state, by the generic cell rate algorithm: permits cost time, and the log's time pays
- * the debt off. A limiter without debt takes no room.
+ * Rate limits of command version 1, which {@link BucketRules} succeeds. They use the generic cell rate algorithm:
+ * permits cost time, and the log's time pays the debt off. A limiter without debt takes no room.
  */
 final class RateRules {
 
@@ -26,7 +27,7 @@ final class RateRules {
 
         @Override
         public long expiresAt() {
-            return ((at + toMillis(nanos)) / CLEANUP_MILLIS + 1) * CLEANUP_MILLIS;
+            return cleanupAfter(at + toMillis(nanos));
         }
 
         long nanosAt(long time) {
@@ -51,6 +52,11 @@ final class RateRules {
 
         @Override
         public Numeric apply(Store store) {
+            Optional<BucketRules.Take> shared = BucketRules.translate(store, this);
+            if (shared.isPresent()) {
+                BucketRules.Decided decided = shared.get().apply(store);
+                return new Numeric(decided.isAllowed() ? decided.millis() : -1);
+            }
             Optional<Debt> old = store.table(Debt.class).get(Key.of(name));
             long debt = cost + old.map(row -> row.nanosAt(store.now())).orElse(0L);
             long wait = toMillis(Math.max(0, debt - burst));
@@ -58,11 +64,20 @@ final class RateRules {
                 return new Numeric(-1);
             }
             if (old.isEmpty()) {
-                store.requireRoom(Limits.DATA_BYTES);
+                QuotaRules.requireSpaceForData(store);
             }
             store.put(new Debt(name, store.now(), debt));
             return new Numeric(wait);
         }
+
+        @Override
+        public List<String> touched() {
+            return List.of(name);
+        }
+    }
+
+    static long cleanupAfter(long time) {
+        return (time / CLEANUP_MILLIS + 1) * CLEANUP_MILLIS;
     }
 
     /** Rounds up. */

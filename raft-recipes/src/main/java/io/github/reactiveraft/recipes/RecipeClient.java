@@ -9,8 +9,10 @@ import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.recipes.Messages.Command;
 import io.github.reactiveraft.recipes.Messages.Query;
 import io.github.reactiveraft.recipes.Messages.Refused;
+import io.github.reactiveraft.recipes.internal.Texts;
 import java.time.Duration;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
@@ -29,9 +31,15 @@ final class RecipeClient {
     /** Lets a burst of events share one read. */
     private static final Duration READ_PAUSE = Duration.ofMillis(100);
 
+    /** How long to use the older commands before asking again, because each question goes to all members. */
+    private static final Duration VERSION_PAUSE = Duration.ofSeconds(5);
+
     private final RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client;
     private final Scheduler timers;
     private final Scheduler sessionTimers;
+
+    /** When the cluster last refused a command for its version. */
+    private volatile SessionDeadline.@Nullable Moment foundOld;
 
     RecipeClient(
             RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client, Scheduler timers, Scheduler sessionTimers) {
@@ -55,6 +63,19 @@ final class RecipeClient {
         return Mono.defer(() -> client.submit(command.get())).map(RecipeClient::typed);
     }
 
+    /** Uses a newer command if its version is in force, and otherwise one that does about the same. */
+    <T> Mono<T> newerOrElse(Mono<T> newer, Mono<T> older) {
+        return Mono.defer(() -> {
+            SessionDeadline.Moment last = foundOld;
+            return last != null && SessionDeadline.Moment.now(timers).nanosSince(last) < VERSION_PAUSE.toNanos()
+                    ? older
+                    : newer.onErrorResume(RaftException.NewerVersion.class, refused -> {
+                        foundOld = SessionDeadline.Moment.now(timers);
+                        return older;
+                    });
+        });
+    }
+
     <R extends RecipeMessage> Mono<R> read(Supplier<? extends Query<R>> query) {
         return Mono.defer(() -> client.read(query.get())).map(RecipeClient::typed);
     }
@@ -63,7 +84,7 @@ final class RecipeClient {
     }) // The state machine returns what apply() or answer() did.
     private static <R extends RecipeMessage> R typed(RecipeMessage result) {
         if (result instanceof Refused refused) {
-            throw Store.refusal(refused.reason());
+            throw Store.refusal(Texts.printable(refused.reason()));
         }
         return (R) result;
     }
@@ -112,8 +133,8 @@ final class RecipeClient {
                 .scheduler(timers)
                 .transientErrors(true)
                 .filter(RecipeClient::mayPass)
-                .doBeforeRetry(
-                        signal -> LOG.debug("Trying again: {}", signal.failure().getMessage()));
+                .doBeforeRetry(signal -> LOG.debug(
+                        "Trying again: {}", Texts.printable(signal.failure().getMessage())));
     }
 
     static boolean mayPass(Throwable failure) {

@@ -1,7 +1,6 @@
 package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.ApplyContext;
-import io.github.reactiveraft.api.Chunks;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.StateMachine;
@@ -12,8 +11,8 @@ import io.github.reactiveraft.recipes.Messages.Query;
 import io.github.reactiveraft.recipes.Messages.Refused;
 import java.nio.ByteBuffer;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -31,10 +30,50 @@ public final class RecipeMachine implements StateMachine<RecipeMessage, RecipeMe
     /** What is due within so many milliseconds shares one entry of the log. */
     private static final long TICK_MILLIS = 10;
 
-    private Store store = new Store(new Store.Position(0, 0, 0));
+    private static final int NEWEST_VERSION = 2;
+
+    private final int commandVersion;
+    private Store store = emptyStore();
+    private volatile RecipeUsage usage = QuotaRules.usage(store);
 
     /** An empty state. */
-    public RecipeMachine() {}
+    public RecipeMachine() {
+        this(NEWEST_VERSION);
+    }
+
+    private RecipeMachine(int commandVersion) {
+        this.commandVersion = commandVersion;
+    }
+
+    /**
+     * An empty state that keeps its cluster at an older command version. Use 1 for as long as a member may go back to
+     * release 0.2; calls of later releases fail with {@link RaftException.NewerVersion} meanwhile.
+     *
+     * @param version 1 for release 0.2, or 2 for this release
+     */
+    public static RecipeMachine withCommandVersion(int version) {
+        Limits.check("The command version of the recipes", version, 1, NEWEST_VERSION);
+        return new RecipeMachine(version);
+    }
+
+    /** How full the state of this member is, for a meter. For any thread; never blocks. */
+    public RecipeUsage usage() {
+        return usage;
+    }
+
+    @Override
+    public int commandVersion() {
+        return commandVersion;
+    }
+
+    @Override
+    public int commandVersionOf(RecipeMessage command) {
+        return command instanceof Command<?> known ? known.version() : 1;
+    }
+
+    private static Store emptyStore() {
+        return new Store(new Store.Position(0, 0, 0));
+    }
 
     @Override
     public RecipeMessage apply(RecipeMessage command, ApplyContext<RecipeMessage> context) {
@@ -42,7 +81,8 @@ public final class RecipeMachine implements StateMachine<RecipeMessage, RecipeMe
         store.moveTo(
                 new Store.Position(
                         context.index(), context.term(), context.timestamp().toEpochMilli()),
-                context.clusterId().orElse(null));
+                context.clusterId().orElse(null),
+                context.commandVersion());
         SessionRules.expire(store, isNewLeader);
         store.expire();
         try {
@@ -51,6 +91,7 @@ public final class RecipeMachine implements StateMachine<RecipeMessage, RecipeMe
             return new Refused(String.valueOf(refusal.getMessage()));
         } finally {
             store.drainEvents(context::emit);
+            usage = QuotaRules.usage(store);
         }
     }
 
@@ -75,24 +116,24 @@ public final class RecipeMachine implements StateMachine<RecipeMessage, RecipeMe
 
     @Override
     public Publisher<ByteBuffer> snapshot() {
-        List<Object> records = store.records();
-        return Flux.generate(records::iterator, (rest, sink) -> {
-            sink.next(Schema.CODEC.encodeSome(rest));
-            if (!rest.hasNext()) {
+        // Rows leave the queue as they are written, so that it keeps no values that were replaced since.
+        Queue<Object> records = store.records();
+        return Flux.generate(sink -> {
+            sink.next(Schema.CODEC.encodeSome(records));
+            if (records.isEmpty()) {
                 sink.complete();
             }
-            return rest;
         });
     }
 
     @Override
     public Mono<Void> restore(Flux<ByteBuffer> chunks) {
-        return Chunks.join(chunks)
-                .doOnNext(bytes -> {
-                    store = new Store(Schema.CODEC.read(bytes, Store.Position.class));
-                    while (bytes.hasRemaining()) {
-                        store.put(Schema.CODEC.read(bytes, Row.class));
-                    }
+        // The old state goes first, because the heap may not hold two. A failed restore stops the node.
+        return chunks.doFirst(() -> store = emptyStore())
+                .reduceWith(StoreReader::new, StoreReader::read)
+                .doOnNext(reader -> {
+                    store = reader.finish();
+                    usage = QuotaRules.usage(store);
                 })
                 .then();
     }

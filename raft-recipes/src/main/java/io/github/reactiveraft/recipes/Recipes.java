@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
@@ -27,16 +28,65 @@ public final class Recipes {
     private final RecipeClient client;
     private final Leases leases;
 
-    private Recipes(RecipeClient client, Duration sessionTimeout) {
-        long millis =
-                Limits.millis("The session timeout", sessionTimeout, Limits.SHORTEST_SESSION, Limits.LONGEST_SESSION);
+    private Recipes(RecipeClient client, Duration sessionTimeout, String description) {
         this.client = client;
-        this.leases = new Leases(client, Duration.ofMillis(millis));
+        this.leases = new Leases(client, sessionTimeout, description);
+    }
+
+    /** The settings of {@link Recipes}. For one thread. */
+    public static final class Builder {
+        private final RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client;
+        private Duration sessionTimeout = Duration.ofSeconds(10);
+        private @Nullable String description;
+        private @Nullable Scheduler timers;
+
+        private Builder(RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client) {
+            this.client = client;
+        }
+
+        /** See {@link Recipes#over(RaftClient, Duration)}; the default is 10 seconds. */
+        public Builder sessionTimeout(Duration timeout) {
+            sessionTimeout = Duration.ofMillis(
+                    Limits.millis("The session timeout", timeout, Limits.SHORTEST_SESSION, Limits.LONGEST_SESSION));
+            return this;
+        }
+
+        /**
+         * What operators see of this client, in up to 256 characters. The default is the process id and the host, as in
+         * {@code 4711@billing-7d9f}.
+         */
+        public Builder description(String text) {
+            Limits.check("The length of a description", text.length(), 0, Limits.DESCRIPTION_LENGTH);
+            Limits.checkText(text);
+            description = text;
+            return this;
+        }
+
+        /** See {@link Recipes#over(RaftClient, Duration, Scheduler)}. */
+        public Builder timers(Scheduler scheduler) {
+            timers = scheduler;
+            return this;
+        }
+
+        /** Sends nothing yet. */
+        public Recipes build() {
+            return new Recipes(
+                    timers == null
+                            ? new RecipeClient(client, Schedulers.parallel(), SESSION_TIMERS)
+                            : new RecipeClient(client, timers, timers),
+                    sessionTimeout,
+                    description == null ? ProcessDescription.TEXT : description);
+        }
+    }
+
+    /** Over a node or a remote client, with settings of your own. */
+    public static Builder builder(RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client) {
+        return new Builder(client);
     }
 
     /** Over a node or a remote client, with a session timeout of 10 seconds. */
     public static Recipes over(RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client) {
-        return over(client, Duration.ofSeconds(10));
+        return builder(client).build();
     }
 
     /**
@@ -48,7 +98,7 @@ public final class Recipes {
      */
     public static Recipes over(
             RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client, Duration sessionTimeout) {
-        return new Recipes(new RecipeClient(client, Schedulers.parallel(), SESSION_TIMERS), sessionTimeout);
+        return builder(client).sessionTimeout(sessionTimeout).build();
     }
 
     /**
@@ -58,7 +108,7 @@ public final class Recipes {
      */
     public static Recipes over(
             RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client, Duration sessionTimeout, Scheduler timers) {
-        return new Recipes(new RecipeClient(client, timers, timers), sessionTimeout);
+        return builder(client).sessionTimeout(sessionTimeout).timers(timers).build();
     }
 
     /** A lock with one holder at a time. It is the write lock of this name. */
@@ -71,9 +121,9 @@ public final class Recipes {
         return new FencedReadWriteLock(leases, named("lock/", name));
     }
 
-    /** A semaphore. While it is in use, all clients must name the same number of permits. */
+    /** A semaphore. While it is in use, all clients must name the same number of permits, unless it was resized. */
     public FencedSemaphore semaphore(String name, int permits) {
-        return new FencedSemaphore(leases, named("semaphore/", name), permits);
+        return new FencedSemaphore(client, leases, named("semaphore/", name), permits);
     }
 
     /** An election among processes of the application. */
@@ -119,6 +169,11 @@ public final class Recipes {
      */
     public RateLimiter rateLimiter(String name, long permits, Duration period) {
         return new RateLimiter(client, named("rate/", name), permits, period);
+    }
+
+    /** Lists names, holders and sessions, and revokes leases. */
+    public RecipeAdmin admin() {
+        return new RecipeAdmin(client);
     }
 
     /**

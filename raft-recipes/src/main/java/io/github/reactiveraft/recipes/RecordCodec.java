@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.github.reactiveraft.api.Codec;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -12,9 +13,9 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 
 /**
  * Encodes a record as one byte for its type, then its components in order, big-endian. A component is a {@code long},
@@ -29,13 +30,27 @@ final class RecordCodec {
     private final Map<Integer, Layout> byNumber = new HashMap<>();
     private final Map<Class<?>, Layout> byType = new HashMap<>();
 
-    private record Layout(int number, Constructor<?> constructor, List<RecordComponent> components) {}
+    private record Layout(int number, Constructor<?> constructor, List<Method> accessors, List<Type> types) {}
+
+    /** The bytes end within a record. */
+    static final class Incomplete extends IllegalArgumentException {
+        private static final long serialVersionUID = 1L;
+
+        Incomplete() {
+            super("The message ends too early");
+        }
+    }
 
     RecordCodec(List<Map.Entry<Integer, Class<? extends Record>>> numbered) {
         for (Map.Entry<Integer, Class<? extends Record>> entry : numbered) {
             Class<?> type = entry.getValue();
             Constructor<?>[] constructors = type.getDeclaredConstructors();
-            Layout layout = new Layout(entry.getKey(), constructors[0], List.of(type.getRecordComponents()));
+            List<RecordComponent> components = List.of(type.getRecordComponents());
+            Layout layout = new Layout(
+                    entry.getKey(),
+                    constructors[0],
+                    components.stream().map(RecordComponent::getAccessor).toList(),
+                    components.stream().map(RecordComponent::getGenericType).toList());
             if (constructors.length > 1 || byNumber.put(entry.getKey(), layout) != null) {
                 throw new IllegalArgumentException(type + " needs a number of its own, and only one constructor");
             }
@@ -68,11 +83,11 @@ final class RecordCodec {
         return Arrays.copyOf(out.array(), out.position());
     }
 
-    /** Encodes the next records, one after the other, into a chunk of about 64 KiB. */
-    ByteBuffer encodeSome(Iterator<?> records) {
+    /** Removes the next records and encodes them, one after the other, into a chunk of about 64 KiB. */
+    ByteBuffer encodeSome(Queue<?> records) {
         ByteBuffer out = ByteBuffer.allocate(FIRST_BYTES);
-        while (records.hasNext() && out.position() < CHUNK_BYTES) {
-            out = write(out, records.next());
+        while (!records.isEmpty() && out.position() < CHUNK_BYTES) {
+            out = write(out, records.remove());
         }
         return out.flip();
     }
@@ -90,7 +105,7 @@ final class RecordCodec {
             byte[] bytes = text.getBytes(UTF_8);
             return withRoom(out.putInt(bytes.length), bytes.length).put(bytes);
         } else if (value instanceof Blob blob) {
-            return withRoom(out.putInt(blob.length()), blob.length()).put(blob.buffer());
+            return blob.writeTo(withRoom(out.putInt(blob.length()), blob.length()));
         } else if (value instanceof List<?> list) {
             out.putInt(list.size());
             for (Object element : list) {
@@ -100,11 +115,11 @@ final class RecordCodec {
         }
         Layout layout = layoutOf(value.getClass());
         out.put((byte) layout.number());
-        for (RecordComponent component : layout.components()) {
+        for (Method accessor : layout.accessors()) {
             try {
-                out = write(out, component.getAccessor().invoke(value));
+                out = write(out, accessor.invoke(value));
             } catch (ReflectiveOperationException bug) {
-                throw new IllegalStateException("Cannot read " + component, bug);
+                throw new IllegalStateException("Cannot read " + accessor, bug);
             }
         }
         return out;
@@ -125,11 +140,11 @@ final class RecordCodec {
                 throw new IllegalArgumentException("Type " + number + " is no " + kind.getSimpleName()
                         + " of these recipes: it comes from another state machine or a newer release");
             }
-            Object[] values = new Object[layout.components().size()];
-            Arrays.setAll(values, i -> readValue(in, layout.components().get(i).getGenericType()));
+            Object[] values = new Object[layout.types().size()];
+            Arrays.setAll(values, i -> readValue(in, layout.types().get(i)));
             return kind.cast(layout.constructor().newInstance(values));
         } catch (BufferUnderflowException cut) {
-            throw new IllegalArgumentException("The message ends too early", cut);
+            throw new Incomplete();
         } catch (InvocationTargetException invalid) {
             throw new IllegalArgumentException(invalid.getTargetException().getMessage(), invalid);
         } catch (ReflectiveOperationException bug) {
@@ -145,7 +160,7 @@ final class RecordCodec {
         } else if (type.equals(boolean.class)) {
             return in.get() != 0;
         } else if (type.equals(String.class)) {
-            return Codec.utf8().decode(ByteBuffer.wrap(readBytes(in)));
+            return Codec.utf8().decode(readBytes(in));
         } else if (type.equals(Blob.class)) {
             return new Blob(readBytes(in));
         } else if (type instanceof ParameterizedType list) {
@@ -156,15 +171,19 @@ final class RecordCodec {
         return read(in, (Class<?>) type);
     }
 
-    private static byte[] readBytes(ByteBuffer in) {
-        byte[] bytes = new byte[readLength(in)];
-        in.get(bytes);
+    private static ByteBuffer readBytes(ByteBuffer in) {
+        int length = readLength(in);
+        ByteBuffer bytes = in.slice(in.position(), length);
+        in.position(in.position() + length);
         return bytes;
     }
 
     private static int readLength(ByteBuffer in) {
         int length = in.getInt();
-        Limits.check("A length in the message", length, 0, in.remaining());
+        Limits.check("A length in the message", length, 0, Integer.MAX_VALUE);
+        if (length > in.remaining()) {
+            throw new Incomplete();
+        }
         return length;
     }
 }

@@ -7,6 +7,11 @@ interface Row {
 
     Key key();
 
+    /** A second key, which is unique in its table, for {@link Table#numbered}; 0 for none. */
+    default long number() {
+        return 0;
+    }
+
     /** The size of what it holds beside its key, if that varies. */
     default int valueBytes() {
         return 0;

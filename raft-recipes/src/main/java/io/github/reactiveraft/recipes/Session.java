@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.recipes.Messages.Command;
 import io.github.reactiveraft.recipes.Messages.Numeric;
+import io.github.reactiveraft.recipes.internal.Texts;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,11 +51,15 @@ final class Session {
     }
 
     /** The caller must {@link #start} the result. */
-    static Mono<Session> open(RecipeClient client, Duration timeout) {
-        return Mono.fromSupplier(() -> SessionDeadline.Moment.now(client.sessionTimers()))
-                .flatMap(sent -> client.submit(() -> new SessionRules.Open(timeout.toMillis()))
-                        .map(id -> new Session(
-                                client, id, timeout, new SessionDeadline(client.sessionTimers(), timeout, sent))));
+    static Mono<Session> open(RecipeClient client, Duration timeout, String description) {
+        SessionRules.Open open = new SessionRules.Open(timeout.toMillis());
+        Function<Command<SessionRules.Id>, Mono<Session>> opened = command -> Mono.defer(() -> {
+            SessionDeadline.Moment sent = SessionDeadline.Moment.now(client.sessionTimers());
+            return client.submit(() -> command)
+                    .map(id -> new Session(
+                            client, id, timeout, new SessionDeadline(client.sessionTimers(), timeout, sent)));
+        });
+        return client.newerOrElse(opened.apply(new SessionRules.OpenAs(open, description)), opened.apply(open));
     }
 
     void start() {
@@ -134,6 +139,8 @@ final class Session {
     }
 
     private void renewed(SessionDeadline.Moment sent, List<Lease> heldBefore, SessionRules.Renewed answer) {
+        // Before the deadline moves, or a revoked lease would be trusted for longer than the cluster waits.
+        answer.held().stream().filter(Session::isRevocation).forEach(this::granted);
         Set<Long> confirmed =
                 answer.held().stream().map(ClaimRules.Granted::claim).collect(Collectors.toSet());
         if (!answer.isLive()) {
@@ -142,8 +149,12 @@ final class Session {
             lose("the cluster was restored to an older state");
         } else {
             deadline.renewed(sent);
-            answer.held().forEach(this::granted);
+            answer.held().stream().filter(grant -> !isRevocation(grant)).forEach(this::granted);
         }
+    }
+
+    private static boolean isRevocation(ClaimRules.Granted grant) {
+        return grant.token() == ClaimRules.Granted.REVOKED;
     }
 
     private void granted(ClaimRules.Granted grant) {
@@ -151,7 +162,13 @@ final class Session {
         synchronized (this) {
             lease = leases.get(grant.claim());
         }
-        if (lease == null) {
+        if (grant.claim() == ClaimRules.Granted.WHOLE_SESSION) {
+            lose("an operator has revoked it");
+        } else if (lease == null) {
+            release(grant.claim()).subscribe();
+        } else if (isRevocation(grant)) {
+            LOG.warn("session={} has lost {}: an operator has revoked it", id.index(), lease);
+            lease.revoke();
             release(grant.claim()).subscribe();
         } else {
             lease.grant(grant.token());
@@ -209,8 +226,10 @@ final class Session {
     }
 
     private Mono<Void> orByExpiry(Mono<?> release) {
-        return release.doOnError(failure ->
-                        LOG.debug("session={} leaves a release to its expiry: {}", id.index(), failure.getMessage()))
+        return release.doOnError(failure -> LOG.debug(
+                        "session={} leaves a release to its expiry: {}",
+                        id.index(),
+                        Texts.printable(failure.getMessage())))
                 .onErrorComplete(RaftException.class)
                 .then();
     }
@@ -220,7 +239,7 @@ final class Session {
         if (!upkeep.isDisposed()) {
             int count = leases().size();
             end();
-            LOG.warn("session={} leases={} is lost: {}", id.index(), count, cause);
+            LOG.warn("session={} leases={} is lost: {}", id.index(), count, Texts.printable(cause));
         }
     }
 

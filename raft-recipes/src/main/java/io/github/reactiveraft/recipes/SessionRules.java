@@ -3,6 +3,7 @@ package io.github.reactiveraft.recipes;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.recipes.Messages.Command;
 import io.github.reactiveraft.recipes.Messages.Numeric;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +26,7 @@ final class SessionRules {
     }
 
     /** What a new leader leaves each session at least. More than a client trusts, because clocks differ in speed. */
-    private static long grace(long timeout) {
+    static long grace(long timeout) {
         return timeout * 3 / 4;
     }
 
@@ -39,10 +40,34 @@ final class SessionRules {
         @Override
         public void expired(Store store) {
             ClaimRules.releaseAll(store, id);
+            RevocationRules.forget(store, id);
+            store.table(Client.class).remove(key());
+        }
+
+        void end(Store store) {
+            store.remove(this);
+            expired(store);
         }
 
         Live until(long time) {
             return new Live(id, term, timeout, Math.max(expiresAt, time));
+        }
+    }
+
+    /**
+     * What a client has said about itself. Sessions of clients of release 0.2 have no such row.
+     *
+     * @param openedAt the log's time
+     */
+    record Client(long session, String description, long openedAt) implements Row {
+        @Override
+        public Key key() {
+            return Key.of(session, 0);
+        }
+
+        @Override
+        public int valueBytes() {
+            return 2 * description.length();
         }
     }
 
@@ -55,6 +80,7 @@ final class SessionRules {
         if (isNewLeader) {
             List.copyOf(sessions.all())
                     .forEach(session -> sessions.put(session.until(store.now() + grace(session.timeout()))));
+            RevocationRules.prolong(store);
         }
         sessions.expire(store, Integer.MAX_VALUE);
     }
@@ -93,7 +119,9 @@ final class SessionRules {
          * cluster before. They only run out, which gives the work of their holders time to stop.
          */
         Optional<Live> usableIn(Store store) {
-            return store.clusterId().filter(this::isOfOtherCluster).isPresent() ? Optional.empty() : in(store);
+            return store.clusterId().filter(this::isOfOtherCluster).isPresent()
+                    ? Optional.empty()
+                    : in(store).filter(session -> !RevocationRules.isRevoked(store, index));
         }
 
         Optional<Live> in(Store store) {
@@ -112,10 +140,34 @@ final class SessionRules {
 
         @Override
         public Id apply(Store store) {
-            store.requireRoom(Limits.STATE_BYTES);
+            QuotaRules.requireSpaceForLeases(store);
             Id id = Id.next(store);
             store.put(new Live(id.index(), id.term(), timeout, store.now() + timeout));
             return id;
+        }
+
+        @Override
+        public List<String> touched() {
+            return List.of();
+        }
+    }
+
+    /** Opens a session whose client understands {@link RevocationRules.Notice notices}. */
+    record OpenAs(Open open, String description) implements Messages.SecondVersion<Id> {
+        OpenAs {
+            Limits.check("The length of a description", description.length(), 0, Limits.DESCRIPTION_LENGTH);
+        }
+
+        @Override
+        public Id apply(Store store) {
+            Id id = open.apply(store);
+            store.put(new Client(id.index(), description, store.now()));
+            return id;
+        }
+
+        @Override
+        public List<String> touched() {
+            return List.of();
         }
     }
 
@@ -124,26 +176,36 @@ final class SessionRules {
         public Renewed apply(Store store) {
             Optional<Live> live = session.usableIn(store);
             if (live.isEmpty()) {
-                return new Renewed(false, store.index(), List.of());
+                return new Renewed(false, store.index(), RevocationRules.notices(store, session.index()));
             }
             store.put(live.get().until(store.now() + live.get().timeout()));
-            return new Renewed(true, store.index(), ClaimRules.heldBy(store, session.index()));
+            List<ClaimRules.Granted> held = new ArrayList<>(RevocationRules.notices(store, session.index()));
+            held.addAll(ClaimRules.heldBy(store, session.index()));
+            return new Renewed(true, store.index(), List.copyOf(held));
+        }
+
+        @Override
+        public List<String> touched() {
+            return List.of();
         }
     }
 
     /**
-     * @param held all that the session holds, so that its client finds grants it has missed and releases that got lost
+     * @param held all that the session holds, so that its client finds grants it has missed and releases that got lost;
+     *     before them, what was revoked
      */
     record Renewed(boolean isLive, long index, List<ClaimRules.Granted> held) implements RecipeMessage {}
 
     record Close(Id session) implements Command<Numeric> {
         @Override
         public Numeric apply(Store store) {
-            session.in(store).ifPresent(live -> {
-                store.remove(live);
-                live.expired(store);
-            });
+            session.in(store).ifPresent(live -> live.end(store));
             return Numeric.NONE;
+        }
+
+        @Override
+        public List<String> touched() {
+            return List.of();
         }
     }
 }

@@ -3,12 +3,14 @@ package io.github.reactiveraft.recipes;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.recipes.Messages.Event;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,9 @@ final class Store {
 
     /** As of the present command. It is no part of the state, so queries must not use it. */
     private @Nullable ClusterId clusterId;
+
+    /** The command version in force at the present command. Queries must not use it either. */
+    private int version = 1;
 
     /** Of the latest command. It is the first record of a snapshot. */
     record Position(long index, long term, long time) {}
@@ -77,15 +82,12 @@ final class Store {
         return position;
     }
 
-    /** Refuses the command if the state has reached this size. */
-    void requireRoom(long limit) {
-        if (byteCount() >= limit) {
-            throw refusal("The recipes hold " + (limit >> 20)
-                    + " MiB, which is their limit: remove keys or take items from queues");
-        }
+    int version() {
+        return version;
     }
 
-    private long byteCount() {
+    /** What all rows count as. */
+    long byteCount() {
         long sum = 0;
         for (Table<Row> table : tables.values()) {
             sum += table.byteCount();
@@ -97,7 +99,8 @@ final class Store {
         return Optional.ofNullable(clusterId);
     }
 
-    void moveTo(Position next, @Nullable ClusterId cluster) {
+    void moveTo(Position next, @Nullable ClusterId cluster, int commandVersion) {
+        version = commandVersion;
         position = next;
         clusterId = cluster;
     }
@@ -107,7 +110,11 @@ final class Store {
     }
 
     long nextExpiry() {
-        return tables.values().stream().mapToLong(Table::nextExpiry).min().orElse(Row.NEVER);
+        long next = Row.NEVER;
+        for (Table<Row> table : tables.values()) {
+            next = Math.min(next, table.nextExpiry());
+        }
+        return next;
     }
 
     void drainEvents(Consumer<Event> consumer) {
@@ -116,8 +123,8 @@ final class Store {
     }
 
     /** The position, then all rows. Only references are copied. */
-    List<Object> records() {
-        List<Object> records = new ArrayList<>(List.of(position));
+    Queue<Object> records() {
+        Queue<Object> records = new ArrayDeque<>(List.of(position));
         tables.values().forEach(table -> records.addAll(table.all()));
         return records;
     }

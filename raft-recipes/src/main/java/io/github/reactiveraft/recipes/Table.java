@@ -2,6 +2,7 @@ package io.github.reactiveraft.recipes;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -16,15 +17,58 @@ final class Table<R extends Row> {
     /** About what a row takes on the heap, without its texts and values. */
     private static final int ROW_BYTES = 256;
 
+    /**
+     * A name with fewer rows is counted at each question, because its tally would take more heap than its rows pay for.
+     */
+    private static final int LEAST_TALLIED = 64;
+
     private static final Comparator<Row> BY_EXPIRY =
             Comparator.comparingLong(Row::expiresAt).thenComparing(Row::key);
 
     private final NavigableMap<Key, R> rows = new TreeMap<>();
     private final NavigableSet<R> expiring = new TreeSet<>(BY_EXPIRY);
+    private final Map<Long, R> byNumber = new TreeMap<>();
+
+    /** Of large names that somebody has asked about. This is a cache, and no part of the state. */
+    private final Map<String, Tally> tallies = new HashMap<>();
+
     private long byteCount;
+
+    /** The rows of one name, and the bytes that they count as. */
+    record Tally(long rowCount, long byteCount) {
+        static final Tally NONE = new Tally(0, 0);
+
+        Tally plus(long moreRows, long moreBytes) {
+            return new Tally(rowCount + moreRows, byteCount + moreBytes);
+        }
+    }
 
     Optional<R> get(Key key) {
         return Optional.ofNullable(rows.get(key));
+    }
+
+    Optional<R> numbered(long number) {
+        return Optional.ofNullable(byNumber.get(number));
+    }
+
+    /** The least name that has a row and is not less than this one. */
+    Optional<String> firstName(String from) {
+        return Optional.ofNullable(rows.ceilingKey(Key.of(from))).map(Key::name);
+    }
+
+    /** Only the first question about a name reads all its rows. */
+    Tally tally(String name) {
+        Tally tally = tallies.get(name);
+        if (tally == null) {
+            tally = Tally.NONE;
+            for (R row : named(Key.of(name))) {
+                tally = tally.plus(1, bytes(row.key(), row));
+            }
+            if (tally.rowCount() >= LEAST_TALLIED) {
+                tallies.put(name, tally);
+            }
+        }
+        return tally;
     }
 
     /** The first row from this key on that has the same name and text. */
@@ -52,8 +96,11 @@ final class Table<R extends Row> {
 
     void put(R row) {
         Key key = row.key();
+        count(key, 1, bytes(key, row));
         forget(key, rows.put(key, row));
-        byteCount += bytes(key, row);
+        if (row.number() != 0) {
+            byNumber.put(row.number(), row);
+        }
         if (row.expiresAt() != Row.NEVER) {
             expiring.add(row);
         }
@@ -67,9 +114,17 @@ final class Table<R extends Row> {
 
     private void forget(Key key, @Nullable R row) {
         if (row != null) {
-            byteCount -= bytes(key, row);
+            count(key, -1, -bytes(key, row));
             expiring.remove(row);
+            byNumber.remove(row.number());
         }
+    }
+
+    private void count(Key key, long moreRows, long moreBytes) {
+        byteCount += moreBytes;
+        tallies.computeIfPresent(
+                key.name(),
+                (name, tally) -> tally.rowCount() + moreRows < LEAST_TALLIED ? null : tally.plus(moreRows, moreBytes));
     }
 
     static long bytes(Key key, Row row) {

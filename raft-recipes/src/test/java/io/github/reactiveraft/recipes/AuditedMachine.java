@@ -25,7 +25,12 @@ final class AuditedMachine implements StateMachine<RecipeMessage, RecipeMessage,
     @Override
     public RecipeMessage apply(RecipeMessage command, ApplyContext<RecipeMessage> context) {
         LogEntryContext seen = new LogEntryContext(
-                context.index(), context.term(), context.timestamp(), new ArrayList<>(), context.clusterId());
+                context.index(),
+                context.term(),
+                context.timestamp(),
+                new ArrayList<>(),
+                context.clusterId(),
+                context.commandVersion());
         RecipeMessage result = machine.apply(command, seen);
         seen.changes().forEach(context::emit);
         log.accept(new LogAudit.Entry(command, result, seen));
@@ -40,6 +45,16 @@ final class AuditedMachine implements StateMachine<RecipeMessage, RecipeMessage,
     @Override
     public Optional<Wakeup<RecipeMessage>> nextWakeup() {
         return machine.nextWakeup();
+    }
+
+    @Override
+    public int commandVersion() {
+        return machine.commandVersion();
+    }
+
+    @Override
+    public int commandVersionOf(RecipeMessage command) {
+        return machine.commandVersionOf(command);
     }
 
     @Override

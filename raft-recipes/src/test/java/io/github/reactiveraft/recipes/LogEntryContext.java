@@ -9,11 +9,15 @@ import java.util.random.RandomGenerator;
 
 /** A command's context for tests, which collects the changes. */
 record LogEntryContext(
-        long index, long term, Instant timestamp, List<RecipeMessage> changes, Optional<ClusterId> clusterId)
+        long index,
+        long term,
+        Instant timestamp,
+        List<RecipeMessage> changes,
+        Optional<ClusterId> clusterId,
+        int commandVersion)
         implements ApplyContext<RecipeMessage> {
-
     LogEntryContext(long index, long term, Instant timestamp, List<RecipeMessage> changes) {
-        this(index, term, timestamp, changes, Optional.empty());
+        this(index, term, timestamp, changes, Optional.empty(), 2);
     }
 
     @Override

@@ -1,0 +1,142 @@
+package io.github.reactiveraft.recipes;
+
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.recipes.Messages.Numeric;
+import io.github.reactiveraft.recipes.Messages.Query;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The quota in the replicated state. Each member has a row with what it can hold, and the least of them is in force. So
+ * all replicas refuse the same commands, whatever their own settings are.
+ */
+final class QuotaRules {
+    /** Also the fixed quota of release 0.2. */
+    static final long DEFAULT_BYTES = 256L << 20;
+
+    static final long LEAST_BYTES = 1L << 20;
+    static final long MOST_BYTES = 64L << 30;
+
+    private static final long LEAST_LEASE_BYTES = 4L << 20;
+    private static final int MOST_MEMBERS = 1_000;
+
+    private QuotaRules() {}
+
+    /**
+     * Sessions and claims may exceed the quota by this, so that locks work and queues can be emptied when it is full.
+     */
+    static long leaseBytes(long quota) {
+        return Math.max(LEAST_LEASE_BYTES, quota / 4);
+    }
+
+    record Share(String member, long bytes) implements Row {
+        @Override
+        public Key key() {
+            return Key.of(member);
+        }
+    }
+
+    /** Sets one member's row. Former members lose theirs, and new ones start with the quota in force. */
+    record Announce(Share share, List<String> members)
+            implements Messages.SecondVersion<Numeric>, Messages.Administrative {
+        Announce {
+            Limits.check("The quota in bytes", share.bytes(), LEAST_BYTES, MOST_BYTES);
+            Limits.check("The number of members", members.size(), 1, MOST_MEMBERS);
+            members.forEach(Limits::checkText);
+        }
+
+        @Override
+        public Numeric apply(Store store) {
+            Table<Share> shares = store.table(Share.class);
+            long before = inForce(store);
+            List.copyOf(shares.all()).stream()
+                    .filter(old -> !members.contains(old.member()))
+                    .forEach(store::remove);
+            for (String member : members) {
+                if (member.equals(share.member())) {
+                    shares.put(share);
+                } else if (shares.get(Key.of(member)).isEmpty()) {
+                    shares.put(new Share(member, before));
+                }
+            }
+            return new Numeric(inForce(store));
+        }
+
+        @Override
+        public List<String> touched() {
+            return List.of(RecipeAccess.ALL_NAMES);
+        }
+    }
+
+    record GetShares() implements Query<Shares> {
+        @Override
+        public Shares answer(Store store) {
+            return new Shares(List.copyOf(store.table(Share.class).all()), usage(store));
+        }
+
+        @Override
+        public List<String> touched() {
+            return List.of();
+        }
+    }
+
+    record Shares(List<Share> shares, Used used) implements RecipeMessage {
+        /** Whether the command would change nothing that matters. */
+        boolean include(Announce announce) {
+            return shares.isEmpty()
+                    ? announce.share().bytes() == DEFAULT_BYTES
+                    : shares.contains(announce.share())
+                            && shares.stream().map(Share::member).toList().equals(announce.members());
+        }
+    }
+
+    record Used(long usedBytes, long quotaBytes) implements RecipeUsage {}
+
+    static Used usage(Store store) {
+        return new Used(store.byteCount(), inForce(store));
+    }
+
+    static void requireSpaceForData(Store store) {
+        long quota = inForce(store);
+        if (store.byteCount() >= quota) {
+            throw full(store, quota, "remove keys, cancel or take items of queues, or raise the quota");
+        }
+    }
+
+    /** Data may exceed a quota that was lowered. That must not take the space of leases. */
+    static void requireSpaceForLeases(Store store) {
+        long quota = inForce(store);
+        long limit = quota + leaseBytes(quota);
+        if (store.byteCount() >= limit && (store.version() == 1 || usedByLeases(store) >= leaseBytes(quota))) {
+            throw full(store, limit, "release leases, remove data, or raise the quota");
+        }
+    }
+
+    /** The text is a replicated result, so version 1 keeps its own. */
+    private static RaftException full(Store store, long limit, String advice) {
+        return Store.refusal("The recipes hold " + (limit >> 20) + " MiB, which is their limit: "
+                + (store.version() == 1 ? "remove keys or take items from queues" : advice));
+    }
+
+    private static long usedByLeases(Store store) {
+        return Stream.of(
+                        SessionRules.Live.class,
+                        SessionRules.Client.class,
+                        ClaimRules.Claim.class,
+                        ClaimRules.Waiter.class,
+                        PermitRules.Usage.class,
+                        PermitRules.Holder.class,
+                        RevocationRules.Notice.class,
+                        RevocationRules.Eviction.class)
+                .mapToLong(type -> store.table(type).byteCount())
+                .sum();
+    }
+
+    private static long inForce(Store store) {
+        long least = Long.MAX_VALUE;
+        for (Share share : store.table(Share.class).all()) {
+            least = Math.min(least, share.bytes());
+        }
+        return least == Long.MAX_VALUE ? DEFAULT_BYTES : least;
+    }
+}

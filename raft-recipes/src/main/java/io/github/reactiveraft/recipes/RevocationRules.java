@@ -1,0 +1,174 @@
+package io.github.reactiveraft.recipes;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Revocations in the replicated state. A holder may be cut off, so nothing passes on before the time that its session
+ * had at the revocation. Each renewal from then on tells the client, so it cannot trust the lease beyond that time.
+ */
+final class RevocationRules {
+    /** As a token: whoever holds. */
+    static final long ANY_TOKEN = 0;
+
+    private RevocationRules() {}
+
+    /** Each renewal repeats it until the client has released the claim, or the session has ended. */
+    record Notice(long session, long claim) implements Row {
+        @Override
+        public Key key() {
+            return Key.of(session, claim);
+        }
+
+        ClaimRules.Granted told() {
+            return new ClaimRules.Granted(session, claim, ClaimRules.Granted.REVOKED);
+        }
+    }
+
+    /** A revoked claim that has not passed on yet. */
+    record Eviction(long session, long claim, long timeout, long expiresAt) implements Row {
+        @Override
+        public Key key() {
+            return Key.of(session, claim);
+        }
+
+        @Override
+        public void expired(Store store) {
+            store.table(ClaimRules.Claim.class).get(key()).ifPresent(held -> ClaimRules.release(store, held));
+        }
+    }
+
+    record Revoked(int leaseCount, long millis) implements RecipeMessage, Revocation {
+        @Override
+        public Duration passesOnIn() {
+            return Duration.ofMillis(millis);
+        }
+    }
+
+    /** Revokes the holders of a name. Answers with a count of 0 if there is none. */
+    record RevokeHolders(String name, long token) implements Messages.SecondVersion<Revoked>, Messages.Administrative {
+        @Override
+        public Revoked apply(Store store) {
+            List<ClaimRules.Claim> holders = ClaimRules.holders(store, name).stream()
+                    .filter(claim -> token == ANY_TOKEN || claim.token() == token)
+                    .toList();
+            long last = store.now();
+            for (ClaimRules.Claim claim : holders) {
+                last = Math.max(last, evict(store, claim));
+            }
+            return new Revoked(holders.size(), last - store.now());
+        }
+
+        @Override
+        public List<String> touched() {
+            return List.of(name);
+        }
+    }
+
+    /** Answers with a count of -1 if there is no such session. */
+    record RevokeSession(long session, boolean isImmediate)
+            implements Messages.SecondVersion<Revoked>, Messages.Administrative {
+        @Override
+        public Revoked apply(Store store) {
+            Optional<SessionRules.Live> live = SessionRules.find(store, session);
+            if (live.isEmpty()) {
+                return new Revoked(-1, 0);
+            }
+            int count = (int) ClaimRules.claimsOf(store, session).stream()
+                    .filter(claim -> claim.token() > 0)
+                    .count();
+            revoke(store, session);
+            if (isImmediate) {
+                live.get().end(store);
+            }
+            return new Revoked(count, isImmediate ? 0 : live.get().expiresAt() - store.now());
+        }
+
+        @Override
+        public List<String> touched() {
+            return List.of(RecipeAccess.ALL_NAMES);
+        }
+    }
+
+    /** Returns when the claim passes on. */
+    private static long evict(Store store, ClaimRules.Claim claim) {
+        SessionRules.Live session = SessionRules.find(store, claim.session()).orElseThrow();
+        if (!understandsNotices(store, session.id())) {
+            // A client of release 0.2 can only learn that its session has ended.
+            revoke(store, session.id());
+            return session.expiresAt();
+        }
+        Optional<Eviction> earlier = store.table(Eviction.class).get(claim.key());
+        if (earlier.isPresent()) {
+            return earlier.get().expiresAt();
+        }
+        store.put(new Eviction(session.id(), claim.id(), session.timeout(), session.expiresAt()));
+        tell(store, new Notice(session.id(), claim.id()));
+        return session.expiresAt();
+    }
+
+    /** The session cannot be renewed any more, and leaves all lines. */
+    private static void revoke(Store store, long session) {
+        if (isRevoked(store, session)) {
+            return;
+        }
+        tell(store, new Notice(session, ClaimRules.Granted.WHOLE_SESSION));
+        List<ClaimRules.Claim> waiting = ClaimRules.claimsOf(store, session).stream()
+                .filter(claim -> claim.token() == 0)
+                .toList();
+        // All at once, or the departure of one could grant another.
+        waiting.forEach(claim -> claim.places().forEach(store::remove));
+        waiting.forEach(claim -> ClaimRules.release(store, claim));
+    }
+
+    private static void tell(Store store, Notice notice) {
+        store.put(notice);
+        if (understandsNotices(store, notice.session())) {
+            store.emit(notice.told());
+        }
+    }
+
+    private static boolean understandsNotices(Store store, long session) {
+        return store.table(SessionRules.Client.class).get(Key.of(session, 0)).isPresent();
+    }
+
+    static boolean isRevoked(Store store, long session) {
+        return store.table(Notice.class)
+                .get(Key.of(session, ClaimRules.Granted.WHOLE_SESSION))
+                .isPresent();
+    }
+
+    static boolean isEvicted(Store store, Key claim) {
+        return store.table(Eviction.class).get(claim).isPresent();
+    }
+
+    static List<ClaimRules.Granted> notices(Store store, long session) {
+        return rowsOf(store, Notice.class, session).stream().map(Notice::told).toList();
+    }
+
+    /** The client has given the claim up. */
+    static void acknowledge(Store store, long session, long claim) {
+        if (claim != ClaimRules.Granted.WHOLE_SESSION) {
+            store.table(Notice.class).remove(Key.of(session, claim));
+        }
+    }
+
+    /** A new leader's time may have jumped, see {@link SessionRules#expire}. */
+    static void prolong(Store store) {
+        for (Eviction old : List.copyOf(store.table(Eviction.class).all())) {
+            long least = store.now() + SessionRules.grace(old.timeout());
+            store.put(new Eviction(old.session(), old.claim(), old.timeout(), Math.max(old.expiresAt(), least)));
+        }
+    }
+
+    /** The session has ended. */
+    static void forget(Store store, long session) {
+        rowsOf(store, Notice.class, session).forEach(store::remove);
+        rowsOf(store, Eviction.class, session).forEach(store::remove);
+    }
+
+    private static <R extends Row> List<R> rowsOf(Store store, Class<R> type, long session) {
+        return List.copyOf(store.table(type).between(Key.of(session, 0), new Key("", "", session, Long.MAX_VALUE)));
+    }
+}
