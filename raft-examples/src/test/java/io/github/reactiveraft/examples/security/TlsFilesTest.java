@@ -55,8 +55,8 @@ class TlsFilesTest extends SecuredFixture {
                 List.of("cp n2/key.pem n1", "does not belong"),
                 List.of("cp n2/cert.pem n1", "URI:urn:raft:tally:n1"),
                 List.of(": > n1/ca.pem", "has none"),
-                List.of("openssl ec -in n2/key.pem -out n1/key.pem", "PKCS #8"),
-                List.of("rm n1/key.pem", "NoSuchFile"))) {
+                List.of("openssl ec -in n2/key.pem -out n1/key.pem -aes128 -passout pass:secret", "has a password"),
+                List.of("rm n1/key.pem", "key.pem does not exist"))) {
             guide.run(mistake.get(0));
             await(() -> status.reloadFailure().orElse("").contains(mistake.get(1)));
         }

@@ -3,13 +3,13 @@ package io.github.reactiveraft.transport.rsocket;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyException;
 import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.Signature;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
@@ -17,34 +17,20 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/** Parses PEM files and key stores. */
+/** Parses key stores, and keys and certificates in DER. */
 final class KeyFiles {
-
-    private static final Pattern PKCS8 = Pattern.compile("-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END");
 
     /** A key, and its certificate followed by intermediate ones. */
     record OwnKey(PrivateKey key, List<X509Certificate> chain) {}
 
     private KeyFiles() {}
 
-    static List<X509Certificate> pemCertificates(byte[] content) throws CertificateException {
+    static List<X509Certificate> derCertificates(byte[] content) throws CertificateException {
         return x509(CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(content)));
-    }
-
-    static OwnKey pemKey(byte[] certificates, byte[] key) throws GeneralSecurityException {
-        List<X509Certificate> chain = pemCertificates(certificates);
-        Matcher text = PKCS8.matcher(new String(key, StandardCharsets.US_ASCII));
-        if (!text.find()) {
-            throw new KeyException("The key is not PKCS #8 without a password: convert it with 'openssl pkey'");
-        }
-        return pkcs8Key(chain, Base64.getMimeDecoder().decode(text.group(1)));
     }
 
     private static OwnKey pkcs8Key(List<X509Certificate> chain, byte[] key) throws GeneralSecurityException {
@@ -66,9 +52,8 @@ final class KeyFiles {
     }
 
     static KeyMaterial decoded(List<byte[]> encoded) throws GeneralSecurityException, IOException {
-        // The parser of PEM reads DER, too.
-        OwnKey own = encoded.size() == 1 ? null : pkcs8Key(pemCertificates(encoded.get(1)), encoded.get(2));
-        return new KeyMaterial(own, pemCertificates(encoded.get(0)));
+        OwnKey own = encoded.size() == 1 ? null : pkcs8Key(derCertificates(encoded.get(1)), encoded.get(2));
+        return new KeyMaterial(own, derCertificates(encoded.get(0)));
     }
 
     private static byte[] der(List<? extends Certificate> certificates) throws CertificateException {
@@ -121,6 +106,13 @@ final class KeyFiles {
 
     /** Two files are not replaced at once. With a key of another certificate, every handshake would fail. */
     private static OwnKey matching(PrivateKey key, List<X509Certificate> chain) throws GeneralSecurityException {
+        if (!isPair(key, chain.get(0).getPublicKey())) {
+            throw new KeyException("The key does not belong to the certificate: replace both");
+        }
+        return new OwnKey(key, chain);
+    }
+
+    static boolean isPair(PrivateKey key, PublicKey certified) throws GeneralSecurityException {
         Signature signature = Signature.getInstance(
                 switch (key.getAlgorithm()) {
                     case "EC" -> "SHA256withECDSA";
@@ -130,11 +122,8 @@ final class KeyFiles {
         signature.initSign(key);
         signature.update((byte) 1);
         byte[] signed = signature.sign();
-        signature.initVerify(chain.get(0).getPublicKey());
+        signature.initVerify(certified);
         signature.update((byte) 1);
-        if (!signature.verify(signed)) {
-            throw new KeyException("The key does not belong to the certificate: replace both");
-        }
-        return new OwnKey(key, chain);
+        return signature.verify(signed);
     }
 }

@@ -1,7 +1,7 @@
 package io.github.reactiveraft.transport.rsocket;
 
+import io.github.reactiveraft.transport.rsocket.internal.TextFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -25,7 +25,7 @@ public final class Tls {
     private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(2);
 
     private final String name;
-    private final Source source;
+    private final Source<List<byte[]>> source;
     private final Parser parser;
     private final Duration interval;
 
@@ -43,8 +43,8 @@ public final class Tls {
         }
     }
 
-    private interface Source {
-        List<byte[]> read() throws GeneralSecurityException, IOException;
+    private interface Source<T> {
+        T read() throws GeneralSecurityException, IOException;
     }
 
     /** Gets the contents of the files, in their order. */
@@ -56,7 +56,7 @@ public final class Tls {
         this("TLS files " + files, () -> contents(files), interval, parser);
     }
 
-    private Tls(String name, Source source, Duration interval, Parser parser) {
+    private Tls(String name, Source<List<byte[]>> source, Duration interval, Parser parser) {
         this.name = name;
         this.source = source;
         this.interval = interval;
@@ -64,10 +64,10 @@ public final class Tls {
     }
 
     /**
-     * From PEM files.
+     * From PEM files, in UTF-8 or UTF-16.
      *
-     * @param certificate the own certificate, then any intermediate ones
-     * @param key its key: EC, RSA or EdDSA, as PKCS #8 without a password
+     * @param certificate the own certificate and any intermediate ones, in any order
+     * @param key its key: EC, RSA or EdDSA, as PKCS #8, PKCS #1 or SEC 1 without a password. It may be the same file
      * @param authorities the certificates of one or more authorities
      */
     public static Tls pem(Path certificate, Path key, Path authorities) {
@@ -75,7 +75,8 @@ public final class Tls {
                 List.of(certificate, key, authorities),
                 DEFAULT_INTERVAL,
                 contents -> new KeyMaterial(
-                        KeyFiles.pemKey(contents.get(0), contents.get(1)), KeyFiles.pemCertificates(contents.get(2))));
+                        PemKeys.own(PemFile.parse(certificate, contents.get(0)), PemFile.parse(key, contents.get(1))),
+                        PemKeys.authorities(PemFile.parse(authorities, contents.get(2)), key)));
     }
 
     /**
@@ -91,8 +92,16 @@ public final class Tls {
                 List.of(keyStore, trustStore),
                 DEFAULT_INTERVAL,
                 contents -> new KeyMaterial(
-                        KeyFiles.storedKey(contents.get(0), forKey),
-                        KeyFiles.storedCertificates(contents.get(1), forTrust)));
+                        named(keyStore, () -> KeyFiles.storedKey(contents.get(0), forKey)),
+                        named(trustStore, () -> KeyFiles.storedCertificates(contents.get(1), forTrust))));
+    }
+
+    private static <T> T named(Path store, Source<T> content) throws GeneralSecurityException {
+        try {
+            return content.read();
+        } catch (GeneralSecurityException | IOException unusable) {
+            throw new GeneralSecurityException(store + " is no usable key store: " + unusable, unusable);
+        }
     }
 
     /** For a client with a token and no certificate: only the authorities, from a PEM file. */
@@ -100,7 +109,7 @@ public final class Tls {
         return new Tls(
                 List.of(authorities),
                 DEFAULT_INTERVAL,
-                contents -> new KeyMaterial(null, KeyFiles.pemCertificates(contents.get(0))));
+                contents -> new KeyMaterial(null, PemKeys.authorities(PemFile.parse(authorities, contents.get(0)), null)));
     }
 
     /**
@@ -138,7 +147,7 @@ public final class Tls {
     private static List<byte[]> contents(List<Path> files) throws IOException {
         List<byte[]> contents = new ArrayList<>();
         for (Path file : files) {
-            contents.add(Files.readAllBytes(file));
+            contents.add(TextFiles.read(file));
         }
         return contents;
     }

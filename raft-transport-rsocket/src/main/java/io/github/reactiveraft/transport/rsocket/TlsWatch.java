@@ -2,6 +2,7 @@ package io.github.reactiveraft.transport.rsocket;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftException.Denied;
+import io.github.reactiveraft.transport.rsocket.internal.Printable;
 import io.netty.channel.Channel;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -91,7 +92,7 @@ final class TlsWatch {
                 LOG.info(
                         "Closing a connection that began with outdated credentials: remote={}: {}",
                         channel.remoteAddress(),
-                        outdated.getMessage());
+                        Printable.of(outdated.getMessage()));
                 connections.remove(channel);
                 var unused = channel.close();
             }
@@ -135,7 +136,11 @@ final class TlsWatch {
     }
 
     private String describe(Exception unusable) {
-        return "Cannot use the " + tls + ": " + (unusable instanceof Denied ? unusable.getMessage() : unusable);
+        // The messages of these types stand alone; that of another may be a mere path or null.
+        boolean isSentence = unusable instanceof Denied
+                || unusable.getClass() == GeneralSecurityException.class
+                || unusable.getClass() == IOException.class;
+        return Printable.of("Cannot use the " + tls + ": " + (isSentence ? unusable.getMessage() : unusable));
     }
 
     void close() {
