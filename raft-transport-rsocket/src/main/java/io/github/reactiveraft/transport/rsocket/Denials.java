@@ -2,6 +2,7 @@ package io.github.reactiveraft.transport.rsocket;
 
 import io.github.reactiveraft.api.RaftException.Denied;
 import io.github.reactiveraft.api.RaftException.Denied.Reason;
+import io.github.reactiveraft.transport.rsocket.internal.Printable;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.Ticker;
 import java.net.InetSocketAddress;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +23,6 @@ final class Denials {
     static final Duration INTERVAL = Duration.ofMinutes(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(Denials.class);
-    private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
     private static final int MAX_LENGTH = 500;
 
     private final String owner;
@@ -45,10 +44,9 @@ final class Denials {
         return channel.remoteAddress() instanceof InetSocketAddress address ? address.getHostString() : "unknown";
     }
 
-    /** Text from strangers must not look like more lines of the log. */
+    /** Text from strangers must neither look like more lines of the log, nor fill it. */
     static String printable(String text) {
-        return CONTROL.matcher(text.substring(0, Math.min(text.length(), MAX_LENGTH)))
-                .replaceAll("?");
+        return Printable.of(text.substring(0, Math.min(text.length(), MAX_LENGTH)));
     }
 
     /** Returns whether it was logged. */

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.transport.rsocket;
 
 import io.github.reactiveraft.api.spi.PeerException;
+import io.github.reactiveraft.transport.rsocket.internal.Printable;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ImmediateEventExecutor;
@@ -201,9 +202,9 @@ final class PeerLink {
             return false;
         }
         if (failures == 1) {
-            LOG.warn("Cannot reach peer={}, will keep trying: {}", name, cause.toString());
+            LOG.warn("Cannot reach peer={}, will keep trying: {}", name, Printable.of(cause));
         } else {
-            LOG.debug("Cannot reach peer={} failures={}: {}", name, failures, cause.toString());
+            LOG.debug("Cannot reach peer={} failures={}: {}", name, failures, Printable.of(cause));
         }
         pause.addListener(over -> state.compareAndSet(backingOff, new Idle(failures)));
         return true;

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.transport.rsocket;
 
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
+import io.github.reactiveraft.transport.rsocket.internal.Printable;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -33,6 +34,7 @@ final class RefusalLog {
      * @param from the sender, with its address at the end
      */
     boolean log(Refused refusal, String from) {
+        String message = Printable.of(refusal.message());
         // Concurrent threads may each add one more, which does no harm.
         if (seen.size() < MAX_LOGGED
                 && seen.add(refusal.reason() + " " + PORT.matcher(from).replaceFirst(""))) {
@@ -41,10 +43,10 @@ final class RefusalLog {
                     node,
                     refusal.reason(),
                     from,
-                    refusal.message());
+                    message);
             return true;
         }
-        LOG.debug("Refused: node={} reason={} from={}: {}", node, refusal.reason(), from, refusal.message());
+        LOG.debug("Refused: node={} reason={} from={}: {}", node, refusal.reason(), from, message);
         return false;
     }
 }

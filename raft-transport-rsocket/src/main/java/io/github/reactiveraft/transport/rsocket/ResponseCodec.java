@@ -22,6 +22,7 @@ import io.github.reactiveraft.api.model.RaftResponse.Status;
 import io.github.reactiveraft.api.model.RaftResponse.VoteReply;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.PeerReply;
+import io.github.reactiveraft.transport.rsocket.internal.Printable;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.List;
@@ -227,7 +228,8 @@ final class ResponseCodec {
             case WireFormat.SNAPSHOT_WANTED -> new SnapshotWanted(in.count("term"));
             case WireFormat.SNAPSHOT_PIECE -> SnapshotCodec.readPiece(in);
             case WireFormat.FOUNDED -> new Founded(SnapshotCodec.readFounding(in), in.count("removed at"));
-            case WireFormat.REFUSED -> new Refused(in.choice(REASONS, "reason"), in.message("message"));
+            // The node logs this text of a stranger, and repeats it in its diagnosis.
+            case WireFormat.REFUSED -> new Refused(in.choice(REASONS, "reason"), Printable.of(in.message("message")));
             default -> throw new MalformedFrameException("Answer type " + type + " is not known");
         };
     }

@@ -38,7 +38,7 @@ final class DenialsTest {
     void strangersNeitherFillNorForgeTheLog() {
         assertThat(IntStream.range(0, 1_000).filter(peer -> denials.add("p" + peer, forbidden)))
                 .hasSize(Denials.MAX_LOGGED);
-        assertThat(Denials.printable("a\nb")).isEqualTo("a?b");
+        assertThat(Denials.printable("a\nb")).isEqualTo("a\\nb");
     }
 
     @Test
