@@ -5,7 +5,6 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.RaftPeer;
 import io.github.reactiveraft.api.spi.RequestHandler;
-import io.github.reactiveraft.transport.rsocket.Authorizer.Access;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.rsocket.ConnectionSetupPayload;
@@ -15,6 +14,7 @@ import io.rsocket.core.RSocketServer;
 import io.rsocket.exceptions.RejectedSetupException;
 import io.rsocket.frame.decoder.PayloadDecoder;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -33,7 +33,10 @@ final class RunningTransport {
      * The metadata type in a member's setup frame distinguishes it from a client; members send no metadata. Those of
      * the first release name another type, and accept only what their own limits allow.
      */
-    private static final String MEMBER_MIME = "application/vnd.reactive-raft.member";
+    static final String MEMBER_MIME = "application/vnd.reactive-raft.member";
+
+    private static final List<String> SETUP_MIMES =
+            List.of(ClientRequest.SETUP_MIME, MEMBER_MIME, FirstReleaseCaller.MIME);
 
     private static final Duration FIRST_FRAME_TIMEOUT = Duration.ofSeconds(10);
 
@@ -109,9 +112,7 @@ final class RunningTransport {
     }
 
     private Mono<Void> accept(Channel channel, FrameConnection connection) {
-        SocketAcceptor acceptor = (setup, sender) -> gatekeeper == null
-                ? Mono.just(responder(channel, connection, setup))
-                : gatekeeper.admit(channel, () -> responder(channel, connection, setup));
+        SocketAcceptor acceptor = (setup, sender) -> admit(channel, connection, setup);
         return RSocketServer.create(acceptor)
                 .payloadDecoder(PayloadDecoder.ZERO_COPY)
                 .maxInboundPayloadSize(payloadBytes)
@@ -123,9 +124,18 @@ final class RunningTransport {
                 .onErrorComplete(RejectedSetupException.class);
     }
 
+    private Mono<RSocket> admit(Channel channel, FrameConnection connection, ConnectionSetupPayload setup) {
+        if (!SETUP_MIMES.contains(setup.metadataMimeType())) {
+            return Mono.error(new RejectedSetupException(FirstReleaseCaller.advice()));
+        }
+        return gatekeeper == null
+                ? Mono.just(responder(channel, connection, setup))
+                : gatekeeper.admit(channel, () -> responder(channel, connection, setup));
+    }
+
     private RSocket responder(Channel channel, FrameConnection connection, ConnectionSetupPayload setup) {
         if (ClientRequest.SETUP_MIME.equals(setup.metadataMimeType())) {
-            Rights<Access> rights = gatekeeper == null ? Rights.all() : gatekeeper.client(channel, setup);
+            Rights<Authorizer.Request> rights = gatekeeper == null ? Rights.all() : gatekeeper.client(channel, setup);
             return new ClientRequestHandler(local, handler.clients(), this::addressOf, connection, rights);
         }
         Rights<NodeId> rights = gatekeeper == null ? Rights.all() : gatekeeper.member(channel);
@@ -133,7 +143,9 @@ final class RunningTransport {
         connection.onClose().subscribe(none -> {}, failure -> {}, members::disconnected);
         acceptedConnections.markMember(channel);
         connection.refuseWith(members::refusal);
-        return members.withCaller(MEMBER_MIME.equals(setup.metadataMimeType()));
+        return MEMBER_MIME.equals(setup.metadataMimeType())
+                ? members.withCaller(true)
+                : new FirstReleaseCaller(members.withCaller(false));
     }
 
     @Nullable

@@ -21,18 +21,22 @@ import io.rsocket.frame.RequestResponseFrameCodec;
 import io.rsocket.frame.SetupFrameCodec;
 import io.rsocket.frame.decoder.PayloadDecoder;
 import io.rsocket.util.ByteBufPayload;
+import io.rsocket.util.DefaultPayload;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -147,7 +151,7 @@ final class HostileConnectionTest {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()));
             socket.setSoTimeout((int) Peers.SOON.toMillis());
-            send(socket, SetupFrameCodec.encode(ALLOCATOR, false, 10_000, 30_000, "a/b", "a/b", payload(new byte[0])));
+            send(socket, SetupFrameCodec.encode(ALLOCATOR, false, 10_000, 30_000, RunningTransport.MEMBER_MIME, "a/b", payload(new byte[0])));
             for (int stream = 1; stream < 101; stream += 2) {
                 send(
                         socket,
@@ -228,11 +232,39 @@ final class HostileConnectionTest {
         client.dispose();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"message/x.rsocket.routing.v0", "application/json", "application/binary"})
+    void clientWithAnotherMetadataTypeGetsAnErrorThatNamesTheRightOne(String mime) {
+        for (Payload request : List.of(DefaultPayload.create("5", "route"), DefaultPayload.create("5"))) {
+            RSocket client = connect(0, mime);
+
+            StepVerifier.create(client.requestResponse(request))
+                    .expectErrorSatisfies(error -> assertThat(error).hasMessageContaining(ClientRequest.SETUP_MIME))
+                    .verify(Peers.SOON);
+            client.dispose();
+        }
+        assertThat(handled).hasValue(0);
+    }
+
+    @Test
+    void memberOfTheFirstReleaseIsServed() {
+        RSocket member = connect(0, "application/binary");
+        byte[] valid = Frames.bytes(RequestHeader.of(Peers.node("n2"), NodeId.of("n1")), new GetStatus());
+
+        assertThat(answer(member, valid)).isNotInstanceOf(Refused.class);
+        member.dispose();
+    }
+
     private RSocket connect(int fragments) {
+        return connect(fragments, RunningTransport.MEMBER_MIME);
+    }
+
+    private RSocket connect(int fragments, String mime) {
         Endpoint endpoint = Endpoint.toReach(server.address());
         TcpClient tcp = TcpClient.create().host(endpoint.host()).port(endpoint.port());
         Mono<RSocket> connecting = RSocketConnector.create()
                 .payloadDecoder(PayloadDecoder.ZERO_COPY)
+                .metadataMimeType(mime)
                 .fragment(fragments)
                 .connect(new FrameClientTransport(tcp, () -> {}, Schedulers.single(), RaftLimits.MOST_ENTRY_BYTES));
         return Objects.requireNonNull(connecting.block(Peers.SOON));
