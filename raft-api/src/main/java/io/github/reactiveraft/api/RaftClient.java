@@ -233,6 +233,15 @@ public interface RaftClient<C, Q, R> {
         return Flux.error(new UnsupportedOperationException("This implementation cannot take backups"));
     }
 
+    /**
+     * Like {@link #backup(NodeId)}, but of what this member has applied, without asking a leader. It is for a cluster
+     * that has lost its majority. The backup has only committed commands, but may lack any number of the latest ones,
+     * and its file is marked as such.
+     */
+    default Flux<ByteBuffer> unsafeLocalBackup(NodeId member) {
+        return Flux.error(new UnsupportedOperationException("This implementation cannot take local backups"));
+    }
+
     /** Closes the client and releases what it holds. Further calls complete together with the first one. */
     Mono<Void> close();
 }

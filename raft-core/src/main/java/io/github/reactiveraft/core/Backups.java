@@ -111,6 +111,14 @@ public final class Backups {
     }
 
     /**
+     * Whether a backup is from {@link io.github.reactiveraft.api.RaftClient#unsafeLocalBackup}, and so may lack commands
+     * that were acknowledged before it was taken. Reads the start of the file, and blocks.
+     */
+    public static boolean isLocal(Backup backup) {
+        return BackupFiles.isLocal(backup.file());
+    }
+
+    /**
      * Starts a new cluster from a backup, in the empty directory of <em>one</em> node. That node is the only voter at
      * first. The other members are started with empty directories, and it admits and promotes them by itself.
      *

@@ -140,6 +140,11 @@ final class DrivenClient<C, Q, R> implements RaftClient<C, Q, R> {
     }
 
     @Override
+    public Flux<ByteBuffer> unsafeLocalBackup(NodeId member) {
+        return driven(client.unsafeLocalBackup(member));
+    }
+
+    @Override
     public Mono<Void> close() {
         return driven(client.close());
     }

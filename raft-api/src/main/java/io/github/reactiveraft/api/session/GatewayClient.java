@@ -342,6 +342,11 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
         return oneFile(Flux.defer(() -> gateway().backup(member)));
     }
 
+    @Override
+    public Flux<ByteBuffer> unsafeLocalBackup(NodeId member) {
+        return oneFile(Flux.defer(() -> gateway().unsafeLocalBackup(member)));
+    }
+
     /** Asks again only until the first piece has come: another attempt would send another file. */
     private Flux<ByteBuffer> oneFile(Flux<Bytes> once) {
         Flux<Bytes> pieces = once.switchOnFirst(

@@ -139,6 +139,11 @@ public interface ClientGateway {
         return Flux.error(ClientGateway::withoutOperators);
     }
 
+    /** Like {@link #backup}, but of what this member has applied, without asking a leader. */
+    default Flux<Bytes> unsafeLocalBackup(NodeId member) {
+        return Flux.error(ClientGateway::withoutOperators);
+    }
+
     private static RaftException withoutOperators() {
         return new RaftException.Unavailable("This node does not serve operators: ask another one");
     }

@@ -214,6 +214,11 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
     }
 
     @Override
+    public Flux<ByteBuffer> unsafeLocalBackup(NodeId member) {
+        return UserCodeGuard.around(runtime.administration().localBackup(member).map(Bytes::buffer));
+    }
+
+    @Override
     public Mono<Void> terminated() {
         return UserCodeGuard.around(runtime.terminated().onErrorMap(RaftException.class, StatusPublisher::ended));
     }

@@ -171,6 +171,11 @@ final class SimGateway implements ClientGateway {
         return finite("backup", member, gateway -> gateway.backup(member));
     }
 
+    @Override
+    public Flux<Bytes> unsafeLocalBackup(NodeId member) {
+        return finite("local backup", member, gateway -> gateway.unsafeLocalBackup(member));
+    }
+
     /** A stream that completes, from one member or from any. */
     private <T> Flux<T> finite(String what, @Nullable NodeId member, Function<ClientGateway, Flux<T>> source) {
         return listen(what, member, gateway -> source.apply(gateway)

@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.core.Backups;
+import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.test.ClusterNode;
 import io.github.reactiveraft.test.RaftCluster;
 import io.github.reactiveraft.test.Sum;
@@ -107,6 +108,38 @@ class AdministrationTest {
         RaftNode<Long, String, Long> former = raft(cluster.leader());
         cluster.isolate(cluster.leader());
         StepVerifier.create(cluster.drive(former.backup())).verifyError(RaftException.Unavailable.class);
+    }
+
+    @Test
+    void memberWithoutALeaderGivesAMarkedBackupOfWhatItHasApplied(@TempDir Path directory) {
+        RaftClient<Long, String, Long> client = cluster.client("operator");
+        Backup whole = saved(client.backup(), directory.resolve("whole"));
+        await(cluster.submit(1L));
+        cluster.awaitConverged().block();
+        ClusterNode<Long, String, Long> left = cluster.followers().get(0);
+        cluster.nodes().stream().filter(node -> !node.equals(left)).forEach(cluster::crash);
+        cluster.advance(Duration.ofSeconds(5));
+
+        Backup local = saved(client.unsafeLocalBackup(left.id()), directory.resolve("local"));
+
+        assertThat(local.index()).isEqualTo(raft(left).status().lastApplied()).isGreaterThan(whole.index());
+        assertThat(Backups.isLocal(local)).isTrue();
+        assertThat(Backups.isLocal(whole)).isFalse();
+    }
+
+    @Test
+    void memberThatHasAppliedNothingRefusesALocalBackup() {
+        ClusterNode<Long, String, Long> left = cluster.node(1);
+        cluster.nodes().forEach(cluster::crash);
+        cluster.restart(left);
+        cluster.advance(Duration.ofSeconds(5));
+
+        isRejected(raft(left).unsafeLocalBackup(left.id()).then(), "unsafe-recover");
+        isRejected(raft(left).unsafeLocalBackup(cluster.node(2).id()).then(), "ask that member itself");
+    }
+
+    private static Backup saved(Flux<ByteBuffer> source, Path file) {
+        return await(Backups.save(Flux.fromIterable(await(source.collectList())), file, NONE));
     }
 
     @Test

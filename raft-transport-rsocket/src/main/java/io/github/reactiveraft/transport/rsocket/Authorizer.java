@@ -1,5 +1,9 @@
 package io.github.reactiveraft.transport.rsocket;
 
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Decides what an authenticated client may do. Members are not subject to it, nor are calls on a node in its own
  * process.
@@ -22,4 +26,82 @@ public interface Authorizer {
      * block. If it throws, the request is denied.
      */
     boolean allows(Caller caller, Access access);
+
+    /**
+     * Why a request is denied, as a sentence for the client; empty if it is allowed. This is what the transport calls,
+     * under the rules of {@link #allows}. By default it asks that method: override it to decide by what a request
+     * touches.
+     */
+    default Optional<String> refusal(Caller caller, Request request) {
+        return allows(caller, request.access())
+                ? Optional.empty()
+                : Optional.of("'" + caller + "' has no " + request.access()
+                        + " access: use other credentials, or allow it in the members' authorizer");
+    }
+
+    /** What a client asks for. Its contents are not checked yet, so they may be malformed. The factories are public for tests. */
+    final class Request {
+
+        private final Access access;
+        private final @Nullable ByteBuffer data;
+        private final @Nullable String topic;
+        private final boolean isWatchOfAll;
+
+        private Request(Access access, @Nullable ByteBuffer data, @Nullable String topic, boolean isWatchOfAll) {
+            this.access = access;
+            this.data = data;
+            this.topic = topic;
+            this.isWatchOfAll = isWatchOfAll;
+        }
+
+        /** One that does not reach the state machine, such as for a session, the members or a backup. */
+        public static Request of(Access access) {
+            return new Request(access, null, null, false);
+        }
+
+        /** A command, as the state machine's codec has encoded it. */
+        public static Request ofCommand(ByteBuffer command) {
+            return new Request(Access.WRITE, command, null, false);
+        }
+
+        /** A query, as the state machine's codec has encoded it. */
+        public static Request ofQuery(ByteBuffer query) {
+            return new Request(Access.READ, query, null, false);
+        }
+
+        /** A watch of one topic. */
+        public static Request ofTopic(String topic) {
+            return new Request(Access.READ, null, topic, false);
+        }
+
+        /** A watch of all changes. */
+        public static Request ofAllChanges() {
+            return new Request(Access.READ, null, null, true);
+        }
+
+        /** What it takes if its contents do not matter. */
+        public Access access() {
+            return access;
+        }
+
+        /** The encoded command, read-only; empty for other requests. */
+        public Optional<ByteBuffer> command() {
+            return access == Access.WRITE ? Optional.ofNullable(data).map(ByteBuffer::asReadOnlyBuffer) : Optional.empty();
+        }
+
+        /** The encoded query, read-only; empty for other requests. */
+        public Optional<ByteBuffer> query() {
+            return access == Access.READ ? Optional.ofNullable(data).map(ByteBuffer::asReadOnlyBuffer) : Optional.empty();
+        }
+
+        /** The topic that is watched; empty for other requests. */
+        public Optional<String> topic() {
+            return Optional.ofNullable(topic);
+        }
+
+        /** Whether it watches the changes of all topics. */
+        public boolean isWatchOfAll() {
+            return isWatchOfAll;
+        }
+    }
 }

@@ -180,7 +180,12 @@ final class ClientCalls implements ClientGateway {
 
     @Override
     public Flux<Bytes> backup(@Nullable NodeId member) {
-        return operator.backup(member);
+        return operator.backup(ClientRequest.Operation.BACKUP, member);
+    }
+
+    @Override
+    public Flux<Bytes> unsafeLocalBackup(NodeId member) {
+        return operator.backup(ClientRequest.Operation.LOCAL_BACKUP, member);
     }
 
     /**

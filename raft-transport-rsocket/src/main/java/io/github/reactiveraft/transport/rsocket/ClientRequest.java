@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.Topics;
+import io.github.reactiveraft.transport.rsocket.Authorizer.Access;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -78,7 +79,8 @@ record ClientRequest(
         BACKUP,
         VERSIONS,
         TOPIC,
-        IDENTITY;
+        IDENTITY,
+        LOCAL_BACKUP;
 
         private final String route = name().toLowerCase(Locale.ROOT);
 
@@ -120,6 +122,21 @@ record ClientRequest(
 
     static ClientRequest of(Operation operation) {
         return new ClientRequest(operation, null, -1, Bytes.empty());
+    }
+
+    /** What must be allowed. Null for a batch, whose items are decided one by one, and for what every client needs. */
+    Authorizer.@Nullable Request claim(boolean isStream) {
+        return switch (operation) {
+            case SUBMIT -> Authorizer.Request.ofCommand(data.buffer());
+            case READ -> Authorizer.Request.ofQuery(data.buffer());
+            case TOPIC -> Authorizer.Request.ofTopic(topic());
+            case WATCH -> Authorizer.Request.ofAllChanges();
+            case SESSION -> Authorizer.Request.of(Access.WRITE);
+            case CLUSTER -> Authorizer.Request.of(Access.READ);
+            case MEMBERS -> Authorizer.Request.of(isStream ? Access.ADMIN : Access.READ);
+            case PLAN, TRANSFER, SNAPSHOT, BACKUP, LOCAL_BACKUP -> Authorizer.Request.of(Access.ADMIN);
+            case BATCH, LEADERS, VERSIONS, IDENTITY -> null;
+        };
     }
 
     /** The member that an operator's request names; null for any. */
@@ -261,7 +278,7 @@ record ClientRequest(
         int limit =
                 switch (operation) {
                     case BATCH -> Math.max(maxBytes, Batch.MAX_BYTES);
-                    case MEMBERS, PLAN, TRANSFER, SNAPSHOT, BACKUP -> MembersText.MAX_BYTES;
+                    case MEMBERS, PLAN, TRANSFER, SNAPSHOT, BACKUP, LOCAL_BACKUP -> MembersText.MAX_BYTES;
                     case TOPIC -> MAX_TOPIC_BYTES;
                     default -> maxBytes;
                 };

@@ -14,7 +14,6 @@ import io.github.reactiveraft.api.session.NodeReport;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.TopicEvent;
-import io.github.reactiveraft.transport.rsocket.Authorizer.Access;
 import io.github.reactiveraft.transport.rsocket.compat.ReleasedRecipes;
 import io.netty.buffer.Unpooled;
 import io.rsocket.Payload;
@@ -24,6 +23,7 @@ import io.rsocket.util.ByteBufPayload;
 import io.rsocket.util.DefaultPayload;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
@@ -50,7 +50,7 @@ final class ClientRequestHandler implements RSocket {
     private final String prefix;
     private final int maxBytes;
     private final FrameConnection connection;
-    private final Rights<Access> rights;
+    private final Rights<Authorizer.Request> rights;
     private final AtomicInteger inFlight = new AtomicInteger();
 
     /**
@@ -62,7 +62,7 @@ final class ClientRequestHandler implements RSocket {
             ClientGateway gateway,
             Function<NodeId, String> addresses,
             FrameConnection connection,
-            Rights<Access> rights) {
+            Rights<Authorizer.Request> rights) {
         this.rights = rights;
         this.gateway = gateway;
         this.addresses = addresses;
@@ -127,7 +127,7 @@ final class ClientRequestHandler implements RSocket {
     /** For a question about the members, the node has to ask others. */
     private static int cost(ClientRequest request) {
         return switch (request.operation()) {
-            case BATCH, MEMBERS, PLAN, CLUSTER, TRANSFER, SNAPSHOT, BACKUP, VERSIONS -> Batch.MAX_COUNT;
+            case BATCH, MEMBERS, PLAN, CLUSTER, TRANSFER, SNAPSHOT, BACKUP, LOCAL_BACKUP, VERSIONS -> Batch.MAX_COUNT;
             default -> 1;
         };
     }
@@ -145,26 +145,15 @@ final class ClientRequestHandler implements RSocket {
         inFlight.addAndGet(-count);
     }
 
-    /** Null for a batch, whose items are decided one by one, and for what every client needs. */
-    private static @Nullable Access access(ClientRequest request, boolean isStream) {
-        return switch (request.operation()) {
-            case SESSION, SUBMIT -> Access.WRITE;
-            case READ, WATCH, TOPIC, CLUSTER -> Access.READ;
-            case MEMBERS -> isStream ? Access.ADMIN : Access.READ;
-            case PLAN, TRANSFER, SNAPSHOT, BACKUP -> Access.ADMIN;
-            case BATCH, LEADERS, VERSIONS, IDENTITY -> null;
-        };
-    }
-
-    private void require(@Nullable Access access) {
-        Denied denied = access == null ? null : rights.refusalOf(access);
+    private void require(Authorizer.@Nullable Request claim) {
+        Denied denied = claim == null ? null : rights.refusalOf(claim);
         if (denied != null) {
             throw denied;
         }
     }
 
     private Mono<Reply> single(ClientRequest request) {
-        require(access(request, false));
+        require(request.claim(false));
         return switch (request.operation()) {
             case SESSION -> gateway.openSession().map(number -> () -> DefaultPayload.create(bytes(number)));
             case SUBMIT ->
@@ -179,7 +168,7 @@ final class ClientRequestHandler implements RSocket {
             case TRANSFER ->
                 text(request, gateway.transferLeadership(request.member()).map(NodeId::value));
             case SNAPSHOT -> gateway.snapshot(request.member()).map(index -> () -> DefaultPayload.create(bytes(index)));
-            case WATCH, TOPIC, LEADERS, BACKUP -> Mono.error(wrongInteraction("response", "stream"));
+            case WATCH, TOPIC, LEADERS, BACKUP, LOCAL_BACKUP -> Mono.error(wrongInteraction("response", "stream"));
             case MEMBERS -> text(request, members(request));
             case PLAN ->
                 text(request, gateway.plan(wanted(request)).collectList().map(MembersText::of));
@@ -246,7 +235,7 @@ final class ClientRequestHandler implements RSocket {
     }
 
     private Mono<Bytes> item(ClientRequest item) {
-        Denied denied = rights.refusalOf(item.ticket() == null ? Access.READ : Access.WRITE);
+        Denied denied = rights.refusalOf(Objects.requireNonNull(item.claim(false)));
         if (denied != null) {
             return Mono.error(denied);
         }
@@ -260,17 +249,19 @@ final class ClientRequestHandler implements RSocket {
     }
 
     private Flux<Reply> stream(ClientRequest request) {
-        require(access(request, true));
+        // It is checked again for each item, so a stream ends when the right to it is withdrawn.
+        Authorizer.Request claim = request.claim(true);
+        require(claim);
         return switch (request.operation()) {
             case WATCH ->
                 watch(request)
                         .concatMap(this::whenRoom, 1)
-                        .doOnNext(change -> require(Access.READ))
+                        .doOnNext(change -> require(claim))
                         .map(change -> () -> payload(change, request.position() != null));
             case TOPIC ->
                 ReleasedRecipes.watch(gateway, request.topic(), request.start())
                         .concatMap(this::whenRoom, 1)
-                        .doOnNext(event -> require(Access.READ))
+                        .doOnNext(event -> require(claim))
                         .map(event -> () -> payload(event));
             case IDENTITY ->
                 gateway.clusterIds()
@@ -280,14 +271,20 @@ final class ClientRequestHandler implements RSocket {
             case LEADERS -> request.withMembers() ? leadersAndMembers() : leaders();
             case MEMBERS ->
                 gateway.members(wanted(request)).map(step -> () -> DefaultPayload.create(MembersText.of(step)));
-            case BACKUP ->
-                gateway.backup(request.member())
+            case BACKUP, LOCAL_BACKUP ->
+                backup(request)
                         .concatMap(this::whenRoom, 1)
-                        .doOnNext(piece -> require(Access.ADMIN))
+                        .doOnNext(piece -> require(claim))
                         .map(piece -> () -> payload(piece));
             case SESSION, SUBMIT, READ, BATCH, PLAN, CLUSTER, TRANSFER, SNAPSHOT, VERSIONS ->
                 Flux.error(wrongInteraction("stream", "response"));
         };
+    }
+
+    private Flux<Bytes> backup(ClientRequest request) {
+        return request.operation() == ClientRequest.Operation.BACKUP
+                ? gateway.backup(request.member())
+                : gateway.unsafeLocalBackup(Objects.requireNonNullElse(request.member(), self));
     }
 
     private Flux<Reply> leaders() {

@@ -118,7 +118,7 @@ final class Gatekeeper {
     }
 
     /** Throws {@link Denied} unless the other side shows a certificate, a token or both, and all of that is valid. */
-    Rights<Access> client(Channel channel, Payload setup) {
+    Rights<Authorizer.Request> client(Channel channel, Payload setup) {
         if (isPlain(channel)) {
             return plain(channel);
         }
@@ -131,7 +131,7 @@ final class Gatekeeper {
             }
         });
         String peer = caller + " at " + Denials.host(channel);
-        return access -> authorize(peer, caller, access);
+        return request -> authorize(peer, caller, request);
     }
 
     private static boolean isPlain(Channel channel) {
@@ -173,20 +173,15 @@ final class Gatekeeper {
         return name.orElseThrow(() -> new Denied(Reason.INVALID_TOKEN, "The token is not valid: get a new one"));
     }
 
-    private @Nullable Denied authorize(String peer, Caller caller, Access access) {
+    private @Nullable Denied authorize(String peer, Caller caller, Authorizer.Request request) {
         try {
-            if (authorizer.allows(caller, access)) {
-                return null;
-            }
+            return authorizer
+                    .refusal(caller, request)
+                    .map(reason -> counted(peer, new Denied(Reason.FORBIDDEN, reason)))
+                    .orElse(null);
         } catch (RuntimeException thrown) {
             return counted(peer, failed(Reason.FORBIDDEN, "authorizer", thrown));
         }
-        return counted(
-                peer,
-                new Denied(
-                        Reason.FORBIDDEN,
-                        "'" + caller + "' has no " + access
-                                + " access: use other credentials, or allow it in the members' authorizer"));
     }
 
     /** What was thrown is logged, but not sent. */

@@ -49,13 +49,13 @@ final class OperatorCalls {
                 .getLong());
     }
 
-    Flux<Bytes> backup(@Nullable NodeId member) {
-        ClientRequest request = request(Operation.BACKUP, member);
-        return requests.tie().stream(locate(member, Operation.BACKUP).flatMapMany(target -> links.connection(target)
+    Flux<Bytes> backup(Operation operation, @Nullable NodeId member) {
+        ClientRequest request = request(operation, member);
+        return requests.tie().stream(locate(member, operation).flatMapMany(target -> links.connection(target)
                 .flatMapMany(open ->
                         open.socket().requestStream(requests.payload(request)).map(OperatorCalls::data))
                 .limitRate(BACKUP_DEMAND)
-                .onErrorMap(failure -> failed(target, Operation.BACKUP, failure))));
+                .onErrorMap(failure -> failed(target, operation, failure))));
     }
 
     private static ClientRequest request(Operation operation, @Nullable NodeId node) {

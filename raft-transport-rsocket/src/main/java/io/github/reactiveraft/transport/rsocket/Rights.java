@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the other side of an accepted connection may do.
  *
- * @param <T> what a request claims: for a client the access, for a member the sender
+ * @param <T> what a request claims: for a client what it asks for, for a member the sender
  */
 interface Rights<T> {
 

@@ -73,7 +73,7 @@ class ClientRequestTest {
                 .isInstanceOf(Rejected.class)
                 .hasMessageContaining(
                         "raft/v1/orders/main/[session, submit, read, batch, watch, leaders, members, plan, cluster,"
-                                + " transfer, snapshot, backup, versions, topic, identity]");
+                                + " transfer, snapshot, backup, versions, topic, identity, local_backup]");
     }
 
     @Test

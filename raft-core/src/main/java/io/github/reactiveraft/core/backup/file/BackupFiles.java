@@ -114,6 +114,11 @@ public final class BackupFiles {
         return describe(file).identity();
     }
 
+    /** Whether it was taken without a leader. Blocks, and verifies nothing. */
+    public static boolean isLocal(Path file) {
+        return describe(file).head().isLocal();
+    }
+
     /** Reads only the start of a file, which is not verified. Blocks. */
     static Retention.Saved describe(Path file) {
         try (InputStream content = Files.newInputStream(file)) {

@@ -16,8 +16,9 @@ import java.util.zip.CRC32C;
  * @param expectedBytes roughly the length of the file
  * @param last the last entry that the state includes
  * @param timestamp the log time of that entry
+ * @param isLocal whether it was taken without a leader, and may lack commands that were acknowledged before
  */
-public record BackupHead(long expectedBytes, EntryId last, long timestamp, String cluster, String group) {
+public record BackupHead(long expectedBytes, EntryId last, long timestamp, String cluster, String group, boolean isLocal) {
 
     /** The position of {@link #expectedBytes} in the file. */
     public static final int EXPECTED_AT = 16;
@@ -27,14 +28,23 @@ public record BackupHead(long expectedBytes, EntryId last, long timestamp, Strin
 
     private static final int VERSION = 1;
 
+    /** The same layout. The version is the mark, so that no release that cannot show it takes the file for complete. */
+    private static final int LOCAL_VERSION = 2;
+
+    /** Of a backup that has everything that was acknowledged. */
+    public BackupHead(long expectedBytes, EntryId last, long timestamp, String cluster, String group) {
+        this(expectedBytes, last, timestamp, cluster, group, false);
+    }
+
     ByteBuffer encode() {
         byte[] clusterName = cluster.getBytes(StandardCharsets.UTF_8);
         byte[] groupName = group.getBytes(StandardCharsets.UTF_8);
+        int version = isLocal ? LOCAL_VERSION : VERSION;
         return ByteBuffer.allocate(
                         EXPECTED_AT + 4 * Long.BYTES + 2 * Short.BYTES + clusterName.length + groupName.length)
                 .putLong(MAGIC)
-                .putInt(VERSION)
-                .putInt(checksum(VERSION))
+                .putInt(version)
+                .putInt(checksum(version))
                 .putLong(expectedBytes)
                 .putLong(last.term())
                 .putLong(last.index())
@@ -57,11 +67,11 @@ public record BackupHead(long expectedBytes, EntryId last, long timestamp, Strin
         if (in.readInt() != checksum(version)) {
             throw BackupReader.damaged(file, "its format version is unreadable");
         }
-        if (version != VERSION) {
+        if (version != VERSION && version != LOCAL_VERSION) {
             throw new StorageException(
                     StorageException.Reason.VERSION,
-                    file + " has format version " + Integer.toUnsignedString(version) + ", but this release reads only "
-                            + VERSION + ": use the release that wrote it, or a newer one",
+                    file + " has format version " + Integer.toUnsignedString(version) + ", but this release reads only up to "
+                            + LOCAL_VERSION + ": use the release that wrote it, or a newer one",
                     null);
         }
         long expectedBytes = in.readLong();
@@ -71,7 +81,7 @@ public record BackupHead(long expectedBytes, EntryId last, long timestamp, Strin
         if (term < 1 || index < 1 || timestamp < 0) {
             throw BackupReader.damaged(file, "it names no entry of a log");
         }
-        return new BackupHead(expectedBytes, new EntryId(term, index), timestamp, text(in), text(in));
+        return new BackupHead(expectedBytes, new EntryId(term, index), timestamp, text(in), text(in), version == LOCAL_VERSION);
     }
 
     private static String text(DataInputStream in) throws IOException {

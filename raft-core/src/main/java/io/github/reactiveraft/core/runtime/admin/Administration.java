@@ -76,9 +76,19 @@ public final class Administration {
     }
 
     public Flux<Bytes> backup(@Nullable NodeId member, Caller caller) {
-        Flux<Bytes> pieces = freshSnapshot(member, caller)
-                .flatMapMany(snapshot -> BackupStream.of(parts, snapshot))
-                .publishOn(parts.loop(), 1);
+        return limited(freshSnapshot(member, caller).flatMapMany(snapshot -> BackupStream.of(parts, snapshot, false)));
+    }
+
+    /** A backup of what this member has applied, which needs no leader. */
+    public Flux<Bytes> localBackup(NodeId member) {
+        if (!member.equals(parts.self())) {
+            return Flux.error(() -> wrongMember(member));
+        }
+        return limited(snapshots.ofPresentState().flatMapMany(snapshot -> BackupStream.of(parts, snapshot, true)));
+    }
+
+    private Flux<Bytes> limited(Flux<Bytes> backup) {
+        Flux<Bytes> pieces = backup.publishOn(parts.loop(), 1);
         return publisher.untilEnded(Flux.using(
                 backupCount::incrementAndGet,
                 count -> count <= MAX_BACKUPS
@@ -90,10 +100,14 @@ public final class Administration {
 
     private Mono<SnapshotMeta> freshSnapshot(@Nullable NodeId member, Caller caller) {
         if (member != null && !member.equals(parts.self())) {
-            return Mono.error(() -> new RaftException.Rejected(
-                    "This is " + parts.self() + ", not " + member + ": ask that member itself", null));
+            return Mono.error(() -> wrongMember(member));
         }
         return caughtUp(caller).then(snapshots.ofPresentState());
+    }
+
+    private RaftException wrongMember(NodeId member) {
+        return new RaftException.Rejected(
+                "This is " + parts.self() + ", not " + member + ": ask that member itself", null);
     }
 
     private Mono<Void> caughtUp(Caller caller) {

@@ -24,20 +24,23 @@ final class BackupStream {
 
     private final NodeParts parts;
     private final SnapshotMeta snapshot;
+    private final boolean isLocal;
 
     // On the io lane only.
     private final BackupEncoder encoder = new BackupEncoder();
     private @Nullable SnapshotReader reader;
     private boolean hasEnded;
 
-    private BackupStream(NodeParts parts, SnapshotMeta snapshot) {
+    private BackupStream(NodeParts parts, SnapshotMeta snapshot, boolean isLocal) {
         this.parts = parts;
         this.snapshot = snapshot;
+        this.isLocal = isLocal;
     }
 
-    static Flux<Bytes> of(NodeParts parts, SnapshotMeta snapshot) {
+    /** @param isLocal whether no leader has confirmed that the snapshot is recent */
+    static Flux<Bytes> of(NodeParts parts, SnapshotMeta snapshot, boolean isLocal) {
         return Flux.usingWhen(
-                parts.onIo(() -> new BackupStream(parts, snapshot)),
+                parts.onIo(() -> new BackupStream(parts, snapshot, isLocal)),
                 BackupStream::pieces,
                 // If the lane has ended, the storage has closed its readers.
                 stream -> parts.runOnIo(stream::close).onErrorComplete(RejectedExecutionException.class));
@@ -65,7 +68,8 @@ final class BackupStream {
                     snapshot.lastIncluded(),
                     snapshot.timestamp(),
                     parts.settings().cluster(),
-                    parts.settings().group()));
+                    parts.settings().group(),
+                    isLocal));
         }
         Bytes chunk = reader.next();
         hasEnded = chunk.length() == 0;

@@ -189,6 +189,11 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
         return UserCodeGuard.around(cluster.administration().backup(member, Caller.REMOTE));
     }
 
+    @Override
+    public Flux<Bytes> unsafeLocalBackup(NodeId member) {
+        return UserCodeGuard.around(cluster.administration().localBackup(member));
+    }
+
     /** Ends with the node, as its leaders do. */
     @Override
     public Flux<Members> knownMembers() {

@@ -35,6 +35,12 @@ public record SnapshotRequests(
         if (newest != null && newest.index() >= index) {
             return Mono.just(newest);
         }
+        if (index == 0) {
+            return Mono.error(new RaftException.Rejected(
+                    parts.self() + " has no snapshot, and has applied nothing since it started, because only a leader"
+                            + " can tell it what is committed: ask another member, or see 'raft log unsafe-recover'",
+                    null));
+        }
         StorageHealth disk = publisher.status().storage();
         if (taker.failureCount() > failureCount || !disk.isWritable()) {
             String why = disk.isWritable() ? taker.lastFailure() : "its disk is " + disk;
