@@ -85,7 +85,9 @@ class PemFilesTest extends SecuredFixture {
             """)
     void mistakeIsNamedWithItsFile(String commands, String message) throws IOException {
         guide.run(commands);
-        var client = RSocketRaftClient.of(new Tally(), "tally").seeds("127.0.0.1:" + FreePorts.find(1).get(0)).tls(guide.tls("admin"));
+        var client = RSocketRaftClient.of(new Tally(), "tally")
+                .seeds("127.0.0.1:" + FreePorts.find(1).get(0))
+                .tls(guide.tls("admin"));
 
         assertThatThrownBy(() -> connect(client))
                 .isInstanceOf(RaftException.Fatal.class)

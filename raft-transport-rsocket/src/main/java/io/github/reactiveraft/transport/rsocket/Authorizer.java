@@ -39,7 +39,10 @@ public interface Authorizer {
                         + " access: use other credentials, or allow it in the members' authorizer");
     }
 
-    /** What a client asks for. Its contents are not checked yet, so they may be malformed. The factories are public for tests. */
+    /**
+     * What a client asks for. Its contents are not checked yet, so they may be malformed. The factories are public for
+     * tests.
+     */
     final class Request {
 
         private final Access access;
@@ -86,12 +89,16 @@ public interface Authorizer {
 
         /** The encoded command, read-only; empty for other requests. */
         public Optional<ByteBuffer> command() {
-            return access == Access.WRITE ? Optional.ofNullable(data).map(ByteBuffer::asReadOnlyBuffer) : Optional.empty();
+            return access == Access.WRITE
+                    ? Optional.ofNullable(data).map(ByteBuffer::asReadOnlyBuffer)
+                    : Optional.empty();
         }
 
         /** The encoded query, read-only; empty for other requests. */
         public Optional<ByteBuffer> query() {
-            return access == Access.READ ? Optional.ofNullable(data).map(ByteBuffer::asReadOnlyBuffer) : Optional.empty();
+            return access == Access.READ
+                    ? Optional.ofNullable(data).map(ByteBuffer::asReadOnlyBuffer)
+                    : Optional.empty();
         }
 
         /** The topic that is watched; empty for other requests. */

@@ -103,8 +103,8 @@ final class PemFile {
             try {
                 readBlock(begin.group(2), text.substring(begin.end(), boundary.start()));
             } catch (IllegalArgumentException wrong) {
-                throw unusable("cannot be used: the " + begin.group(2) + at(text, begin.start()) + " "
-                        + wrong.getMessage());
+                throw unusable(
+                        "cannot be used: the " + begin.group(2) + at(text, begin.start()) + " " + wrong.getMessage());
             }
             done = boundary.end();
         }

@@ -49,7 +49,10 @@ final class PemKeys {
                 PrivateKey key = keyOf(certificate, encoded);
                 if (key != null) {
                     if (keys.size() > 1) {
-                        LOG.warn("{} has {} private keys; only that of the certificate is used", keyFile.path(), keys.size());
+                        LOG.warn(
+                                "{} has {} private keys; only that of the certificate is used",
+                                keyFile.path(),
+                                keys.size());
                     }
                     return new KeyFiles.OwnKey(key, chain(certificate, certificateFile));
                 }
@@ -87,7 +90,9 @@ final class PemKeys {
         return null;
     }
 
-    /** PKCS #8 is a key in PKCS #1 or SEC 1 behind the name of its algorithm (RFC 5208 §5), which the certificate has. */
+    /**
+     * PKCS #8 is a key in PKCS #1 or SEC 1 behind the name of its algorithm (RFC 5208 §5), which the certificate has.
+     */
     private static byte[] wrapped(byte[] key, PublicKey wanted) throws GeneralSecurityException, IOException {
         byte[] algorithm = der(SEQUENCE, RSA);
         if (wanted instanceof ECPublicKey point) {

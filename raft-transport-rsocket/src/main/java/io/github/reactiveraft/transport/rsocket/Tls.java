@@ -109,7 +109,8 @@ public final class Tls {
         return new Tls(
                 List.of(authorities),
                 DEFAULT_INTERVAL,
-                contents -> new KeyMaterial(null, PemKeys.authorities(PemFile.parse(authorities, contents.get(0)), null)));
+                contents ->
+                        new KeyMaterial(null, PemKeys.authorities(PemFile.parse(authorities, contents.get(0)), null)));
     }
 
     /**

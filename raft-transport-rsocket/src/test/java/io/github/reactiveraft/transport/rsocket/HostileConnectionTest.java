@@ -151,7 +151,16 @@ final class HostileConnectionTest {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()));
             socket.setSoTimeout((int) Peers.SOON.toMillis());
-            send(socket, SetupFrameCodec.encode(ALLOCATOR, false, 10_000, 30_000, RunningTransport.MEMBER_MIME, "a/b", payload(new byte[0])));
+            send(
+                    socket,
+                    SetupFrameCodec.encode(
+                            ALLOCATOR,
+                            false,
+                            10_000,
+                            30_000,
+                            RunningTransport.MEMBER_MIME,
+                            "a/b",
+                            payload(new byte[0])));
             for (int stream = 1; stream < 101; stream += 2) {
                 send(
                         socket,

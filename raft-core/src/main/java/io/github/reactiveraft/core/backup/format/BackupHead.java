@@ -18,7 +18,8 @@ import java.util.zip.CRC32C;
  * @param timestamp the log time of that entry
  * @param isLocal whether it was taken without a leader, and may lack commands that were acknowledged before
  */
-public record BackupHead(long expectedBytes, EntryId last, long timestamp, String cluster, String group, boolean isLocal) {
+public record BackupHead(
+        long expectedBytes, EntryId last, long timestamp, String cluster, String group, boolean isLocal) {
 
     /** The position of {@link #expectedBytes} in the file. */
     public static final int EXPECTED_AT = 16;
@@ -70,8 +71,9 @@ public record BackupHead(long expectedBytes, EntryId last, long timestamp, Strin
         if (version != VERSION && version != LOCAL_VERSION) {
             throw new StorageException(
                     StorageException.Reason.VERSION,
-                    file + " has format version " + Integer.toUnsignedString(version) + ", but this release reads only up to "
-                            + LOCAL_VERSION + ": use the release that wrote it, or a newer one",
+                    file + " has format version " + Integer.toUnsignedString(version)
+                            + ", but this release reads only up to " + LOCAL_VERSION
+                            + ": use the release that wrote it, or a newer one",
                     null);
         }
         long expectedBytes = in.readLong();
@@ -81,7 +83,8 @@ public record BackupHead(long expectedBytes, EntryId last, long timestamp, Strin
         if (term < 1 || index < 1 || timestamp < 0) {
             throw BackupReader.damaged(file, "it names no entry of a log");
         }
-        return new BackupHead(expectedBytes, new EntryId(term, index), timestamp, text(in), text(in), version == LOCAL_VERSION);
+        return new BackupHead(
+                expectedBytes, new EntryId(term, index), timestamp, text(in), text(in), version == LOCAL_VERSION);
     }
 
     private static String text(DataInputStream in) throws IOException {

@@ -10,7 +10,9 @@ public final class Printable {
 
     private Printable() {}
 
-    /** The text on one line, with the escapes of JSON for characters that are not shown. Applying it twice is harmless. */
+    /**
+     * The text on one line, with the escapes of JSON for characters that are not shown. Applying it twice is harmless.
+     */
     public static String of(@Nullable Object text) {
         StringBuilder line = new StringBuilder();
         String.valueOf(text).codePoints().forEach(character -> append(line, character));
