@@ -18,6 +18,11 @@ import java.time.Duration;
 record DoorLimits(
         int connectionCount, int watcherCount, int bodyBytes, Duration request, Duration answer, Duration heartbeat) {
 
+    /** The most connections that may wait for an answer; another request gets 503. So a probe always finds room. */
+    int busyCount() {
+        return connectionCount - connectionCount / 4;
+    }
+
     static DoorLimits defaults() {
         return new DoorLimits(256, 64, 8 * 1024, Duration.ofSeconds(10), Duration.ofSeconds(5), Duration.ofSeconds(15));
     }

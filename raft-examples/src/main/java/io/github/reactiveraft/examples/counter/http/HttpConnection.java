@@ -61,6 +61,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         return channel.isActive();
     }
 
+    /** Whether too many requests wait for their answers, this one included. */
+    boolean isOverloaded() {
+        return connections.isOverloaded();
+    }
+
     void answered() {
         connections.answered(this);
     }

@@ -60,6 +60,10 @@ final class HttpConnections implements ChannelPipelineConfigurer {
         }
     }
 
+    boolean isOverloaded() {
+        return busy.size() > limits.busyCount();
+    }
+
     void answered(HttpConnection connection) {
         if (busy.remove(connection)) {
             idle.add(connection);

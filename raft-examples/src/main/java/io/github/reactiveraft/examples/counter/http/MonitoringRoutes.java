@@ -39,10 +39,11 @@ final class MonitoringRoutes {
     }
 
     private void add(HttpServerRoutes routes, String path, Supplier<Answer> answer) {
-        requests.getAndHead(routes, path, query -> {
-            query.requireNone();
+        var handler = requests.answeringAlways(request -> {
+            RequestQuery.of(request.uri()).requireNone();
             return Mono.fromSupplier(answer);
         });
+        routes.get(path, handler).head(path, handler);
         requests.wrongMethod(routes, path, "GET, HEAD");
     }
 

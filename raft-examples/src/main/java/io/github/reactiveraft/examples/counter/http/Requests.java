@@ -51,6 +51,15 @@ final class Requests {
     /** Handles a request; an error before the first byte of the answer is answered with its status. */
     BiFunction<HttpServerRequest, HttpServerResponse, Publisher<Void>> answering(
             Function<HttpServerRequest, Mono<Answer>> handler) {
+        return answeringAlways(request -> HttpConnection.of(request).isOverloaded()
+                ? Mono.error(new RaftException.Overloaded(
+                        limits.busyCount() + " requests wait already: use another node, or try again later"))
+                : handler.apply(request));
+    }
+
+    /** Like {@link #answering}, for a handler that waits for nothing, and so is never refused. */
+    BiFunction<HttpServerRequest, HttpServerResponse, Publisher<Void>> answeringAlways(
+            Function<HttpServerRequest, Mono<Answer>> handler) {
         return (request, response) -> {
             HttpConnection connection = HttpConnection.of(request);
             return RequestBody.dropped(request, limits.bodyBytes())

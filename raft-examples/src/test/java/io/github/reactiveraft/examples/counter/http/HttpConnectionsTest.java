@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.examples.counter.CounterResult;
 import io.github.reactiveraft.examples.counter.FakeNode;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -113,6 +116,39 @@ class HttpConnectionsTest {
             answer.tryEmitValue(new CounterResult.Value(5, 1));
 
             assertThat(adding.lineStartingWith("{")).isEqualTo("{\"value\":5,\"index\":1}");
+        }
+    }
+
+    @Test
+    void waitingRequestsLeaveRoomForAProbe() throws Exception {
+        door.close().block(PATIENCE);
+        DoorLimits limits = new DoorLimits(4, 64, 8192, PATIENCE, PATIENCE, Duration.ofSeconds(15));
+        door = Objects.requireNonNull(new CounterDoor("127.0.0.1", 0, limits)
+                .openMonitored(node, new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), true)
+                .block(PATIENCE));
+        Sinks.One<CounterResult> answer = Sinks.one();
+        node.answerWith(answer::asMono);
+        try (RawClient first = RawClient.to(door.address());
+                RawClient second = RawClient.to(door.address());
+                RawClient third = RawClient.to(door.address());
+                RawClient refused = RawClient.to(door.address())) {
+            for (RawClient waiting : List.of(first, second, third)) {
+                waiting.send(ADD + "\r\n");
+            }
+            Flux.interval(Duration.ofMillis(5))
+                    .filter(tick -> node.submitCount() == 3)
+                    .blockFirst(PATIENCE);
+
+            refused.send(ADD + "Connection: close\r\n\r\n");
+
+            assertThat(refused.lineStartingWith("HTTP/")).isEqualTo("HTTP/1.1 503 Service Unavailable");
+            assertThat(node.submitCount()).isEqualTo(3);
+            assertThat(refused.isEnded()).isTrue();
+            try (RawClient probe = RawClient.to(door.address())) {
+                probe.send("HEAD /metrics HTTP/1.1\r\nHost: test\r\n\r\n");
+                assertThat(probe.lineStartingWith("HTTP/")).isEqualTo("HTTP/1.1 200 OK");
+            }
+            answer.tryEmitValue(new CounterResult.Value(5, 1));
         }
     }
 
