@@ -63,6 +63,8 @@
                             <excludes>
                                 <!-- Commands block their main thread and read the clock. -->
                                 <exclude>**/*Command.class</exclude>
+                                <!-- It reads the environment. -->
+                                <exclude>**/RaftApp.class</exclude>
                             </excludes>
                         </configuration>
                     </execution>
@@ -103,6 +105,7 @@
                                     <mainClass>io.github.reactiveraft.cli.RaftApp</mainClass>
                                     <manifestEntries>
                                         <Multi-Release>true</Multi-Release>
+                                        <Implementation-Version>${project.version}</Implementation-Version>
                                         <!-- Without this, JDK 24 and later warn at every start that Netty loads native code. -->
                                         <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                                         <Automatic-Module-Name/>

@@ -137,6 +137,7 @@
                                     <mainClass>io.github.reactiveraft.server.ServerApp</mainClass>
                                     <manifestEntries>
                                         <Multi-Release>true</Multi-Release>
+                                        <Implementation-Version>${project.version}</Implementation-Version>
                                         <!-- Without this, JDK 24 and later warn at every start that Netty loads native code. -->
                                         <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                                         <Automatic-Module-Name/>

@@ -2,11 +2,16 @@ package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.cli.option.DurationConverter;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -17,11 +22,19 @@ import reactor.core.publisher.Flux;
 @Command(name = "backup", description = "Saves everything that is acknowledged into a new file, and verifies that.")
 final class BackupCommand extends ClusterCommand {
 
-    @Parameters(paramLabel = "FILE", description = "The file; with --every, a directory.")
+    private static final int PIECES_AHEAD = 16;
+
+    @Parameters(paramLabel = "FILE", description = "The file; - for standard output; with --every, a directory.")
     private Path path = Path.of("");
 
     @Option(names = "--node", paramLabel = "NODE", description = "The member that does it (default: the leader).")
     private @Nullable String node;
+
+    @Option(
+            names = "--unsafe-local",
+            description = "For a cluster without a leader: save what one member has applied, by default the one that is"
+                    + " furthest. The backup may lack acknowledged commands, and is marked as such.")
+    private boolean isLocal;
 
     @ArgGroup(exclusive = false)
     private @Nullable Schedule schedule;
@@ -31,7 +44,8 @@ final class BackupCommand extends ClusterCommand {
                 names = "--every",
                 required = true,
                 paramLabel = "DURATION",
-                description = "Go on until stopped, with this pause, such as PT1H.")
+                converter = DurationConverter.class,
+                description = "Go on until stopped, with this pause, such as 1h.")
         private Duration interval = Duration.ZERO;
 
         @Option(
@@ -43,8 +57,22 @@ final class BackupCommand extends ClusterCommand {
     }
 
     @Override
+    boolean isOutputData() {
+        return path.equals(StreamedBackup.PIPE);
+    }
+
+    @Override
     int run(RaftClient<?, ?, byte[]> client) {
-        Flux<ByteBuffer> source = node == null ? client.backup() : client.backup(NodeId.of(node));
+        if (schedule != null && (isOutputData() || isLocal)) {
+            throw new IllegalArgumentException("--every takes a directory, and does not go with --unsafe-local");
+        }
+        Flux<ByteBuffer> source = source(client);
+        if (isOutputData()) {
+            InputStream content =
+                    StreamedBackup.joined(source.toIterable(PIECES_AHEAD).iterator());
+            StreamedBackup.verify(content, app().out(), progress("Saving")).printTo(this);
+            return RaftApp.DONE;
+        }
         Flux<Backup> saved = schedule == null
                 ? Backups.save(source, path, progress("Saving")).flux()
                 : Backups.schedule(
@@ -55,8 +83,27 @@ final class BackupCommand extends ClusterCommand {
                         schedule.keepCount,
                         failure -> report(failure, "No backup this time: " + failure.getMessage()));
         for (Backup backup : saved.toIterable()) {
-            BackupLine.print(backup, this);
+            BackupLine.of(backup).printTo(this);
         }
         return RaftApp.DONE;
+    }
+
+    private Flux<ByteBuffer> source(RaftClient<?, ?, ?> client) {
+        if (isLocal) {
+            return client.unsafeLocalBackup(node == null ? furthest(client) : NodeId.of(node));
+        }
+        return (node == null ? client.backup() : client.backup(NodeId.of(node)))
+                .onErrorMap(
+                        RaftException.Unavailable.class,
+                        failure -> new RaftException.Unavailable(failure.getMessage()
+                                + ". If the cluster cannot get a leader, --unsafe-local saves what one member has"));
+    }
+
+    private static NodeId furthest(RaftClient<?, ?, ?> client) {
+        return await(client.cluster()).stream()
+                .flatMap(member -> member.status().stream())
+                .max(Comparator.comparingLong(RaftStatus::lastApplied))
+                .map(RaftStatus::node)
+                .orElseThrow(() -> new RaftException.Unavailable("No member tells its status: name one with --node"));
     }
 }

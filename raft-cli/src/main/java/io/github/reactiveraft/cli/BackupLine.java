@@ -6,7 +6,11 @@ import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
 import org.jspecify.annotations.Nullable;
 
-/** A backup file, as it is printed. */
+/**
+ * A backup, as it is printed.
+ *
+ * @param local whether it was taken without a leader
+ */
 record BackupLine(
         String file,
         String cluster,
@@ -16,23 +20,36 @@ record BackupLine(
         long bytes,
         String sha256,
         @Nullable String clusterId,
-        @Nullable String parentClusterId) {
+        @Nullable String parentClusterId,
+        boolean local) {
 
-    static void print(Backup backup, ReportingCommand command) {
-        ClusterIdentity identity = Backups.clusterIdentity(backup).orElse(null);
-        BackupLine line = new BackupLine(
+    static final String LOCAL = "It was taken without a leader, so it may lack commands that were acknowledged before";
+
+    static BackupLine of(Backup file) {
+        return of(file, file.byteCount(), Backups.clusterIdentity(file).orElse(null), Backups.isLocal(file));
+    }
+
+    static BackupLine of(Backup backup, long byteCount, @Nullable ClusterIdentity identity, boolean isLocal) {
+        return new BackupLine(
                 backup.file().toString(),
                 backup.cluster(),
                 backup.group(),
                 backup.index(),
                 backup.logTime().toString(),
-                backup.byteCount(),
+                byteCount,
                 backup.checksum(),
                 ClusterIds.id(identity),
-                ClusterIds.parent(identity));
+                ClusterIds.parent(identity),
+                isLocal);
+    }
+
+    void printTo(ReportingCommand command) {
         command.print(
-                line,
-                line.file + " is whole: cluster " + line.cluster + " up to index " + line.index + " of " + line.logTime
-                        + ", " + line.bytes + " bytes" + (identity == null ? "" : ", cluster id " + identity));
+                this,
+                (file.equals("-") ? "The backup" : file) + " is whole: cluster " + cluster + " up to index " + index
+                        + " of " + logTime + ", " + bytes + " bytes"
+                        + (clusterId == null ? "" : ", cluster id " + clusterId)
+                        + (parentClusterId == null ? "" : " (restored or recovered from " + parentClusterId + ")")
+                        + (local ? ". " + LOCAL : ""));
     }
 }

@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.cli.option.Lists;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -64,6 +65,10 @@ final class MembersCommand extends ClusterCommand {
 
     @Override
     int run(RaftClient<?, ?, byte[]> client) {
+        voters = listed(voters);
+        added = listed(added);
+        learners = listed(learners);
+        removed = listed(removed);
         Members now = await(client.members());
         Members wanted = wanted(now);
         if (isPlan) {
@@ -95,10 +100,16 @@ final class MembersCommand extends ClusterCommand {
             }
             wanted = wanted.without(member);
         }
-        return preferred == null
-                ? wanted
-                : wanted.ledBy(
-                        preferred.stream().filter(name -> !name.isEmpty()).toArray(String[]::new));
+        return preferred == null ? wanted : wanted.ledBy(Lists.items(preferred).toArray(String[]::new));
+    }
+
+    /** An empty value, as of a variable that is not set, must not pass for no option at all. */
+    private static List<String> listed(List<String> values) {
+        List<String> items = Lists.items(values);
+        if (items.isEmpty() && !values.isEmpty()) {
+            throw new IllegalArgumentException("An option names no member: give it one or more, or leave it out");
+        }
+        return items;
     }
 
     private static String name(String member) {

@@ -1,19 +1,28 @@
 package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.cli.log.LogCommand;
+import io.github.reactiveraft.cli.option.Version;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 
 /** {@code java -jar raft.jar}. */
 @Command(
         name = "raft",
         description = "Looks at a cluster and changes it, whatever its state machine is.",
+        versionProvider = Version.class,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             StatusCommand.class,
@@ -53,16 +62,61 @@ public final class RaftApp {
     @SuppressWarnings("unused") // Read by the parser.
     private boolean isHelpWanted;
 
-    private RaftApp() {}
+    @Option(
+            names = {"-V", "--version"},
+            versionHelp = true,
+            description = "Show the release.")
+    @SuppressWarnings("unused") // Read by the parser.
+    private boolean isVersionWanted;
+
+    private final Map<String, String> environment;
+    private final InputStream in;
+    private final OutputStream out;
+
+    private RaftApp() {
+        // Not System.out: it hides that a pipe was closed.
+        this(System.getenv(), System.in, new FileOutputStream(FileDescriptor.out));
+    }
+
+    RaftApp(Map<String, String> environment, InputStream in, OutputStream out) {
+        this.environment = environment;
+        this.in = in;
+        this.out = out;
+    }
 
     /** Runs the command line and ends the process with its exit code. */
     public static void main(String[] arguments) {
-        // Not System.out: it hides that a pipe was closed, and JSON is UTF-8 in every locale.
-        PrintWriter out = new PrintWriter(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
-        System.exit(commandLine().setOut(out).execute(arguments));
+        System.exit(new RaftApp().execute(new PrintWriter(System.err, true, StandardCharsets.UTF_8), arguments));
     }
 
-    static CommandLine commandLine() {
-        return new CommandLine(new RaftApp());
+    int execute(PrintWriter err, String... arguments) {
+        CommandLine line = new CommandLine(this);
+        IParameterExceptionHandler usual = line.getParameterExceptionHandler();
+        // JSON is UTF-8 in every locale.
+        return line.setOut(new PrintWriter(out, true, StandardCharsets.UTF_8))
+                .setErr(err)
+                .setParameterExceptionHandler((wrong, all) -> usual.handleParseException(withoutToken(wrong, all), all))
+                .execute(arguments);
+    }
+
+    /** The parser repeats what it does not know, which would be the token of somebody who guesses at the option. */
+    private static ParameterException withoutToken(ParameterException wrong, String[] arguments) {
+        return Stream.of(arguments).anyMatch(argument -> argument.matches("(?s)--token(=.*)?"))
+                ? new ParameterException(
+                        wrong.getCommandLine(), "Other users could see a token in the command line: use --token-file")
+                : wrong;
+    }
+
+    /** A variable as it is. Templates leave those empty that they have no value for, so that means not set. */
+    Optional<String> variable(String name) {
+        return Optional.ofNullable(environment.get(name)).filter(value -> !value.isBlank());
+    }
+
+    InputStream in() {
+        return in;
+    }
+
+    OutputStream out() {
+        return out;
     }
 }

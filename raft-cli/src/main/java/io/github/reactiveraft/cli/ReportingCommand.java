@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.cli.json.Json;
 import io.github.reactiveraft.cli.log.InspectCommand;
 import io.github.reactiveraft.core.backup.BackupProgress;
+import io.github.reactiveraft.transport.rsocket.internal.Printable;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -66,12 +67,28 @@ abstract class ReportingCommand implements Callable<Integer> {
     }
 
     final void print(Object json, String text) {
-        spec.commandLine().getOut().println(isJsonWanted ? Json.line(json) : text);
+        // The escapes are those of JSON, so the values stay the same.
+        String line = isJsonWanted ? Printable.of(Json.line(json)) : text;
+        (isOutputData() ? spec.commandLine().getErr() : spec.commandLine().getOut()).println(line);
+    }
+
+    /** Whether standard output carries data, so that all reports go to standard error. */
+    boolean isOutputData() {
+        return false;
+    }
+
+    final boolean isJsonWanted() {
+        return isJsonWanted;
+    }
+
+    /** The process, for the commands that only {@code raft} has. */
+    final RaftApp app() {
+        return (RaftApp) spec.root().userObject();
     }
 
     /** Writes a line for people to standard error. */
     final void tell(String line) {
-        spec.commandLine().getErr().println(line);
+        spec.commandLine().getErr().println(Printable.of(line));
     }
 
     /** Tells each tenth of work on a backup, unless that is small. */

@@ -68,9 +68,15 @@ public final class RestoreCommand extends ReportingCommand {
         if (moment != null && members.length == 0) {
             throw new IllegalArgumentException("--moment needs --members. To restore on one node, leave out --moment");
         }
+        if (file.equals(StreamedBackup.PIPE)) {
+            throw new IllegalArgumentException("A restore reads the backup twice, so it needs a file: save it first");
+        }
         NodeId self = NodeId.of(node);
         Members voters = members.length == 0 ? Members.of(node) : MemberList.parse(members);
         Backup saved = Backups.verify(file, progress("Verifying"));
+        if (Backups.isLocal(saved)) {
+            tell(file + " ends at index " + saved.index() + " of " + saved.logTime() + ". " + BackupLine.LOCAL);
+        }
         Backup backup = saved.forCluster(Objects.requireNonNullElse(cluster, saved.cluster()), saved.group());
         ClusterIdentity identity = moment == null
                 ? Backups.restore(backup, self, voters, data, progress("Restoring"))

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.cli;
 
+import io.github.reactiveraft.transport.rsocket.internal.Printable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,7 +21,9 @@ final class Table {
 
     /** Adds a row with a cell for each head; null is shown as a dash. */
     void add(@Nullable Object... cells) {
-        rows.add(Arrays.stream(cells).map(cell -> Objects.toString(cell, "-")).toList());
+        rows.add(Arrays.stream(cells)
+                .map(cell -> Printable.of(Objects.toString(cell, "-")))
+                .toList());
     }
 
     @Override

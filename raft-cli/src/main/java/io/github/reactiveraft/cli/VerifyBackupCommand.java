@@ -1,6 +1,7 @@
 package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.core.Backups;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -8,12 +9,15 @@ import picocli.CommandLine.Parameters;
 @Command(name = "verify-backup", description = "Reads a whole backup, and says what it holds.")
 final class VerifyBackupCommand extends ReportingCommand {
 
-    @Parameters(paramLabel = "FILE", description = "The backup.")
+    @Parameters(paramLabel = "FILE", description = "The backup; - for standard input.")
     private Path file = Path.of("");
 
     @Override
     int run() {
-        BackupLine.print(Backups.verify(file, progress("Verifying")), this);
+        BackupLine line = file.equals(StreamedBackup.PIPE)
+                ? StreamedBackup.verify(app().in(), OutputStream.nullOutputStream(), progress("Verifying"))
+                : BackupLine.of(Backups.verify(file, progress("Verifying")));
+        line.printTo(this);
         return RaftApp.DONE;
     }
 }

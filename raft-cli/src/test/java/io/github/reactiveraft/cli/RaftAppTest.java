@@ -8,15 +8,15 @@ import io.github.reactiveraft.benchmarks.process.FreePorts;
 import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -36,19 +36,6 @@ class RaftAppTest {
 
     private final List<Integer> ports = FreePorts.find(2);
     private final List<RaftNode<String, String, String>> nodes = new ArrayList<>();
-
-    private record Run(int exitCode, String out, String err) {
-
-        String done() {
-            assertThat(exitCode).as("%s", this).isZero();
-            return out;
-        }
-
-        String failed(int expected) {
-            assertThat(exitCode).as("%s", this).isEqualTo(expected);
-            return err;
-        }
-    }
 
     @BeforeEach
     void found() {
@@ -77,16 +64,10 @@ class RaftAppTest {
     }
 
     private Run offline(String line) {
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
         String[] arguments = Stream.of(line.split(" "))
                 .map(word -> word.replace("DIR", directory.toString()))
                 .toArray(String[]::new);
-        int exitCode = RaftApp.commandLine()
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(err))
-                .execute(arguments);
-        return new Run(exitCode, out.toString(), err.toString());
+        return Run.of(Map.of(), new byte[0], arguments);
     }
 
     private Run raft(String line) {
@@ -206,5 +187,73 @@ class RaftAppTest {
                 .done();
         assertThat(start(2, "new", spec -> spec.members("n2")).read("").block(LIMIT))
                 .isEqualTo(large);
+    }
+
+    @Test
+    void backupPassesThroughPipes() throws IOException {
+        nodes.get(0).submit("x".repeat(300_000)).block(LIMIT);
+
+        Run piped = raft("backup -");
+
+        piped.done();
+        byte[] backup = piped.output().toByteArray();
+        assertThat(piped.err()).contains("is whole", backup.length + " bytes");
+        assertThat(Run.of(Map.of(), backup, "verify-backup", "-").done()).isEqualTo(piped.err());
+        assertThat(Run.of(Map.of(), Arrays.copyOf(backup, 1000), "verify-backup", "-")
+                        .failed(1))
+                .contains("cut off");
+        Files.write(directory.resolve("piped"), backup);
+        assertThat(offline("verify-backup DIR/piped --json").done()).contains("\"local\":false");
+        assertThat(raft("backup - --every 1h --keep 2").failed(2)).contains("takes a directory");
+        assertThat(offline("restore - --node n1 --data DIR/new").failed(2)).contains("needs a file");
+    }
+
+    @Test
+    void memberWithoutALeaderGivesAMarkedBackupThatRestores() {
+        start(2, "n2", RaftSettings.Spec::joining);
+        raft("members --add n2=" + address(2)).done();
+        nodes.get(0).submit("last").block(LIMIT);
+        raft("transfer n2").done();
+        nodes.get(0).read("").block(LIMIT);
+        nodes.get(1).close().block(LIMIT);
+
+        assertThat(raft("backup DIR/local --unsafe-local").done()).contains("without a leader");
+
+        stop();
+        assertThat(offline("verify-backup DIR/local --json").done()).contains("\"local\":true");
+        assertThat(offline("restore DIR/local --node n2 --data DIR/new").failed(0))
+                .contains("without a leader");
+        assertThat(start(2, "new", spec -> spec.members("n2")).read("").block(LIMIT))
+                .isEqualTo("last");
+    }
+
+    @Test
+    void environmentIsTakenAsItIsAndEmptyMeansNotSet() {
+        Map<String, String> environment = new HashMap<>(
+                Map.of("RAFT_CLUSTER", "echo\r", "RAFT_SEEDS", " " + address(1) + ", " + address(2) + ","));
+        Stream.of("TLS", "TOKEN_FILE", "CLUSTER_ID", "CERT", "KEY", "CACERT")
+                .forEach(name -> environment.put("RAFT_" + name, ""));
+
+        assertThat(Run.of(environment, new byte[0], "members", "--patience", "1m")
+                        .done())
+                .contains("n1");
+
+        environment.put("RAFT_TLS", "a$$b${user.home}");
+        assertThat(Run.of(environment, new byte[0], "members").failed(2))
+                .contains("a$$b${user.home}/ca.pem does not exist");
+        environment.put("RAFT_SEEDS", "");
+        assertThat(Run.of(environment, new byte[0], "members").failed(2)).contains("--seeds", "RAFT_SEEDS");
+    }
+
+    @Test
+    void tokenInTheWrongPlaceIsNotShown() {
+        String token = "0123456789abcdef".repeat(4);
+
+        assertThat(raft("members --token " + token).failed(2))
+                .contains("use --token-file")
+                .doesNotContain(token);
+        assertThat(raft("members --tls DIR --token-file " + token).failed(2))
+                .contains("looks like a token")
+                .doesNotContain(token);
     }
 }

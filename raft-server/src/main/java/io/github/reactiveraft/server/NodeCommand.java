@@ -5,19 +5,17 @@ import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.cli.node.NodeOptions;
 import io.github.reactiveraft.cli.node.RunCommand;
 import io.github.reactiveraft.examples.members.Address;
-import io.github.reactiveraft.examples.members.Member;
-import io.github.reactiveraft.examples.members.Nodes;
 import io.github.reactiveraft.examples.members.Running;
 import io.github.reactiveraft.micrometer.RaftMetrics;
 import io.github.reactiveraft.micrometer.TlsMetrics;
 import io.github.reactiveraft.recipes.RecipeMachine;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.PrintWriter;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,14 +58,14 @@ final class NodeCommand extends RunCommand<NodeCommand.Service> {
 
     @Override
     public Mono<Service> start() {
-        Member member = options.member();
+        var starting = options.start(RecipeMachine::new);
         if (backups != null) {
             backups.prepare();
         }
-        return Nodes.start(List.of(member), RecipeMachine::new, options::configure)
+        return starting
                 // Loading Micrometer and the HTTP server would hold up the node's thread.
                 .publishOn(Schedulers.boundedElastic())
-                .flatMap(nodes -> Mono.defer(() -> serve(nodes.first(), Tags.of("raft_cluster", member.cluster())))
+                .flatMap(nodes -> Mono.defer(() -> serve(nodes.first(), Tags.of("raft_cluster", options.cluster())))
                         .onErrorResume(failure -> nodes.close().then(Mono.error(failure))));
     }
 
@@ -80,6 +78,11 @@ final class NodeCommand extends RunCommand<NodeCommand.Service> {
                 .ifPresentOrElse(
                         status -> new TlsMetrics(node, status, tags).bindTo(registry),
                         () -> LOG.warn("Without --tls, anybody who reaches --listen may do everything"));
+        options.access()
+                .ifPresent(files -> Gauge.builder("raft.access.reload.failed", () -> files.hasReloadFailed() ? 1 : 0)
+                        .description("1 if changed tokens or roles cannot be used")
+                        .tags(tags.and("node", node.id().value()))
+                        .register(registry));
         return MonitoringServer.start(options.http(), node, registry)
                 .map(http -> new Service(
                         node,

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.server;
 
 import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.cli.option.DurationConverter;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.examples.members.StartFailure;
@@ -34,7 +35,8 @@ final class ScheduledBackups {
     @Option(
             names = "--backup-every",
             paramLabel = "DURATION",
-            defaultValue = "PT1H",
+            defaultValue = "1h",
+            converter = DurationConverter.class,
             description = "The pause between backups (default: ${DEFAULT-VALUE}).")
     private Duration interval = Duration.ZERO;
 
@@ -50,7 +52,7 @@ final class ScheduledBackups {
     /** Checks the options and makes the directory, so that a mistake shows at the start. */
     void prepare() {
         if (interval.toSeconds() < 1 || interval.compareTo(Duration.ofDays(365)) > 0) {
-            throw new StartFailure("--backup-every takes PT1S to P365D, but is " + interval, null);
+            throw new StartFailure("--backup-every takes 1s to 365d, but is " + interval, null);
         }
         if (keepCount < 1) {
             throw new StartFailure("--backup-keep takes 1 or more, but is " + keepCount, null);

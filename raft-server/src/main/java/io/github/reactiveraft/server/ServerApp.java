@@ -2,6 +2,7 @@ package io.github.reactiveraft.server;
 
 import io.github.reactiveraft.cli.RestoreCommand;
 import io.github.reactiveraft.cli.log.LogCommand;
+import io.github.reactiveraft.cli.option.Version;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -11,6 +12,7 @@ import picocli.CommandLine.ScopeType;
 @Command(
         name = "raft-server",
         description = "Serves locks, leader latches, maps, queues and the other recipes.",
+        versionProvider = Version.class,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {DemoCommand.class, NodeCommand.class, RestoreCommand.class, LogCommand.class},
         exitCodeListHeading = "%nExit codes:%n",
@@ -31,6 +33,13 @@ public final class ServerApp {
             description = "Show this help.")
     @SuppressWarnings("unused") // Read by the parser.
     private boolean isHelpWanted;
+
+    @Option(
+            names = {"-V", "--version"},
+            versionHelp = true,
+            description = "Show the release.")
+    @SuppressWarnings("unused") // Read by the parser.
+    private boolean isVersionWanted;
 
     private ServerApp() {}
 

@@ -2,12 +2,19 @@ package io.github.reactiveraft.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.joran.JoranConfigurator;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.util.LogbackMDCAdapter;
+import ch.qos.logback.core.OutputStreamAppender;
+import ch.qos.logback.core.joran.spi.JoranException;
 import io.github.reactiveraft.benchmarks.process.FreePorts;
 import io.github.reactiveraft.cli.node.RunCommand;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.BackupProgress;
 import io.github.reactiveraft.examples.members.Running;
 import io.github.reactiveraft.recipes.Recipes;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -15,6 +22,7 @@ import java.io.StringWriter;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -71,11 +79,16 @@ class ServerAppTest {
 
     /** The status, a space and the body. */
     private static String get(NodeCommand.Service service, String path) throws IOException {
+        return ask(service, "GET", path);
+    }
+
+    private static String ask(NodeCommand.Service service, String method, String path) throws IOException {
         URI uri = URI.create("http://127.0.0.1:" + service.http().port() + path);
         HttpURLConnection http = (HttpURLConnection) uri.toURL().openConnection();
+        http.setRequestMethod(method);
         int status = http.getResponseCode();
         try (InputStream body = status == 200 ? http.getInputStream() : http.getErrorStream()) {
-            return status + " " + new String(body.readAllBytes(), StandardCharsets.UTF_8);
+            return status + " " + (body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8));
         }
     }
 
@@ -116,6 +129,45 @@ class ServerAppTest {
     }
 
     @Test
+    void probesAnswerHeadHoweverManyConnectionsAreOpen() throws IOException {
+        var service = start(new NodeCommand(), node(0, "--join"));
+        List<Socket> silent = new ArrayList<>();
+        try {
+            for (int i = 0; i <= MonitoringServer.MAX_CONNECTIONS; i++) {
+                silent.add(new Socket("127.0.0.1", service.http().port()));
+            }
+
+            assertThat(ask(service, "HEAD", "/health/live")).isEqualTo("200 ");
+            assertThat(ask(service, "HEAD", "/health/ready")).isEqualTo("503 ");
+            assertThat(ask(service, "HEAD", "/metrics")).isEqualTo("200 ");
+        } finally {
+            for (Socket socket : silent) {
+                socket.close();
+            }
+        }
+    }
+
+    @Test
+    void noTextBeginsALineOfTheLog() throws JoranException {
+        LoggerContext context = new LoggerContext();
+        context.setMDCAdapter(new LogbackMDCAdapter());
+        JoranConfigurator configurator = new JoranConfigurator();
+        configurator.setContext(context);
+        configurator.doConfigure(ServerApp.class.getResource("/logback.xml"));
+        var logger = context.getLogger("ROOT");
+        var console = (OutputStreamAppender<ILoggingEvent>) logger.getAppender("console");
+        ByteArrayOutputStream written = new ByteArrayOutputStream();
+        console.setOutputStream(written);
+        String forged = "a\nFORGED\rFORGED\u2028FORGED\u0085FORGED\u001b[2J";
+
+        logger.warn("The name is {}", forged, new IllegalStateException(forged));
+
+        String text = written.toString(StandardCharsets.UTF_8);
+        assertThat(text).contains("IllegalStateException").doesNotContain("\u001b");
+        assertThat(text.split("\\R")).filteredOn(line -> !line.startsWith(" ")).hasSize(1);
+    }
+
+    @Test
     void demoServesRecipesAtTheSeedsThatItPrints() {
         DemoCommand demo = new DemoCommand();
         StringWriter out = new StringWriter();
@@ -145,9 +197,17 @@ class ServerAppTest {
     @CsvSource({
         "--backup-keep=3, --backups",
         "--backups=DIR --backup-keep=0, takes 1 or more",
-        "--backups=DIR --backup-every=PT0S, takes PT1S to P365D",
+        "--backups=DIR --backup-every=0s, takes 1s to 365d",
         "--backups=DIR/short.token, needs a directory",
         "--max-feature-level=-1, takes 0 or more",
+        "--heartbeat=1s --election-timeout=1s, at least two heartbeats",
+        "--election-timeout=2s --election-timeout-max=1s, more than the shortest",
+        "--election-timeout=500, with a unit",
+        "--cert=DIR/short.token, add --cacert",
+        "--cacert=DIR/short.token, add --cert",
+        "--tls=DIR/empty, cert.pem does not exist",
+        "--roles=DIR/short.token, needs --tls",
+        "--tls=DIR --roles=DIR/short.token, line 1",
         "--tokens=DIR, needs --tls",
         "--tls=DIR --tokens=DIR/missing, needs a directory",
         "--tls=DIR --tokens=DIR/empty, has no tokens",
@@ -156,8 +216,11 @@ class ServerAppTest {
     void mistakeIsNamedBeforeTheNodeStarts(String options, String message) throws IOException {
         Files.writeString(directory.resolve("short.token"), "secret");
         Files.createDirectory(directory.resolve("empty"));
+        Files.createFile(directory.resolve("key.pem"));
 
-        assertThat(refusal(2, node(0, options.split(" ", -1)))).contains(message).doesNotContain("secret");
+        assertThat(refusal(2, node(0, options.split(" ", -1))))
+                .contains(message)
+                .doesNotContain("secret");
         assertThat(directory.resolve("data")).doesNotExist();
     }
 }

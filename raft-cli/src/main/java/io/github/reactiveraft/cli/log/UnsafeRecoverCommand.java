@@ -83,11 +83,21 @@ public final class UnsafeRecoverCommand implements Callable<Integer> {
             String hint = refusal.reason() == Reason.IO && directories.size() == 1
                     ? NodeDirectories.in(directories.get(0))
                     : "";
-            spec.commandLine().getErr().println(refusal.getMessage() + hint);
+            spec.commandLine()
+                    .getErr()
+                    .println(refusal.reason() == Reason.IN_USE ? stillRuns(refusal) : refusal.getMessage() + hint);
             return InspectCommand.exitCode(refusal);
         } catch (IllegalArgumentException wrong) {
             throw new ParameterException(spec.commandLine(), String.valueOf(wrong.getMessage()), wrong);
         }
+    }
+
+    /** The storage's own advice is for a node that starts. Here, stopping a node may be what costs the majority. */
+    private static String stillRuns(StorageException refusal) {
+        return String.valueOf(refusal.getMessage()).replaceFirst("(?s)( is in use) by .*$", "$1")
+                + ", so its node still runs, and nothing was changed. Ask 'raft diagnose' first: a cluster that has a"
+                + " leader, or can get its majority back, needs no recovery. Only if the majority is lost for good,"
+                + " follow docs/backups.md";
     }
 
     /** Also checked without --accept-data-loss, so that the trial refuses what the real run would. */

@@ -2,7 +2,9 @@ package io.github.reactiveraft.cli.node;
 
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.cli.option.Lists;
 import io.github.reactiveraft.examples.members.Address;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -21,7 +23,7 @@ public final class MemberList {
     public static Members parse(String... parts) {
         SortedSet<NodeId> voters = new TreeSet<>();
         SortedMap<NodeId, String> addresses = new TreeMap<>();
-        for (String part : parts) {
+        for (String part : Lists.items(List.of(parts))) {
             String[] nameAndAddress = part.split("=", 2);
             NodeId node = NodeId.of(nameAndAddress[0]);
             if (!voters.add(node)) {

@@ -2,12 +2,16 @@ package io.github.reactiveraft.cli.node;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.SnapshotPolicy;
+import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.cli.access.AccessFiles;
+import io.github.reactiveraft.cli.access.Need;
+import io.github.reactiveraft.cli.option.TlsOptions;
 import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.examples.members.Address;
 import io.github.reactiveraft.examples.members.Member;
+import io.github.reactiveraft.examples.members.Nodes;
 import io.github.reactiveraft.examples.members.Peers;
 import io.github.reactiveraft.examples.members.StartFailure;
-import io.github.reactiveraft.transport.rsocket.Authenticator;
 import io.github.reactiveraft.transport.rsocket.Authorizer;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import io.github.reactiveraft.transport.rsocket.SecurityStatus;
@@ -17,13 +21,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
+import reactor.core.publisher.Mono;
 
 /** The options of one member in a process of its own, as a picocli mixin. */
 public final class NodeOptions {
@@ -112,26 +120,31 @@ public final class NodeOptions {
                     + " ${DEFAULT-VALUE}). A tenth as many entries are kept for nodes that are slightly behind.")
     private long snapshotEntries;
 
-    @Option(
-            names = "--tls",
-            paramLabel = "DIR",
-            description = "Use mutual TLS on --listen, with cert.pem, key.pem and ca.pem from this directory. Replace"
-                    + " the files to rotate them. HTTP stays plain.")
-    private @Nullable Path tls;
+    @Mixin
+    private TimingOptions timing = new TimingOptions();
+
+    @Mixin
+    private TlsOptions tls = new TlsOptions();
 
     @Option(
             names = "--admin",
             split = ",",
             paramLabel = "NAME",
-            description =
-                    "With --tls, the clients that may change members and take backups, by the names of their certificates or tokens. Nobody else can then.")
+            description = "With TLS, clients that have the role admin, by the names of their certificates or tokens.")
     private List<String> admins = new ArrayList<>();
+
+    @Option(
+            names = "--roles",
+            paramLabel = "FILE",
+            description = "With TLS, lines 'CLIENT none|read|write|admin [PREFIX...]'; * stands for all other clients."
+                    + " Changes apply without a restart (default: everybody may write).")
+    private @Nullable Path roles;
 
     @Option(
             names = "--tokens",
             paramLabel = "DIR",
-            description =
-                    "With --tls, also let clients in by a bearer token: one file NAME.token for each, read at the start.")
+            description = "With TLS, also let clients in by a bearer token: one file NAME.token for each. Changes apply"
+                    + " without a restart.")
     private @Nullable Path tokens;
 
     @Option(
@@ -147,11 +160,29 @@ public final class NodeOptions {
     /** Known when the node starts, if it has TLS. */
     private volatile @Nullable SecurityStatus security;
 
+    private volatile @Nullable AccessFiles access;
+    private final @Nullable Function<Authorizer.Request, List<Need>> needs;
+
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
 
     public NodeOptions(String defaultCluster) {
+        this(defaultCluster, null);
+    }
+
+    /** @param needs tells which names a request touches, for roles with a prefix; null if there are none */
+    public NodeOptions(String defaultCluster, @Nullable Function<Authorizer.Request, List<Need>> needs) {
         this.cluster = NodeId.of(defaultCluster);
+        this.needs = needs;
+    }
+
+    public String cluster() {
+        return cluster.value();
+    }
+
+    /** Empty without TLS, and until the member is made. */
+    public Optional<AccessFiles> access() {
+        return Optional.ofNullable(access);
     }
 
     /** Where to listen for HTTP. */
@@ -165,10 +196,10 @@ public final class NodeOptions {
     }
 
     /**
-     * The member that the options describe. Reads the tokens.
+     * The member that the options describe. Reads the tokens and roles.
      *
      * @throws ParameterException if the options do not fit together
-     * @throws StartFailure if the tokens cannot be used
+     * @throws StartFailure if the tokens or roles cannot be used
      */
     public Member member() {
         boolean isInitialMember = given(peers).addresses().containsKey(given(id));
@@ -182,16 +213,8 @@ public final class NodeOptions {
         if (given(listen).port() == 0) {
             throw wrong("--listen needs a port that the others know, not 0");
         }
-        if (tls == null && (connectsPlain || acceptsPlain)) {
-            throw wrong((connectsPlain ? "--unsafe-connect-plain" : "--unsafe-accept-plain") + " needs --tls");
-        }
-        if (tls == null && !admins.isEmpty()) {
-            throw wrong("--admin needs --tls: without it, everybody may do everything");
-        }
-        if (tls == null && tokens != null) {
-            throw wrong("--tokens needs --tls: without it, anybody on the way could read them");
-        }
-        Authenticator bearers = tokens == null ? null : TokenFiles.in(tokens);
+        UnaryOperator<RSocketRaftTransport> secured = tls.isOn() ? secured() : plain();
+        checked(timing::timing);
         return new Member(
                 cluster.value(),
                 given(id),
@@ -201,7 +224,7 @@ public final class NodeOptions {
                 snapshots(),
                 isJoining || !isInitialMember,
                 refillsEmptyDisks,
-                plain -> secured(plain, bearers));
+                secured);
     }
 
     /** Adds the options that a {@link Member} does not hold. */
@@ -210,21 +233,57 @@ public final class NodeOptions {
         return isBootstrapStrict ? limited.strictBootstrap() : limited;
     }
 
-    private RSocketRaftTransport secured(RSocketRaftTransport plain, @Nullable Authenticator bearers) {
-        if (tls == null) {
-            return plain;
-        }
-        RSocketRaftTransport secured = plain.tls(
-                        Tls.pem(tls.resolve("cert.pem"), tls.resolve("key.pem"), tls.resolve("ca.pem")))
-                .authorizer((caller, access) -> access != Authorizer.Access.ADMIN || admins.contains(caller.name()));
-        if (bearers != null) {
-            secured = secured.tokens(bearers);
-        }
+    /** Starts the member; it reads its tokens and roles again until it ends. Throws as {@link #member()} does. */
+    public <C, Q, R> Mono<Nodes<C, Q, R>> start(Supplier<? extends StateMachine<C, Q, R>> machine) {
+        return Nodes.start(List.of(member()), machine, timing.timing(), this::configure)
+                .doOnNext(nodes -> access().ifPresent(files -> files.reloadUntil(nodes.terminated())));
+    }
+
+    private UnaryOperator<RSocketRaftTransport> plain() {
         if (connectsPlain || acceptsPlain) {
-            secured = connectsPlain ? secured.unsafeConnectPlain() : secured.unsafeAcceptPlain();
+            throw wrong((connectsPlain ? "--unsafe-connect-plain" : "--unsafe-accept-plain") + " needs --tls");
         }
-        security = secured.security();
-        return secured;
+        if (!adminNames().isEmpty() || roles != null) {
+            throw wrong(
+                    (roles == null ? "--admin" : "--roles") + " needs --tls: without it, everybody may do everything");
+        }
+        if (tokens != null) {
+            throw wrong("--tokens needs --tls: without it, anybody on the way could read them");
+        }
+        return UnaryOperator.identity();
+    }
+
+    private UnaryOperator<RSocketRaftTransport> secured() {
+        Tls files = checked(() -> tls.files(true));
+        AccessFiles clients = new AccessFiles(tokens, roles, adminNames(), needs);
+        access = clients;
+        return plain -> {
+            RSocketRaftTransport secured = plain.tls(files).authorizer(clients);
+            if (tokens != null) {
+                secured = secured.tokens(clients);
+            }
+            if (connectsPlain || acceptsPlain) {
+                secured = connectsPlain ? secured.unsafeConnectPlain() : secured.unsafeAcceptPlain();
+            }
+            security = secured.security();
+            return secured;
+        };
+    }
+
+    /** A common name may have spaces, so only commas separate. */
+    private List<String> adminNames() {
+        return admins.stream()
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .toList();
+    }
+
+    private <T> T checked(Supplier<T> value) {
+        try {
+            return value.get();
+        } catch (IllegalArgumentException unfit) {
+            throw wrong(String.valueOf(unfit.getMessage()));
+        }
     }
 
     private SnapshotPolicy snapshots() {

@@ -3,6 +3,7 @@ package io.github.reactiveraft.examples.members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
+import io.github.reactiveraft.api.RaftTiming;
 import io.github.reactiveraft.api.SessionPolicy;
 import io.github.reactiveraft.api.SnapshotPolicy;
 import io.github.reactiveraft.api.StateMachine;
@@ -74,12 +75,13 @@ public record Member(
     }
 
     <C, Q, R> Mono<RaftNode<C, Q, R>> start(StateMachine<C, Q, R> machine) {
-        return server(machine).start();
+        return server(machine, RaftTiming.defaults()).start();
     }
 
-    <C, Q, R> RaftServer<C, Q, R> server(StateMachine<C, Q, R> machine) {
+    <C, Q, R> RaftServer<C, Q, R> server(StateMachine<C, Q, R> machine, RaftTiming timing) {
         RaftSettings settings = RaftSettings.of(s -> {
             s.cluster(cluster).node(id.value()).snapshots(snapshots);
+            s.timing(timing.heartbeat(), timing.electionTimeoutMin(), timing.electionTimeoutMax());
             s.sessions(SessionPolicy.defaults().withPatience(PATIENCE));
             if (isJoining) {
                 s.joining();

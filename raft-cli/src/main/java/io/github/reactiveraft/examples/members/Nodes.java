@@ -1,6 +1,7 @@
 package io.github.reactiveraft.examples.members;
 
 import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.RaftTiming;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.core.RaftServer;
 import java.util.ArrayList;
@@ -45,12 +46,21 @@ public record Nodes<C, Q, R>(List<RaftNode<C, Q, R>> all) implements Running {
             List<Member> members,
             Supplier<? extends StateMachine<C, Q, R>> machines,
             UnaryOperator<RaftServer<C, Q, R>> configuration) {
+        return start(members, machines, RaftTiming.defaults(), configuration);
+    }
+
+    /** Like {@link #start(List, Supplier, UnaryOperator)}, with another heartbeat and other election timeouts. */
+    public static <C, Q, R> Mono<Nodes<C, Q, R>> start(
+            List<Member> members,
+            Supplier<? extends StateMachine<C, Q, R>> machines,
+            RaftTiming timing,
+            UnaryOperator<RaftServer<C, Q, R>> configuration) {
         return Mono.defer(() -> {
             List<RaftNode<C, Q, R>> started = new ArrayList<>();
             return Flux.fromIterable(members)
                     .flatMapSequentialDelayError(
                             member -> configuration
-                                    .apply(member.server(machines.get()))
+                                    .apply(member.server(machines.get(), timing))
                                     .start(),
                             members.size(),
                             1)

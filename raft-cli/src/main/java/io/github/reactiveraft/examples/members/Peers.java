@@ -1,9 +1,11 @@
 package io.github.reactiveraft.examples.members;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.cli.option.Lists;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The addresses of all members of a cluster, written {@code n1=127.0.0.1:7001,n2=127.0.0.1:7002}.
@@ -30,8 +32,13 @@ public record Peers(SortedMap<NodeId, Address> addresses) {
      * @throws IllegalArgumentException with the correct form
      */
     public static Peers parse(String text) {
+        // An empty place may be a variable that is not set, and the cluster would be bootstrapped without that member.
+        if (Stream.of(text.split(",", -1)).anyMatch(String::isBlank)) {
+            throw new IllegalArgumentException(
+                    "'' is no member: write id=host:port before and after each comma, as in n1=127.0.0.1:7001");
+        }
         SortedMap<NodeId, Address> addresses = new TreeMap<>();
-        for (String part : text.split(",", -1)) {
+        for (String part : Lists.items(text)) {
             int equals = part.indexOf('=');
             if (equals < 0) {
                 throw new IllegalArgumentException(

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.examples.counter.cli;
 
+import io.github.reactiveraft.cli.option.Version;
 import io.github.reactiveraft.examples.counter.log.LogCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -15,6 +16,7 @@ import picocli.CommandLine.ScopeType;
 @Command(
         name = "counter",
         description = "A replicated, durable counter with an HTTP door.",
+        versionProvider = Version.class,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {DemoCommand.class, NodeCommand.class, MembersCommand.class, LogCommand.class})
 public final class CounterApp {
@@ -26,6 +28,13 @@ public final class CounterApp {
             description = "Show this help.")
     @SuppressWarnings("unused") // Read by the parser.
     private boolean isHelpWanted;
+
+    @Option(
+            names = {"-V", "--version"},
+            versionHelp = true,
+            description = "Show the release.")
+    @SuppressWarnings("unused") // Read by the parser.
+    private boolean isVersionWanted;
 
     CounterApp() {}
 

@@ -1,7 +1,6 @@
 package io.github.reactiveraft.examples.counter.cli;
 
 import io.github.reactiveraft.api.RaftClient;
-import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.examples.counter.CounterQuery;
 import io.github.reactiveraft.examples.counter.CounterResult;
 import io.github.reactiveraft.examples.counter.CounterStateMachine;
@@ -22,7 +21,6 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import reactor.core.publisher.Mono;
 
 /**
@@ -37,26 +35,24 @@ record CounterService(Running nodes, RaftClient<Long, CounterQuery, CounterResul
 
     /** One node, with an HTTP server that uses the node directly, without a connection. */
     static Mono<CounterService> node(
-            Member member,
-            UnaryOperator<RaftServer<Long, CounterQuery, CounterResult>> configuration,
+            Mono<Nodes<Long, CounterQuery, CounterResult>> starting,
+            String cluster,
             Address http,
             Supplier<Optional<SecurityStatus>> security) {
         CounterDoor door = CounterDoor.listening(http.host(), http.port());
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        Tags tags = Tags.of("raft_cluster", member.cluster());
-        return Nodes.start(List.of(member), CounterStateMachine::new, configuration)
-                .flatMap(nodes -> opened(
-                                nodes,
-                                nodes.first(),
-                                door.openMonitored(
-                                        nodes.first(), registry, security.get().isEmpty()),
-                                http)
-                        // On the server's thread, because loading Micrometer would hold up the node's.
-                        .doOnNext(service -> {
-                            new RaftMetrics(nodes.first(), tags).bindTo(registry);
-                            security.get()
-                                    .ifPresent(status -> new TlsMetrics(nodes.first(), status, tags).bindTo(registry));
-                        }));
+        Tags tags = Tags.of("raft_cluster", cluster);
+        return starting.flatMap(nodes -> opened(
+                        nodes,
+                        nodes.first(),
+                        door.openMonitored(
+                                nodes.first(), registry, security.get().isEmpty()),
+                        http)
+                // On the server's thread, because loading Micrometer would hold up the node's.
+                .doOnNext(service -> {
+                    new RaftMetrics(nodes.first(), tags).bindTo(registry);
+                    security.get().ifPresent(status -> new TlsMetrics(nodes.first(), status, tags).bindTo(registry));
+                }));
     }
 
     /**

@@ -3,6 +3,7 @@ package io.github.reactiveraft.examples.counter.cli;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.cli.node.NodeOptions;
 import io.github.reactiveraft.cli.node.RunCommand;
+import io.github.reactiveraft.examples.counter.CounterStateMachine;
 import io.github.reactiveraft.examples.members.Address;
 import io.github.reactiveraft.examples.members.Nodes;
 import java.io.PrintWriter;
@@ -21,7 +22,8 @@ final class NodeCommand extends RunCommand<CounterService> {
 
     @Override
     public Mono<CounterService> start() {
-        return CounterService.node(options.member(), options::configure, options.http(), options::security);
+        return CounterService.node(
+                options.start(CounterStateMachine::new), options.cluster(), options.http(), options::security);
     }
 
     @Override

@@ -7,8 +7,10 @@ import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.SnapshotPolicy;
 import io.github.reactiveraft.benchmarks.process.FreePorts;
 import io.github.reactiveraft.examples.counter.CounterQuery;
+import io.github.reactiveraft.examples.counter.CounterStateMachine;
 import io.github.reactiveraft.examples.members.Address;
 import io.github.reactiveraft.examples.members.Member;
+import io.github.reactiveraft.examples.members.Nodes;
 import io.github.reactiveraft.examples.members.Peers;
 import io.github.reactiveraft.examples.process.Installed;
 import java.io.IOException;
@@ -27,7 +29,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -69,7 +70,10 @@ class MonitoringTest {
 
     private CounterService start(Member member) {
         CounterService service = CounterService.node(
-                        member, UnaryOperator.identity(), new Address("127.0.0.1", 0), Optional::empty)
+                        Nodes.start(List.of(member), CounterStateMachine::new),
+                        member.cluster(),
+                        new Address("127.0.0.1", 0),
+                        Optional::empty)
                 .blockOptional(PATIENCE)
                 .orElseThrow();
         services.add(service);

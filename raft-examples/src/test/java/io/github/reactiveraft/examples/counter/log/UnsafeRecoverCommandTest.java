@@ -171,7 +171,11 @@ class UnsafeRecoverCommandTest {
 
         assertThat(run("counter log unsafe-recover data/n1 data/n2 --accept-data-loss"))
                 .isEqualTo(2);
-        assertThat(err.toString().lines()).singleElement().asString().contains("n2 is in use");
+        assertThat(err.toString().lines())
+                .singleElement()
+                .asString()
+                .contains("n2 is in use", "raft diagnose")
+                .doesNotContainIgnoringCase("stop");
         assertThat(run("counter log unsafe-recover data/n1 data/n1")).isEqualTo(1);
         assertThat(err.toString().lines()).singleElement().asString().contains("both belong to n1");
         assertThat(run("counter log unsafe-recover data")).isEqualTo(2);

@@ -1,0 +1,29 @@
+package io.github.reactiveraft.cli;
+
+import io.github.reactiveraft.api.Codecs;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
+import java.util.function.ToIntFunction;
+import picocli.CommandLine.Mixin;
+
+/** Connects to a running cluster, and closes the connection in the end. */
+abstract class ConnectedCommand extends ReportingCommand {
+
+    @Mixin
+    private ConnectionOptions connection = new ConnectionOptions();
+
+    /** Returns the exit code of the work. */
+    final <C, Q, R> int connected(Codecs<C, Q, R> codecs, ToIntFunction<RaftClient<C, Q, R>> work) {
+        RaftClient<C, Q, R> client = await(connection
+                .client(codecs, app(), this::tell)
+                .connect()
+                .onErrorMap(
+                        RaftException.Fatal.class,
+                        unusable -> new IllegalArgumentException(unusable.getMessage(), unusable)));
+        try {
+            return work.applyAsInt(client);
+        } finally {
+            client.close().block();
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.github.reactiveraft.cli;
+
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.Codecs;
+import io.github.reactiveraft.cli.access.TokenFiles;
+import io.github.reactiveraft.cli.option.DurationConverter;
+import io.github.reactiveraft.cli.option.Lists;
+import io.github.reactiveraft.cli.option.TlsOptions;
+import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Which cluster to connect to, and as whom, as a picocli mixin. What no option says comes from the environment. */
+final class ConnectionOptions {
+
+    @Option(
+            names = "--seeds",
+            split = ",",
+            paramLabel = "HOST:PORT",
+            description = "Addresses of some members. Or set RAFT_SEEDS.")
+    private List<String> seeds = new ArrayList<>();
+
+    @Option(names = "--cluster", paramLabel = "NAME", description = "The cluster's name. Or set RAFT_CLUSTER.")
+    private @Nullable String cluster;
+
+    @Option(
+            names = "--cluster-id",
+            paramLabel = "ID",
+            description = "Work only with the cluster that has this id. Or set RAFT_CLUSTER_ID.")
+    private @Nullable String clusterId;
+
+    @Option(
+            names = "--group",
+            paramLabel = "NAME",
+            defaultValue = "main",
+            description = "The consensus group (default: ${DEFAULT-VALUE}).")
+    private String group = "";
+
+    @Option(
+            names = "--patience",
+            paramLabel = "DURATION",
+            defaultValue = "10s",
+            converter = DurationConverter.OrSeconds.class,
+            description = "How long to look for a member that answers (default: ${DEFAULT-VALUE}).")
+    private Duration patience = Duration.ZERO;
+
+    @Mixin
+    private TlsOptions tls = new TlsOptions();
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            description = "With TLS, show the token in this file. Or set RAFT_TOKEN_FILE.")
+    private @Nullable String tokenFile;
+
+    /** Throws {@link IllegalArgumentException} or {@link UncheckedIOException} for what is missing or wrong. */
+    <C, Q, R> RSocketRaftClient<C, Q, R> client(Codecs<C, Q, R> codecs, RaftApp app, Consumer<String> warnings) {
+        String addresses = given(seeds.isEmpty() ? null : String.join(",", seeds), "RAFT_SEEDS", app)
+                .orElseThrow(() -> missing("--seeds HOST:PORT", "RAFT_SEEDS"));
+        String name = given(cluster, "RAFT_CLUSTER", app).orElseThrow(() -> missing("--cluster NAME", "RAFT_CLUSTER"));
+        RSocketRaftClient<C, Q, R> any = RSocketRaftClient.of(codecs, name.strip())
+                .group(group)
+                .seeds(Lists.items(addresses).toArray(String[]::new))
+                .patience(patience);
+        RSocketRaftClient<C, Q, R> pinned = given(clusterId, "RAFT_CLUSTER_ID", app)
+                .map(id -> any.clusterId(ClusterId.parse(id.strip())))
+                .orElse(any);
+        return secured(pinned, app, warnings);
+    }
+
+    private <C, Q, R> RSocketRaftClient<C, Q, R> secured(
+            RSocketRaftClient<C, Q, R> plain, RaftApp app, Consumer<String> warnings) {
+        tls.fillFrom(app::variable);
+        Optional<Path> token = given(tokenFile, "RAFT_TOKEN_FILE", app).map(Path::of);
+        if (!tls.isOn() && token.isPresent()) {
+            throw new IllegalArgumentException("Anybody on the way could read the token: add --tls or --cacert");
+        }
+        RSocketRaftClient<C, Q, R> secured = tls.isOn() ? plain.tls(tls.files(false)) : plain;
+        try {
+            return token.isEmpty() ? secured : secured.token(TokenFiles.read(token.get(), warnings));
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException("Cannot read the token: " + unreadable.getMessage(), unreadable);
+        }
+    }
+
+    /** An empty option turns the variable off. */
+    private static Optional<String> given(@Nullable String option, String variable, RaftApp app) {
+        return option == null ? app.variable(variable) : Optional.of(option).filter(value -> !value.isBlank());
+    }
+
+    private static IllegalArgumentException missing(String option, String variable) {
+        return new IllegalArgumentException("Missing required option: add " + option + ", or set " + variable);
+    }
+}

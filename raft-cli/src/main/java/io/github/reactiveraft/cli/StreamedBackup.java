@@ -1,0 +1,84 @@
+package io.github.reactiveraft.cli;
+
+import io.github.reactiveraft.core.backup.Backup;
+import io.github.reactiveraft.core.backup.BackupProgress;
+import io.github.reactiveraft.core.backup.format.BackupReader;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Enumeration;
+import java.util.Iterator;
+
+/** Verifies a backup that passes through a pipe, so that it needs no file. */
+final class StreamedBackup {
+
+    /** The name of standard input and output. */
+    static final Path PIPE = Path.of("-");
+
+    private StreamedBackup() {}
+
+    /** Reads a whole backup, and writes each byte of it to the copy. */
+    static BackupLine verify(InputStream content, OutputStream copy, BackupProgress progress) {
+        Copying passing = new Copying(content, copy);
+        try {
+            BackupReader reader = new BackupReader(PIPE, passing);
+            Backup backup = reader.read(reader.head().expectedBytes(), chunk -> {}, progress);
+            copy.flush();
+            return BackupLine.of(
+                    backup, passing.byteCount, reader.identity(), reader.head().isLocal());
+        } catch (IOException broken) {
+            throw new UncheckedIOException("The backup is not whole, because the pipe failed: " + broken, broken);
+        }
+    }
+
+    /** The pieces as one stream, which throws what the iterator throws. */
+    static InputStream joined(Iterator<ByteBuffer> pieces) {
+        return new SequenceInputStream(new Enumeration<>() {
+            @Override
+            public boolean hasMoreElements() {
+                return pieces.hasNext();
+            }
+
+            @Override
+            public InputStream nextElement() {
+                ByteBuffer piece = pieces.next();
+                byte[] bytes = new byte[piece.remaining()];
+                piece.get(bytes);
+                return new ByteArrayInputStream(bytes);
+            }
+        });
+    }
+
+    private static final class Copying extends InputStream {
+
+        private final InputStream source;
+        private final OutputStream copy;
+        private long byteCount;
+
+        Copying(InputStream source, OutputStream copy) {
+            this.source = source;
+            this.copy = copy;
+        }
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            int count = source.read(bytes, offset, length);
+            if (count > 0) {
+                copy.write(bytes, offset, count);
+                byteCount += count;
+            }
+            return count;
+        }
+    }
+}

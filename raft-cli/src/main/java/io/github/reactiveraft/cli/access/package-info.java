@@ -1,0 +1,5 @@
+/** Tokens and roles in files: who a client is, and what it may do. */
+@NullMarked
+package io.github.reactiveraft.cli.access;
+
+import org.jspecify.annotations.NullMarked;
