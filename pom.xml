@@ -49,10 +49,9 @@
 
         <!-- On the class path of users. -->
         <jspecify.version>1.0.1</jspecify.version>
-        <micrometer.version>1.17.3</micrometer.version>
-        <!-- Newer versions of Netty lack some of the classifier jars that reactor-netty needs. -->
-        <netty.version>4.2.18.Final</netty.version>
-        <reactor.version>2025.0.8</reactor.version>
+        <micrometer.version>1.18.0</micrometer.version>
+        <netty.version>4.2.21.Final</netty.version>
+        <reactor.version>2026.0.0</reactor.version>
         <rsocket.version>1.1.5</rsocket.version>
         <slf4j.version>2.0.20</slf4j.version>
 
@@ -61,18 +60,19 @@
         <assertj.version>3.27.7</assertj.version>
         <blockhound.version>1.0.17.RELEASE</blockhound.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
-        <jackson.version>3.1.7</jackson.version>
+        <jackson.version>3.3.0</jackson.version>
         <java-diff-utils.version>4.18</java-diff-utils.version>
         <jmh.version>1.37</jmh.version>
         <junit.version>6.1.3</junit.version>
-        <logback.version>1.6.6</logback.version>
+        <logback.version>1.6.8</logback.version>
         <picocli.version>4.7.7</picocli.version>
-        <selenium.version>4.52.0</selenium.version>
-        <spring.version>7.0.10</spring.version>
+        <selenium.version>4.53.0</selenium.version>
+        <spring.version>7.1.0</spring.version>
 
         <!-- For the checks of the build. -->
+        <!-- The last version that runs on Java 17. -->
         <errorprone.version>2.42.0</errorprone.version>
-        <nullaway.version>0.14.3</nullaway.version>
+        <nullaway.version>0.14.4</nullaway.version>
         <palantir-java-format.version>2.80.0</palantir-java-format.version>
 
         <!-- No warnings about unprocessed annotations, and about serialization, which exceptions inherit but nothing uses. -->
@@ -310,12 +310,12 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-deploy-plugin</artifactId>
-                    <version>3.1.4</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-install-plugin</artifactId>
-                    <version>3.1.4</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
@@ -335,12 +335,12 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-site-plugin</artifactId>
-                    <version>3.21.0</version>
+                    <version>3.22.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.codehaus.mojo</groupId>
                     <artifactId>flatten-maven-plugin</artifactId>
-                    <version>1.7.3</version>
+                    <version>1.8.0</version>
                 </plugin>
             </plugins>
         </pluginManagement>
@@ -495,7 +495,7 @@
             <plugin>
                 <groupId>de.thetaphi</groupId>
                 <artifactId>forbiddenapis</artifactId>
-                <version>3.10</version>
+                <version>3.11</version>
                 <executions>
                     <execution>
                         <id>main</id>

@@ -109,7 +109,7 @@
         <dependency>
             <groupId>io.micrometer</groupId>
             <artifactId>micrometer-tracing-bridge-brave</artifactId>
-            <version>1.7.3</version>
+            <version>1.8.0</version>
             <scope>test</scope>
         </dependency>
     </dependencies>

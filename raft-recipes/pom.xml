@@ -15,10 +15,11 @@
     <properties>
         <module.name>io.github.reactiveraft.recipes</module.name>
         <test.forks>2</test.forks>
-        <bucket4j.version>8.19.0</bucket4j.version>
+        <bucket4j.version>8.21.0</bucket4j.version>
+        <bucket4j-contract.version>8.19.0</bucket4j-contract.version>
         <shedlock.version>7.10.1</shedlock.version>
         <shedlock-contract.version>6.6.1</shedlock-contract.version>
-        <spring-integration.version>7.0.8</spring-integration.version>
+        <spring-integration.version>7.2.0</spring-integration.version>
     </properties>
 
     <dependencies>
@@ -84,7 +85,7 @@
         <dependency>
             <groupId>com.bucket4j</groupId>
             <artifactId>bucket4j_jdk17-core</artifactId>
-            <version>${bucket4j.version}</version>
+            <version>${bucket4j-contract.version}</version>
             <type>test-jar</type>
             <scope>test</scope>
         </dependency>
