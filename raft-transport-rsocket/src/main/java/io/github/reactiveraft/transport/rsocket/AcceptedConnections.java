@@ -34,13 +34,13 @@ final class AcceptedConnections {
         private volatile long lastReadNanos;
         private volatile boolean isMember;
 
-        private void touch(Channel channel) {
-            lastReadNanos = channel.eventLoop().ticker().nanoTime();
+        private void touch() {
+            lastReadNanos = MonotonicClock.nanos();
         }
 
         @Override
         public void channelReadComplete(ChannelHandlerContext context) {
-            touch(context.channel());
+            touch();
             context.fireChannelReadComplete();
         }
     }
@@ -48,7 +48,7 @@ final class AcceptedConnections {
     /** Adds a connection; called on its event loop before anything is read. */
     void add(Channel channel) {
         Activity activity = new Activity();
-        activity.touch(channel);
+        activity.touch();
         DeferredReads.Backlog backlog = backlogs.computeIfAbsent(channel.eventLoop(), DeferredReads.Backlog::new);
         channel.pipeline().addFirst(new DeferredReads(backlog, () -> activity.isMember), activity);
         open.put(channel, activity);
@@ -85,7 +85,7 @@ final class AcceptedConnections {
         if (isFull.compareAndSet(false, true)) {
             LOG.warn("Disconnecting idle clients, logged once: {}", why);
         }
-        long now = newest.eventLoop().ticker().nanoTime();
+        long now = MonotonicClock.nanos();
         open.entrySet().stream()
                 .filter(one -> one.getKey() != newest && !one.getValue().isMember)
                 .sorted(Comparator.comparingLong(one -> one.getValue().lastReadNanos - now))

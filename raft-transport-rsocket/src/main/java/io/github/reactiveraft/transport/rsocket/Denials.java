@@ -4,7 +4,6 @@ import io.github.reactiveraft.api.RaftException.Denied;
 import io.github.reactiveraft.api.RaftException.Denied.Reason;
 import io.github.reactiveraft.transport.rsocket.internal.Printable;
 import io.netty.channel.Channel;
-import io.netty.util.concurrent.Ticker;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
@@ -31,7 +30,7 @@ final class Denials {
     private final Map<String, Long> loggedAt = new ConcurrentHashMap<>();
 
     Denials(String owner) {
-        this(owner, Ticker.systemTicker()::nanoTime);
+        this(owner, MonotonicClock::nanos);
     }
 
     Denials(String owner, LongSupplier nanos) {

@@ -27,7 +27,7 @@ final class EventLoopScheduler implements Scheduler {
 
     @Override
     public long now(TimeUnit unit) {
-        return unit.convert(loop.ticker().nanoTime(), TimeUnit.NANOSECONDS);
+        return unit.convert(MonotonicClock.nanos(), TimeUnit.NANOSECONDS);
     }
 
     @Override

@@ -21,8 +21,8 @@ final class EventLoops {
     private final Mono<Void> disposeLater;
 
     /** Creates threads with this name prefix, which start when needed. */
-    EventLoops(String name, int count) {
-        this(LoopResources.create(name, count, true));
+    static EventLoops own(String name, int count) {
+        return Libraries.linked(() -> new EventLoops(LoopResources.create(name, count, true)));
     }
 
     private EventLoops(LoopResources own) {
@@ -41,9 +41,11 @@ final class EventLoops {
      * libraries. There are as many as processors, however many clients, and they never end.
      */
     static EventLoops shared() {
-        LoopResources shared = TcpResources.get();
-        EventLoop loop = shared.onClient(true).next();
-        return new EventLoops(new SingleLoop(shared, loop), loop, Mono.empty());
+        return Libraries.linked(() -> {
+            LoopResources shared = TcpResources.get();
+            EventLoop loop = shared.onClient(true).next();
+            return new EventLoops(new SingleLoop(shared, loop), loop, Mono.empty());
+        });
     }
 
     private record SingleLoop(LoopResources shared, EventLoop loop) implements LoopResources {

@@ -7,7 +7,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
-import io.netty.util.concurrent.Ticker;
 import io.rsocket.DuplexConnection;
 import io.rsocket.RSocketErrorException;
 import io.rsocket.frame.ErrorFrameCodec;
@@ -88,8 +87,7 @@ final class FrameConnection implements DuplexConnection {
 
     /** A connection that the other side opened, to send requests. */
     static FrameConnection accepted(Connection connection, int payloadBytes, MemoryBudget budget) {
-        Ticker ticker = connection.channel().eventLoop().ticker();
-        RequestAdmission admission = new RequestAdmission(budget, maxPartialBytes(payloadBytes), ticker);
+        RequestAdmission admission = new RequestAdmission(budget, maxPartialBytes(payloadBytes), MonotonicClock::nanos);
         return new FrameConnection(connection, payloadBytes, budget, admission);
     }
 

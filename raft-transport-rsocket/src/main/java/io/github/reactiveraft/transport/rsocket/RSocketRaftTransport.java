@@ -189,7 +189,7 @@ public final class RSocketRaftTransport implements RaftTransport {
         if (known != null) {
             return known;
         }
-        EventLoops made = new EventLoops("raft-rsocket-" + self, settings.workerCount());
+        EventLoops made = EventLoops.own("raft-rsocket-" + self, settings.workerCount());
         if (!phase.compareAndSet(now, new Phase(false, made, null))) {
             made.disposeLater().subscribe();
             throw usedBefore();

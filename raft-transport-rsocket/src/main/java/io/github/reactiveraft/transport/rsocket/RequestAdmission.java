@@ -1,7 +1,6 @@
 package io.github.reactiveraft.transport.rsocket;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.util.concurrent.Ticker;
 import io.rsocket.frame.FrameHeaderCodec;
 import io.rsocket.frame.FrameType;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +36,7 @@ final class RequestAdmission {
 
     private final MemoryBudget budget;
     private final long maxPartialBytes;
-    private final Ticker ticker;
+    private final LongSupplier nanos;
     private final Map<Integer, Request> admitted = new HashMap<>();
     private final Set<Integer> refused = new HashSet<>();
     private Refusals refusals = (stream, head) -> null;
@@ -79,10 +79,10 @@ final class RequestAdmission {
     }
 
     /** @param maxPartialBytes of partly received requests on this connection */
-    RequestAdmission(MemoryBudget budget, long maxPartialBytes, Ticker ticker) {
+    RequestAdmission(MemoryBudget budget, long maxPartialBytes, LongSupplier nanos) {
         this.budget = budget;
         this.maxPartialBytes = maxPartialBytes;
-        this.ticker = ticker;
+        this.nanos = nanos;
     }
 
     void refuseWith(Refusals other) {
@@ -152,7 +152,7 @@ final class RequestAdmission {
             refuse(stream, request.refusal, hasMore);
             return hasFragments ? Verdict.CANCELLED : Verdict.SKIPPED;
         }
-        request.lastFrameNanos = ticker.nanoTime();
+        request.lastFrameNanos = nanos.getAsLong();
         request.bytes += cost;
         partialBytes += hasMore ? cost : cost - request.bytes;
         request.isComplete = !hasMore;
@@ -174,7 +174,7 @@ final class RequestAdmission {
 
     /** Refuses requests that have begun but do not continue, so that others get their memory. Returns their streams. */
     List<Integer> refuseStalled() {
-        long now = ticker.nanoTime();
+        long now = nanos.getAsLong();
         List<Integer> stalled = new ArrayList<>();
         for (Map.Entry<Integer, Request> one : List.copyOf(admitted.entrySet())) {
             Request request = one.getValue();

@@ -77,7 +77,7 @@ final class RunningTransport {
     /** Starts to listen; if that fails, closes everything and says why. */
     Mono<Void> open() {
         Mono<Void> secured = gatekeeper == null ? Mono.empty() : gatekeeper.start();
-        return secured.then(Mono.defer(this::listen))
+        return secured.then(Mono.defer(() -> Libraries.linked(this::listen)))
                 .doOnNext(listener::set)
                 .takeUntilOther(stopping.asMono())
                 .switchIfEmpty(
@@ -86,7 +86,7 @@ final class RunningTransport {
                 .onErrorResume(error -> close().then(Mono.error(() -> listenFailure(error))));
     }
 
-    private Mono<? extends DisposableServer> listen() {
+    private Mono<DisposableServer> listen() {
         TcpServer tcp = settings.server()
                 .apply(TcpServer.create()
                         .runOn(loops.resources())
@@ -108,7 +108,8 @@ final class RunningTransport {
                         .then(Mono.<Void>never())
                         .subscribe(connection.disposeSubscriber()))
                 .doOnBound(bound -> bound.channel().pipeline().addFirst(acceptedConnections.acceptFailureHandler()))
-                .bind();
+                .bind()
+                .cast(DisposableServer.class);
     }
 
     private Mono<Void> accept(Channel channel, FrameConnection connection) {
@@ -175,6 +176,9 @@ final class RunningTransport {
             return known;
         }
         Throwable cause = error.getCause() == null ? error : error.getCause();
+        if (error instanceof LinkageError || cause instanceof LinkageError) {
+            return Libraries.mismatch((error instanceof LinkageError ? error : cause).toString(), error);
+        }
         return new RaftException.Fatal(
                 "Cannot listen on " + settings.listen() + ": " + cause.getMessage()
                         + ". Free the port, or listen on another address",

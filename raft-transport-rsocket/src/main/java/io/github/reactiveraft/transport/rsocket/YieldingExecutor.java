@@ -49,7 +49,7 @@ final class YieldingExecutor implements Executor {
     }
 
     private void beginTurn() {
-        turnEnd = loop.ticker().nanoTime() + TURN_NANOS;
+        turnEnd = MonotonicClock.nanos() + TURN_NANOS;
         drain();
     }
 
@@ -60,7 +60,7 @@ final class YieldingExecutor implements Executor {
         boolean isOver;
         do {
             runNext();
-            isOver = loop.ticker().nanoTime() - turnEnd >= 0;
+            isOver = MonotonicClock.nanos() - turnEnd >= 0;
         } while (++done < count && !isOver);
         if (pending.addAndGet(-done) == 0) {
             return;

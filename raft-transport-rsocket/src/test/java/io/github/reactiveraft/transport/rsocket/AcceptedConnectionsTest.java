@@ -13,9 +13,9 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.Socket;
 import java.net.SocketException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import javax.management.JMException;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.AfterEach;
@@ -102,7 +102,7 @@ class AcceptedConnectionsTest {
         List<EmbeddedChannel> channels = List.of(new EmbeddedChannel(), new EmbeddedChannel(), new EmbeddedChannel());
         channels.forEach(accepted::add);
         accepted.markMember(channels.get(0));
-        channels.get(1).advanceTimeBy(1, TimeUnit.SECONDS);
+        Busy.during(Duration.ofMillis(1));
         channels.get(1).writeInbound(Unpooled.wrappedBuffer(new byte[1]));
         EmbeddedChannel listener = new EmbeddedChannel(accepted.acceptFailureHandler());
 

@@ -20,7 +20,7 @@ class ConnectorTest {
 
     @Test
     void cancelWhileTheSetupFrameIsMadeLeavesNoBufferAndNoConnection() throws IOException {
-        EventLoops loops = new EventLoops("connector-test", 1);
+        EventLoops loops = EventLoops.own("connector-test", 1);
         Disposable.Swap attempt = Disposables.swap();
         CancellingAllocator allocator = new CancellingAllocator(attempt);
         Connector connector = new Connector(

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.EventExecutor;
-import io.netty.util.concurrent.Ticker;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -30,10 +29,10 @@ class EventLoopSchedulerTest {
     /** By the wall clock, a pause might never end if that is set back. */
     @Test
     void clockIsMonotonic() {
-        long before = Ticker.systemTicker().nanoTime();
+        long before = System.nanoTime();
         long now = scheduler.now(TimeUnit.NANOSECONDS);
 
-        assertThat(now).isBetween(before, Ticker.systemTicker().nanoTime());
+        assertThat(now).isBetween(before, System.nanoTime());
     }
 
     @Test

@@ -23,7 +23,7 @@ class FrameClientTransportTest {
 
     private static final int PAYLOAD_BYTES = 1024;
 
-    private final EventLoops loops = new EventLoops("client-test", 1);
+    private final EventLoops loops = EventLoops.own("client-test", 1);
     private final DisposableServer server =
             TcpServer.create().host("127.0.0.1").port(0).bindNow(Peers.SOON);
     private final List<Socket> clients = new ArrayList<>();

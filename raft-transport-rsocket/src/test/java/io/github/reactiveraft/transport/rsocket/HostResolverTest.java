@@ -20,7 +20,7 @@ class HostResolverTest {
 
     private final Queue<Runnable> lookups = new ArrayDeque<>();
     private final AtomicInteger lookupCount = new AtomicInteger();
-    private final EventLoops loops = new EventLoops("names-test", 1);
+    private final EventLoops loops = EventLoops.own("names-test", 1);
     private List<String> hosts = List.of("10.0.0.1", "10.0.0.2");
     private @Nullable Error broken;
     private final HostResolver names = new HostResolver(this::find, lookups::add);

@@ -28,7 +28,7 @@ class OpenChannelsTest {
     /** More turns of the event loop than it needs to write all that the socket takes. */
     private static final int TURNS = 1_000;
 
-    private final EventLoops loops = new EventLoops("channels-test", 1);
+    private final EventLoops loops = EventLoops.own("channels-test", 1);
     private final OpenChannels channels = new OpenChannels();
 
     @AfterEach

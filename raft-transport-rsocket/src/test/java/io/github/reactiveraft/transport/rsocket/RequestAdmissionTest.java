@@ -29,7 +29,7 @@ class RequestAdmissionTest {
     private final RequestAdmission admission = admission();
 
     private RequestAdmission admission() {
-        RequestAdmission created = new RequestAdmission(budget, 9 * FRAGMENT, time);
+        RequestAdmission created = new RequestAdmission(budget, 9 * FRAGMENT, time::nanoTime);
         created.refuseWith((stream, head) -> () -> refused.add(stream));
         return created;
     }
