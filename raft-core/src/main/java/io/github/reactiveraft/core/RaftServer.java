@@ -25,6 +25,7 @@ import io.github.reactiveraft.core.runtime.log.LogMemberships;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -151,7 +152,7 @@ public final class RaftServer<C, Q, R> {
             Lanes lanes;
             try {
                 lanes = setup.lanes != null ? setup.lanes : Lanes.of(settings.node(), transport);
-            } catch (IllegalStateException unusable) {
+            } catch (IllegalStateException | LinkageError unusable) {
                 return Mono.error(fatal(unusable));
             }
             RandomGenerator random =
@@ -208,14 +209,20 @@ public final class RaftServer<C, Q, R> {
     }
 
     private static Mono<Void> abandon(NodeParts parts) {
-        return parts.transport().stop().then(parts.runOnIo(parts.storage()::close));
+        return UserCodeGuard.from(Mono.defer(parts.transport()::stop))
+                .onErrorComplete(LinkageError.class)
+                .then(parts.runOnIo(parts.storage()::close));
     }
 
     private RaftException fatal(Throwable failure) {
         if (failure instanceof RaftException known) {
             return known;
         }
-        return new RaftException.Fatal(settings.node() + " cannot start: " + failure.getMessage(), failure);
+        String reason = failure instanceof LinkageError
+                ? failure + ". A library is missing, or has another version than its user needs; this is reactor-core "
+                        + Objects.toString(Mono.class.getPackage().getImplementationVersion(), "of an unknown version")
+                : failure.getMessage();
+        return new RaftException.Fatal(settings.node() + " cannot start: " + reason, failure);
     }
 
     private RaftServer<C, Q, R> with(Setup newSetup) {

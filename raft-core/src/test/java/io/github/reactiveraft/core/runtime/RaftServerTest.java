@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
@@ -102,6 +103,42 @@ class RaftServerTest {
                 .verify(LIMIT);
 
         assertThat(door.stopCount()).isEqualTo(1);
+    }
+
+    @Test
+    void linkageErrorOfTheTransportFailsTheStart() {
+        door.opening(Mono.fromRunnable(() -> {
+            throw new NoSuchMethodError("ticker");
+        }));
+
+        StepVerifier.create(server(machine).start())
+                .expectErrorSatisfies(cause -> assertThat(cause)
+                        .isInstanceOf(Fatal.class)
+                        .hasMessageContaining("NoSuchMethodError: ticker")
+                        .hasMessageContaining("reactor-core 3."))
+                .verify(LIMIT);
+
+        assertThat(storage.isOpen()).isFalse();
+    }
+
+    @Test
+    void linkageErrorOnTheLoopFailsTheStart() {
+        Scheduler loop = Schedulers.newSingle("loop", true);
+        Scheduler io = Schedulers.newBoundedElastic(1, 100, "io", 60, true);
+        RandomGenerator broken = () -> {
+            if (Schedulers.isInNonBlockingThread()) {
+                throw new NoClassDefFoundError("Missing");
+            }
+            return 7;
+        };
+
+        StepVerifier.create(server(machine).lanes(loop, io).random(broken).start())
+                .expectErrorSatisfies(
+                        cause -> assertThat(cause).isInstanceOf(Fatal.class).hasMessageContaining("Missing"))
+                .verify(LIMIT);
+
+        loop.dispose();
+        io.dispose();
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.StorageException;
@@ -202,10 +203,10 @@ public final class NodeRuntime<C, Q, R> {
                 settings.limits().batchBytes());
         return identity.withoutId()
                 .read()
-                .then(Mono.defer(() -> {
+                .thenMany(UserCodeGuard.from(Mono.defer(() -> {
                     loop.connect(effects, this::failed);
                     return parts.transport().start(local, identity.gate(rpcs));
-                }))
+                })))
                 .then(Mono.fromRunnable(() -> {
                     peers.locate(loop.view());
                     if (loop.view().membership().isPlain() && !parts.settings().isJoining()) {
@@ -213,10 +214,11 @@ public final class NodeRuntime<C, Q, R> {
                         peers.members().forEach(peer -> parts.transport().peer(peer.id()));
                     }
                 }))
-                .then(Mono.create(sink -> loop.execute(() -> {
-                    run();
-                    sink.success();
-                })));
+                .then(terminated()
+                        .or(Mono.create(sink -> loop.execute(() -> {
+                            run();
+                            sink.success();
+                        }))));
     }
 
     private void run() {
