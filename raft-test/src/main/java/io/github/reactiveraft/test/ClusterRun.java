@@ -2,6 +2,7 @@ package io.github.reactiveraft.test;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.test.sim.SimCluster;
+import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -45,6 +46,23 @@ final class ClusterRun {
 
     boolean runUntil(BooleanSupplier condition, Duration limit) {
         return cluster.runUntil(condition, limit);
+    }
+
+    /** Throws if the run has failed or replicas differ. */
+    void check() {
+        cluster.compareReplicas();
+        simulation().foreignCall().ifPresent(simulation()::fail);
+        simulation().failure().ifPresent(failure -> {
+            throw failure;
+        });
+    }
+
+    Simulation simulation() {
+        return cluster.simulation();
+    }
+
+    boolean isOwner() {
+        return Thread.currentThread() == owner;
     }
 
     /** Looks, now and every few milliseconds of virtual time, until there is something. */
@@ -93,7 +111,7 @@ final class ClusterRun {
     }
 
     void requireOwner() {
-        if (Thread.currentThread() != owner) {
+        if (!isOwner()) {
             throw new IllegalStateException("This cluster, seed "
                     + cluster.simulation().seed() + ", belongs to thread " + owner.getName()
                     + ", which made it; thread " + Thread.currentThread().getName()

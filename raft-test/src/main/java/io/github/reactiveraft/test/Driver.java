@@ -4,10 +4,12 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
 import reactor.core.CoreSubscriber;
+import reactor.core.Disposable;
 import reactor.core.Exceptions;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -37,6 +39,10 @@ import reactor.util.context.Context;
 final class Driver {
 
     private static final int MAX_VAIN_COUNT = 100;
+
+    private static final String STILL_WAITING = "still waiting at the limit of virtual time";
+    private static final String THREAD_HINT =
+            " (time does not wait for other threads: give operators such as publishOn the cluster's scheduler())";
 
     private final ClusterRun run;
     private final Duration limit;
@@ -86,6 +92,24 @@ final class Driver {
         }
     }
 
+    /** See {@link RaftCluster#driveBlockingCalls}. */
+    Disposable driveBlockingCalls() {
+        return new BlockingCalls(run, this::runUntil).install();
+    }
+
+    /** Moves time for the test's thread, which is about to block, also inside of a driven subscription. */
+    private void runUntil(BooleanSupplier isDone) {
+        Mode before = mode;
+        mode = before == Mode.STANDING ? Mode.ADVANCING : before;
+        try {
+            if (!run.runUntil(isDone, limit)) {
+                throw run.failure("a call still blocks after " + limit + " of virtual time, the limit" + THREAD_HINT);
+            }
+        } finally {
+            mode = before;
+        }
+    }
+
     /** Something begins that takes so long: the limit of those who wait counts from its end. */
     void occupy(Duration duration) {
         Duration end = run.elapsed().plus(duration);
@@ -120,7 +144,8 @@ final class Driver {
             if (run.runUntil(waiting::isEmpty, limit) || runUntilNobodyWaits(occupiedUntil.plus(limit))) {
                 vainCount = 0;
             } else {
-                stop(run.failure(waiting.iterator().next().complaint()));
+                stop(run.failure(
+                        waiting.stream().findFirst().map(Ride::complaint).orElse(STILL_WAITING) + THREAD_HINT));
             }
         } catch (AssertionError failedRun) {
             stop(failedRun);
@@ -204,7 +229,13 @@ final class Driver {
         @Override
         public void onError(Throwable error) {
             end();
-            subscriber.onError(error);
+            subscriber.onError(
+                    run.isOwner()
+                            ? error
+                            : run.simulation()
+                                    .foreignCall()
+                                    .<Throwable>map(cause -> cause)
+                                    .orElse(error));
         }
 
         @Override

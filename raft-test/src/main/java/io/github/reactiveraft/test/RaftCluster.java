@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -132,12 +133,14 @@ public final class RaftCluster<C, Q, R> {
         return driver.mono(whole);
     }
 
-    /**
-     * Moves time for a Flux that is composed of this cluster's publishers or uses its {@link #scheduler()}. Time moves
-     * only after the whole Flux is subscribed to, so its parts run concurrently.
-     */
+    /** Like {@link #drive(Mono)}. Time moves only after the whole is subscribed to, so its parts run concurrently. */
     public <T> Flux<T> drive(Flux<T> whole) {
         return driver.flux(whole);
+    }
+
+    /** Until it is disposed, {@code block()} on the test's thread moves time, without {@link #drive}. */
+    public Disposable driveBlockingCalls() {
+        return driver.driveBlockingCalls();
     }
 
     /** A scheduler in this cluster's virtual time, for operators such as {@code timeout} and {@code delayElement}. */
@@ -373,17 +376,12 @@ public final class RaftCluster<C, Q, R> {
      * @throws AssertionError if the run has failed
      */
     public void check() {
-        cluster.compareReplicas();
-        cluster.simulation().failure().ifPresent(failure -> {
-            throw failure;
-        });
+        run.check();
     }
 
     /** What a failure of the test should show as well; one of the run itself does so already. */
     String lastLogLines() {
-        return cluster.simulation().failure().isPresent()
-                ? ""
-                : cluster.simulation().lastLogLines();
+        return run.simulation().failure().isPresent() ? "" : run.simulation().lastLogLines();
     }
 
     private Mono<NodeLife<C, Q, R>> leaderLife() {

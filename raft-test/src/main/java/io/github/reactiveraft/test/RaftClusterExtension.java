@@ -6,6 +6,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -57,8 +58,13 @@ public final class RaftClusterExtension
      * @param context of a test method that runs with this extension
      */
     public static RaftClusters clustersOf(ExtensionContext context) {
-        return context.getStore(NAMESPACE)
-                .computeIfAbsent(RaftClusters.class, key -> clusters(context), RaftClusters.class);
+        // JUnit 5 and 6 have different names for computeIfAbsent.
+        RaftClusters clusters = existing(context);
+        if (clusters == null) {
+            clusters = clusters(context);
+            context.getStore(NAMESPACE).put(RaftClusters.class, clusters);
+        }
+        return clusters;
     }
 
     @Override
@@ -117,7 +123,8 @@ public final class RaftClusterExtension
     }
 
     /** One run of a test with one seed. */
-    private record Invocation(long seed) implements TestTemplateInvocationContext, TestInstancePreConstructCallback {
+    private record Invocation(long seed)
+            implements TestTemplateInvocationContext, TestInstancePreConstructCallback, BeforeEachCallback {
         @Override
         public String getDisplayName(int invocationIndex) {
             return "seed " + seed;
@@ -126,6 +133,12 @@ public final class RaftClusterExtension
         @Override
         public void prepareInvocation(ExtensionContext context) {
             context.getStore(NAMESPACE).put(SEED, seed);
+        }
+
+        /** JUnit 5.12 prepares no invocation, and with {@code PER_CLASS} it makes no instance for it. */
+        @Override
+        public void beforeEach(ExtensionContext context) {
+            prepareInvocation(context);
         }
 
         @Override

@@ -39,6 +39,7 @@ public final class Simulation {
     private int instantTaskCount;
     private boolean isRunning;
     private @Nullable AssertionError failure;
+    private volatile @Nullable IllegalStateException foreignCall;
 
     private Simulation(long seed, String reproduction) {
         this.seed = seed;
@@ -172,6 +173,16 @@ public final class Simulation {
         return Optional.ofNullable(failure);
     }
 
+    /** What another thread was told when it called the simulation, which fails the run. Any thread may ask. */
+    public Optional<IllegalStateException> foreignCall() {
+        return Optional.ofNullable(foreignCall);
+    }
+
+    /** The number of tasks that have been scheduled, whether they have run or not. */
+    public long scheduledCount() {
+        return sequence;
+    }
+
     /** Adds an event to the trace, so that a replay and a failure show it. */
     public void note(String event) {
         note(event, Fingerprint.of(event));
@@ -236,6 +247,7 @@ public final class Simulation {
     }
 
     private void rethrow() {
+        foreignCall().ifPresent(this::fail);
         if (failure != null) {
             throw failure;
         }
@@ -243,9 +255,14 @@ public final class Simulation {
 
     private void requireOwner() {
         if (Thread.currentThread() != owner) {
-            throw new IllegalStateException("Thread " + Thread.currentThread().getName()
-                    + " reaches into the simulation of thread " + owner.getName()
-                    + ": give the operator that went there a simulated scheduler");
+            IllegalStateException refusal =
+                    new IllegalStateException("Thread " + Thread.currentThread().getName()
+                            + " reaches into the simulation of thread " + owner.getName()
+                            + ": give the operator that went there, such as publishOn, a simulated scheduler:"
+                            + " cluster.scheduler()");
+            // The code in between may turn the exception into a misleading one, such as a lost connection.
+            foreignCall = refusal;
+            throw refusal;
         }
     }
 }

@@ -1,0 +1,69 @@
+package io.github.reactiveraft.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.reactiveraft.api.RaftClient;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+/** Code under test that blocks, or moves to another thread. */
+class ThreadsOfTheTestTest {
+
+    private final RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(Sum::new);
+    private final RaftClient<Long, String, Long> client = cluster.backgroundClient("application");
+    private final Disposable driving = cluster.driveBlockingCalls();
+
+    @AfterEach
+    void stopDriving() {
+        driving.dispose();
+    }
+
+    @Test
+    void blockingMovesTimeUntilTheResult() {
+        assertThat(client.submit(2L).map(sum -> sum * 10).block()).isEqualTo(20);
+        assertThat(client.submit(1L).blockOptional()).contains(3L);
+        assertThat(Flux.just(1L, 1L).concatMap(client::submit).blockLast()).isEqualTo(5);
+        assertThat(cluster.drive(Mono.fromCallable(() -> client.submit(1L).block()))
+                        .block())
+                .isEqualTo(6);
+        assertThat(cluster.submit(1L).block()).isEqualTo(7);
+    }
+
+    @Test
+    void otherSubscribersAndRealWorkMoveNoTime() {
+        CompletableFuture<Long> later = client.submit(1L).toFuture();
+
+        assertThat(Mono.delay(Duration.ofMillis(1)).block()).isZero();
+
+        assertThat(later).isNotDone();
+        assertThat(cluster.elapsed()).isZero();
+    }
+
+    @Test
+    void blockingEndsAtTheLimit() {
+        assertThatThrownBy(() -> client.submit(1L).then(Mono.never()).block()).hasMessageContaining("still blocks");
+    }
+
+    @Test
+    void blockingInACallbackIsRefused() {
+        assertThatThrownBy(() ->
+                        client.submit(1L).map(sum -> client.submit(1L).block()).block())
+                .hasMessageContaining("blocks inside a callback");
+    }
+
+    @RepeatedTest(5)
+    void publishOnIsNamed() {
+        Mono<Long> chain =
+                client.submit(1L).publishOn(Schedulers.boundedElastic()).then(client.submit(2L));
+
+        assertThatThrownBy(() -> cluster.drive(chain).block()).hasMessageContainingAll("thread", "publishOn");
+    }
+}
