@@ -28,6 +28,10 @@
             <artifactId>raft-transport-rsocket</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-recipes</artifactId>
+        </dependency>
+        <dependency>
             <groupId>info.picocli</groupId>
             <artifactId>picocli</artifactId>
         </dependency>

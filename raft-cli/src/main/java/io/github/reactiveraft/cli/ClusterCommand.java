@@ -10,6 +10,8 @@ import reactor.core.publisher.Mono;
 /** Works with a running cluster, whatever its state machine is. */
 abstract class ClusterCommand extends ConnectedCommand {
 
+    static final Codecs<byte[], byte[], byte[]> ANY_BYTES = new AnyBytes(Codec.bytes(), Codec.bytes(), Codec.bytes());
+
     /** Leaves the bytes of any state machine as they are. */
     private record AnyBytes(Codec<byte[]> commandCodec, Codec<byte[]> queryCodec, Codec<byte[]> resultCodec)
             implements Codecs<byte[], byte[], byte[]> {}
@@ -19,7 +21,7 @@ abstract class ClusterCommand extends ConnectedCommand {
 
     @Override
     final int run() {
-        return connected(new AnyBytes(Codec.bytes(), Codec.bytes(), Codec.bytes()), this::run);
+        return connected(ANY_BYTES, this::run);
     }
 
     /** The id of the cluster that has answered the client; null if it has none, or no member has answered. */

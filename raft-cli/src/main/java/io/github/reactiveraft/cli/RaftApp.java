@@ -21,7 +21,8 @@ import picocli.CommandLine.ScopeType;
 /** {@code java -jar raft.jar}. */
 @Command(
         name = "raft",
-        description = "Looks at a cluster and changes it, whatever its state machine is.",
+        description = "Looks at a cluster and changes it, whatever its state machine is; and uses the locks and maps of"
+                + " the recipes.",
         versionProvider = Version.class,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
@@ -35,6 +36,15 @@ import picocli.CommandLine.ScopeType;
             VerifyBackupCommand.class,
             RestoreCommand.class,
             WatchCommand.class,
+            NamesCommand.class,
+            HoldersCommand.class,
+            SessionsCommand.class,
+            RevokeCommand.class,
+            LockCommand.class,
+            LsCommand.class,
+            GetCommand.class,
+            PutCommand.class,
+            DelCommand.class,
             LogCommand.class,
             CompletionCommand.class
         },
@@ -92,6 +102,10 @@ public final class RaftApp {
     int execute(PrintWriter err, String... arguments) {
         CommandLine line = new CommandLine(this);
         IParameterExceptionHandler usual = line.getParameterExceptionHandler();
+        // Otherwise a name, a value or an argument for another program that begins with @ would be read as a file.
+        CommandLine named = arguments.length == 0 ? null : line.getSubcommands().get(arguments[0]);
+        Object command = named == null ? null : named.getCommand();
+        line.setExpandAtFiles(!(command instanceof RecipeCommand || command instanceof WatchCommand));
         // JSON is UTF-8 in every locale.
         return line.setOut(new PrintWriter(out, true, StandardCharsets.UTF_8))
                 .setErr(err)

@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -70,6 +71,21 @@ abstract class ReportingCommand implements Callable<Integer> {
         // The escapes are those of JSON, so the values stay the same.
         String line = isJsonWanted ? Printable.of(Json.line(json)) : text;
         (isOutputData() ? spec.commandLine().getErr() : spec.commandLine().getOut()).println(line);
+    }
+
+    /** Prints an item of a list in JSON, or adds it to the table that {@link #printRows} prints. */
+    final void printRow(Object json, Table table, @Nullable Object... cells) {
+        if (isJsonWanted) {
+            print(json, "");
+        } else {
+            table.add(cells);
+        }
+    }
+
+    final void printRows(Table table) {
+        if (!isJsonWanted) {
+            print(table, table.toString());
+        }
     }
 
     /** Whether standard output carries data, so that all reports go to standard error. */

@@ -1,38 +1,113 @@
 package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.cli.json.Json;
+import io.github.reactiveraft.recipes.MapChange;
+import io.github.reactiveraft.recipes.RecipeMachine;
+import io.github.reactiveraft.recipes.Recipes;
+import io.github.reactiveraft.recipes.ReplicatedMap;
+import io.github.reactiveraft.transport.rsocket.internal.Printable;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import reactor.core.publisher.Flux;
 
-@Command(name = "watch", description = "Prints the changes that the state machine emits, each with its position.")
-final class WatchCommand extends ClusterCommand {
+@Command(
+        name = "watch",
+        description =
+                "Prints the keys of a map, and then their changes. Without a map, prints the encoded changes of any"
+                        + " state machine, each with its position.")
+final class WatchCommand extends ConnectedCommand {
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "MAP",
+            converter = RecipeCommand.Exact.class,
+            description = "The name of a map of the recipes.")
+    private @Nullable String map;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "PREFIX",
+            converter = RecipeCommand.Exact.class,
+            description = "Only the keys that start with this.")
+    private String prefix = "";
+
+    @Option(names = "--changes-only", description = "With a map, leave out the keys that it has now.")
+    private boolean isChangesOnly;
 
     @Option(
             names = "--from",
             paramLabel = "INDEX|POSITION",
-            description = "Begin at this index, or after the change with this position (default: now).")
+            description = "Without a map, begin at this index, or after the change with this position (default: now).")
     private @Nullable String from;
 
     @Option(names = "--count", paramLabel = "N", description = "End after so many (default: never).")
     private long count = Long.MAX_VALUE;
 
-    @Option(names = "--text", description = "Show values as UTF-8 text, not in hex.")
+    @Option(names = "--text", description = "Without a map, show values as UTF-8 text, not in hex.")
     private boolean isText;
 
     private record Line(long index, String position, String value) {}
 
+    private record KeyLine(
+            String event,
+            String key,
+            long version,
+            @Nullable String value,
+            @Nullable String hex) {}
+
     @Override
-    int run(RaftClient<?, ?, byte[]> client) {
+    int run() {
         if (count < 1) {
             throw new IllegalArgumentException("--count takes 1 or more, but is " + count);
         }
+        String name = map;
+        if (name == null) {
+            return connected(ClusterCommand.ANY_BYTES, this::watchAll);
+        }
+        if (from != null) {
+            throw new IllegalArgumentException("The watch of a map begins with its present keys: leave out --from");
+        }
+        return connected(
+                new RecipeMachine(), client -> watchMap(Recipes.over(client).map(name, Codec.bytes())));
+    }
+
+    private int watchMap(ReplicatedMap<byte[]> watched) {
+        Flux<MapChange<byte[]>> changes = watched.watch(present -> present.filter(entry -> !isChangesOnly))
+                .filter(change -> change.key().startsWith(prefix));
+        // A value may take a megabyte, so few are read ahead.
+        for (MapChange<byte[]> change : changes.take(count).toIterable(16)) {
+            Shown.Entry entry = change.value()
+                    .map(bytes -> Shown.Entry.of(change.key(), change.version(), bytes))
+                    .orElse(null);
+            String start = change.version() + " ";
+            if (entry == null) {
+                String event = change.isExpired() ? "expired" : "del";
+                print(
+                        new KeyLine(event, change.key(), change.version(), null, null),
+                        start + event + " " + Shown.name(change.key()));
+            } else {
+                print(
+                        new KeyLine("put", entry.key(), entry.version(), entry.value(), entry.hex()),
+                        start + "put " + Shown.name(entry.key()) + " " + entry.shownValue());
+            }
+            if (isOutputClosed()) {
+                break;
+            }
+        }
+        return RaftApp.DONE;
+    }
+
+    private int watchAll(RaftClient<?, ?, byte[]> client) {
         for (Change<byte[]> change : changes(client).take(count).toIterable()) {
             String value = isText
                     ? new String(change.value(), StandardCharsets.UTF_8)
@@ -40,7 +115,7 @@ final class WatchCommand extends ClusterCommand {
             // Text is quoted, so that it can neither begin a line nor steer the terminal.
             print(
                     new Line(change.index(), change.position().toString(), value),
-                    change.position() + " " + (isText ? Json.line(value) : value));
+                    change.position() + " " + (isText ? Printable.of(Json.line(value)) : value));
             if (isOutputClosed()) {
                 break;
             }

@@ -1,0 +1,29 @@
+package io.github.reactiveraft.cli;
+
+import io.github.reactiveraft.recipes.Recipes;
+import io.github.reactiveraft.recipes.SessionInfo;
+import picocli.CommandLine.Command;
+
+@Command(name = "sessions", description = "Lists the clients that have a session for locks and other leases.")
+final class SessionsCommand extends RecipeCommand {
+
+    @Override
+    int run(Recipes recipes) {
+        Table table = new Table("SESSION", "STATE", "HOLDS", "WAITS", "TIMEOUT", "OPENED", "CLIENT");
+        for (SessionInfo info : recipes.admin().sessions().toIterable()) {
+            SessionLine line = SessionLine.of(info);
+            printRow(
+                    line,
+                    table,
+                    line.session(),
+                    line.revoked() ? "revoked" : "open",
+                    line.held(),
+                    line.waiting(),
+                    Shown.time(info.timeout()),
+                    line.openedAt(),
+                    line.client());
+        }
+        printRows(table);
+        return RaftApp.DONE;
+    }
+}
