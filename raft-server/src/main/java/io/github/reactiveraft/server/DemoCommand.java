@@ -6,6 +6,7 @@ import io.github.reactiveraft.examples.members.Member;
 import io.github.reactiveraft.examples.members.Nodes;
 import io.github.reactiveraft.examples.members.Running;
 import io.github.reactiveraft.recipes.RecipeMachine;
+import io.github.reactiveraft.recipes.RecipeQuota;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +44,10 @@ final class DemoCommand extends RunCommand<Running> {
         }
         Path directory = data == null ? FreshDirectory.startingWith("raft-server-") : data;
         members = Member.onLoopback(ServerApp.DEFAULT_CLUSTER, 3, port - 1, directory);
-        return Nodes.start(members, RecipeMachine::new).cast(Running.class);
+        RecipeQuota quota = RecipeQuota.defaults().within(Runtime.getRuntime().maxMemory() / members.size());
+        return Nodes.start(members, RecipeMachine::new)
+                .doOnNext(nodes -> nodes.all().forEach(node -> NodeCommand.keep(quota, node)))
+                .cast(Running.class);
     }
 
     @Override

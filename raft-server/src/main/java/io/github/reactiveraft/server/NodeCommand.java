@@ -4,11 +4,15 @@ import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.cli.node.NodeOptions;
 import io.github.reactiveraft.cli.node.RunCommand;
+import io.github.reactiveraft.cli.option.SizeConverter;
 import io.github.reactiveraft.examples.members.Address;
 import io.github.reactiveraft.examples.members.Running;
+import io.github.reactiveraft.examples.members.StartFailure;
 import io.github.reactiveraft.micrometer.RaftMetrics;
 import io.github.reactiveraft.micrometer.TlsMetrics;
 import io.github.reactiveraft.recipes.RecipeMachine;
+import io.github.reactiveraft.recipes.RecipeMessage;
+import io.github.reactiveraft.recipes.RecipeQuota;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -16,12 +20,14 @@ import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.PrintWriter;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
@@ -37,7 +43,15 @@ final class NodeCommand extends RunCommand<NodeCommand.Service> {
     private static final Logger LOG = LoggerFactory.getLogger(NodeCommand.class);
 
     @Mixin
-    private NodeOptions options = new NodeOptions(ServerApp.DEFAULT_CLUSTER);
+    private NodeOptions options = new NodeOptions(ServerApp.DEFAULT_CLUSTER, RecipeNeeds::of);
+
+    @Option(
+            names = "--quota",
+            paramLabel = "SIZE",
+            converter = SizeConverter.class,
+            description = "How much data the recipes may hold; the least of all members is in force (default: 256MiB,"
+                    + " or what the heap can hold).")
+    private @Nullable Long quotaBytes;
 
     @ArgGroup(exclusive = false)
     private @Nullable ScheduledBackups backups;
@@ -58,20 +72,60 @@ final class NodeCommand extends RunCommand<NodeCommand.Service> {
 
     @Override
     public Mono<Service> start() {
-        var starting = options.start(RecipeMachine::new);
+        // Release 0.2 could read neither the later commands nor a snapshot with what they store.
+        RecipeMachine machine =
+                options.isHeldAtFirstLevel() ? RecipeMachine.withCommandVersion(1) : new RecipeMachine();
+        var starting = options.start(() -> machine);
+        RecipeQuota quota = quota(Runtime.getRuntime().maxMemory());
         if (backups != null) {
             backups.prepare();
         }
         return starting
                 // Loading Micrometer and the HTTP server would hold up the node's thread.
                 .publishOn(Schedulers.boundedElastic())
-                .flatMap(nodes -> Mono.defer(() -> serve(nodes.first(), Tags.of("raft_cluster", options.cluster())))
+                .doOnNext(nodes -> keep(quota, nodes.first()))
+                .flatMap(nodes -> Mono.defer(() -> serve(nodes.first(), machine))
                         .onErrorResume(failure -> nodes.close().then(Mono.error(failure))));
     }
 
-    private Mono<Service> serve(RaftNode<?, ?, ?> node, Tags tags) {
+    /** Checked before the node starts, because restoring a state that is too large would end it without advice. */
+    private RecipeQuota quota(long heapBytes) {
+        RecipeQuota wanted;
+        try {
+            wanted = quotaBytes == null ? RecipeQuota.defaults() : RecipeQuota.ofBytes(quotaBytes);
+        } catch (IllegalArgumentException outOfRange) {
+            throw wrong("--quota takes 1MiB to 64GiB, but is " + quotaBytes + " bytes");
+        }
+        Optional<String> problem = wanted.heapProblem(heapBytes);
+        if (problem.isPresent() && quotaBytes != null) {
+            throw new StartFailure(problem.get() + " with --quota", null);
+        }
+        RecipeQuota fitting = wanted.within(heapBytes);
+        problem.ifPresent(text -> LOG.warn("{} with --quota. Until then, this member asks for {}", text, fitting));
+        return fitting;
+    }
+
+    /** It ends with the node. */
+    static void keep(RecipeQuota quota, RaftNode<RecipeMessage, RecipeMessage, RecipeMessage> node) {
+        quota.keep(node, Schedulers.parallel())
+                .subscribe(null, failure -> LOG.error("node={} no longer tells its quota", node.id(), failure));
+    }
+
+    private Mono<Service> serve(RaftNode<?, ?, ?> node, RecipeMachine machine) {
+        Tags tags = Tags.of("raft_cluster", options.cluster());
+        Tags own = tags.and("node", node.id().value());
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         new RaftMetrics(node, tags).bindTo(registry);
+        Gauge.builder("raft.recipes.used", () -> machine.usage().usedBytes())
+                .description("What the data, sessions and leases of the recipes count as")
+                .baseUnit("bytes")
+                .tags(own)
+                .register(registry);
+        Gauge.builder("raft.recipes.quota", () -> machine.usage().quotaBytes())
+                .description("The quota in force, at which more data is refused")
+                .baseUnit("bytes")
+                .tags(own)
+                .register(registry);
         new JvmMemoryMetrics().bindTo(registry);
         new FileDescriptorMetrics().bindTo(registry);
         options.security()
@@ -81,7 +135,7 @@ final class NodeCommand extends RunCommand<NodeCommand.Service> {
         options.access()
                 .ifPresent(files -> Gauge.builder("raft.access.reload.failed", () -> files.hasReloadFailed() ? 1 : 0)
                         .description("1 if changed tokens or roles cannot be used")
-                        .tags(tags.and("node", node.id().value()))
+                        .tags(own)
                         .register(registry));
         return MonitoringServer.start(options.http(), node, registry)
                 .map(http -> new Service(

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.joran.spi.JoranException;
+import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.benchmarks.process.FreePorts;
 import io.github.reactiveraft.cli.node.RunCommand;
 import io.github.reactiveraft.core.Backups;
@@ -121,6 +122,26 @@ class ServerAppTest {
     }
 
     @Test
+    void quotaComesIntoForceAndIsMeasured() {
+        var service = start(new NodeCommand(), node(0, "--quota=2MiB", "--election-timeout=200ms"));
+
+        String metrics = Mono.fromCallable(() -> get(service, "/metrics"))
+                .delaySubscription(Duration.ofMillis(50), Schedulers.boundedElastic())
+                .repeat()
+                .filter(text -> text.contains("raft_recipes_quota_bytes{node=\"n1\",raft_cluster=\"recipes\"} 2097152"))
+                .blockFirst(PATIENCE);
+
+        assertThat(metrics).contains("raft_recipes_used_bytes{node=\"n1\"");
+    }
+
+    @Test
+    void nodeThatMayBeRolledBackKeepsTheCommandsOfTheLastRelease() {
+        var service = start(new NodeCommand(), node(0, "--max-feature-level=0"));
+
+        assertThat(service.node().commandVersions().block(PATIENCE)).isEqualTo(CommandVersions.parse("1 n1=1"));
+    }
+
+    @Test
     void nodeThatWaitsToBeAddedIsLiveButNotReady() throws IOException {
         var service = start(new NodeCommand(), node(0, "--join"));
 
@@ -200,6 +221,8 @@ class ServerAppTest {
         "--backups=DIR --backup-every=0s, takes 1s to 365d",
         "--backups=DIR/short.token, needs a directory",
         "--max-feature-level=-1, takes 0 or more",
+        "--quota=1k, takes 1MiB to 64GiB",
+        "--quota=64GiB, needs a heap of",
         "--heartbeat=1s --election-timeout=1s, at least two heartbeats",
         "--election-timeout=2s --election-timeout-max=1s, more than the shortest",
         "--election-timeout=500, with a unit",
