@@ -36,6 +36,7 @@ class RandomFaultsTest {
     @Test
     void nobodyIsBlamedWithoutReason() {
         assertThat(wrong(1, 10)).isEmpty();
+        assertThat(wrong(53, 53)).as("the slowest way to a cause").isEmpty();
     }
 
     @Test
@@ -72,7 +73,8 @@ class RandomFaultsTest {
             inflict(cluster, names, name, fault);
             cluster.advance(Duration.ofMillis(random.nextInt(3_000)));
         });
-        cluster.advance(Duration.ofSeconds(8));
+        // A leader gives up 3 s after its next write has stalled, and the others then allow 5 s for an election.
+        cluster.advance(Duration.ofSeconds(9));
         List<String> wrong = new ArrayList<>();
         for (String name : cluster.others()) {
             Diagnosis diagnosis = cluster.diagnosis(name);
