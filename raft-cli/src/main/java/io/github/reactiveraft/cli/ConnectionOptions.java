@@ -69,7 +69,10 @@ final class ConnectionOptions {
         String name = given(cluster, "RAFT_CLUSTER", app).orElseThrow(() -> missing("--cluster NAME", "RAFT_CLUSTER"));
         RSocketRaftClient<C, Q, R> any = RSocketRaftClient.of(codecs, name.strip())
                 .group(group)
-                .seeds(Lists.items(addresses).toArray(String[]::new))
+                .seeds(Lists.items(addresses).stream()
+                        // People copy them from the --peers of a node, or write them as URLs.
+                        .map(seed -> seed.replaceFirst("^([^=:]+=)?(tcp://)?", ""))
+                        .toArray(String[]::new))
                 .patience(patience);
         RSocketRaftClient<C, Q, R> pinned = given(clusterId, "RAFT_CLUSTER_ID", app)
                 .map(id -> any.clusterId(ClusterId.parse(id.strip())))

@@ -230,7 +230,7 @@ class RaftAppTest {
     @Test
     void environmentIsTakenAsItIsAndEmptyMeansNotSet() {
         Map<String, String> environment = new HashMap<>(
-                Map.of("RAFT_CLUSTER", "echo\r", "RAFT_SEEDS", " " + address(1) + ", " + address(2) + ","));
+                Map.of("RAFT_CLUSTER", "echo\r", "RAFT_SEEDS", " n1=" + address(1) + ", tcp://" + address(2) + ","));
         Stream.of("TLS", "TOKEN_FILE", "CLUSTER_ID", "CERT", "KEY", "CACERT")
                 .forEach(name -> environment.put("RAFT_" + name, ""));
 
