@@ -108,7 +108,8 @@ final class Roles {
                             : "this service has no names, so a role takes no prefix");
         }
         if (prefixes.stream().anyMatch(prefix -> prefix.matches("(?i)read|write|admin"))) {
-            throw new IllegalArgumentException("a line takes one role, which includes the lower ones. If the second is a prefix, end it with a separator");
+            throw new IllegalArgumentException(
+                    "a line takes one role, which includes the lower ones. If the second is a prefix, end it with a separator");
         }
         List<Grant> grants = byClient.computeIfAbsent(words.get(0), client -> new ArrayList<>());
         if (grants.stream().anyMatch(grant -> (grant.role() == Role.NONE) != (role == Role.NONE))) {

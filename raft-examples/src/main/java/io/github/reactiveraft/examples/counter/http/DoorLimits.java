@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * Limits of the HTTP server, so that many or slow clients cannot exhaust the memory.
  *
- * @param connectionCount the most open connections, default 256; for another one, the one that is idle longest is
+ * @param connectionCount the most open connections, default 1,024; for another one, the one that is idle longest is
  *     closed
  * @param watcherCount the most of them that may watch, default 64; another one gets 503
  * @param bodyBytes the largest request body, default 8 KiB; no request needs one
@@ -24,6 +24,7 @@ record DoorLimits(
     }
 
     static DoorLimits defaults() {
-        return new DoorLimits(256, 64, 8 * 1024, Duration.ofSeconds(10), Duration.ofSeconds(5), Duration.ofSeconds(15));
+        return new DoorLimits(
+                1024, 64, 8 * 1024, Duration.ofSeconds(10), Duration.ofSeconds(5), Duration.ofSeconds(15));
     }
 }

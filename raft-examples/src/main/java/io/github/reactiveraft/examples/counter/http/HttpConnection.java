@@ -33,6 +33,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     /** Ends the wait for the rest of a request; null while none is being received. */
     private @Nullable Future<?> deadline;
 
+    private boolean wasRefused;
+
     HttpConnection(HttpConnections connections, Channel channel, Duration patience) {
         this.connections = connections;
         this.channel = channel;
@@ -61,13 +63,15 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         return channel.isActive();
     }
 
-    /** Whether too many requests wait for their answers, this one included. */
-    boolean isOverloaded() {
-        return connections.isOverloaded();
+    /** Lets the request wait for the cluster; false if too many do already. */
+    boolean admit() {
+        wasRefused = connections.isOverloaded();
+        return !wasRefused;
     }
 
     void answered() {
-        connections.answered(this);
+        connections.answered(this, wasRefused);
+        wasRefused = false;
     }
 
     @Override

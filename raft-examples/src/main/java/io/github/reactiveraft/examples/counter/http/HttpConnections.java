@@ -10,8 +10,9 @@ import reactor.netty.ChannelPipelineConfigurer;
 import reactor.netty.ConnectionObserver;
 
 /**
- * Limits the number of connections. If there are too many, the one that is idle longest is closed; connections with a
- * request under way stay, also those that watch. Runs on the server's thread only.
+ * Limits the number of connections. If there are too many, an idle one is closed: one whose last request was refused as
+ * too many, else the one that is idle longest, which may be a probe that has not sent its request yet; connections with
+ * a request under way stay, also those that watch. Runs on the server's thread only.
  */
 final class HttpConnections implements ChannelPipelineConfigurer {
 
@@ -21,6 +22,9 @@ final class HttpConnections implements ChannelPipelineConfigurer {
     private final Set<HttpConnection> idle = new LinkedHashSet<>();
 
     private final Set<HttpConnection> busy = new HashSet<>();
+
+    /** Those of the idle ones whose last request was refused as too many. */
+    private final Set<HttpConnection> refused = new LinkedHashSet<>();
 
     HttpConnections(DoorLimits limits) {
         this.limits = limits;
@@ -43,18 +47,21 @@ final class HttpConnections implements ChannelPipelineConfigurer {
         if (idle.isEmpty()) {
             return false;
         }
-        HttpConnection longest = idle.iterator().next();
-        idle.remove(longest);
-        longest.close();
+        HttpConnection leaving = (refused.isEmpty() ? idle : refused).iterator().next();
+        idle.remove(leaving);
+        refused.remove(leaving);
+        leaving.close();
         return true;
     }
 
     /** Restarts the idle time when a request begins; false if the connection sends it while it waits for an answer. */
     boolean requestBegins(HttpConnection connection) {
+        refused.remove(connection);
         return idle.remove(connection) && idle.add(connection);
     }
 
     void answering(HttpConnection connection) {
+        refused.remove(connection);
         if (idle.remove(connection)) {
             busy.add(connection);
         }
@@ -64,15 +71,19 @@ final class HttpConnections implements ChannelPipelineConfigurer {
         return busy.size() > limits.busyCount();
     }
 
-    void answered(HttpConnection connection) {
+    void answered(HttpConnection connection, boolean wasRefused) {
         if (busy.remove(connection)) {
             idle.add(connection);
+            if (wasRefused) {
+                refused.add(connection);
+            }
         }
     }
 
     private void remove(HttpConnection connection) {
         idle.remove(connection);
         busy.remove(connection);
+        refused.remove(connection);
         connection.cancelDeadline();
     }
 }

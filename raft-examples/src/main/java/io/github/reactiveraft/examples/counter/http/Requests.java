@@ -51,10 +51,10 @@ final class Requests {
     /** Handles a request; an error before the first byte of the answer is answered with its status. */
     BiFunction<HttpServerRequest, HttpServerResponse, Publisher<Void>> answering(
             Function<HttpServerRequest, Mono<Answer>> handler) {
-        return answeringAlways(request -> HttpConnection.of(request).isOverloaded()
-                ? Mono.error(new RaftException.Overloaded(
-                        limits.busyCount() + " requests wait already: use another node, or try again later"))
-                : handler.apply(request));
+        return answeringAlways(request -> HttpConnection.of(request).admit()
+                ? handler.apply(request)
+                : Mono.error(new RaftException.Overloaded(
+                        limits.busyCount() + " requests wait already: use another node, or try again later")));
     }
 
     /** Like {@link #answering}, for a handler that waits for nothing, and so is never refused. */

@@ -8,6 +8,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
@@ -120,36 +121,44 @@ class HttpConnectionsTest {
     }
 
     @Test
-    void waitingRequestsLeaveRoomForAProbe() throws Exception {
+    void probeFindsRoomAmongWaitingAndRefusedCallers() throws Exception {
         door.close().block(PATIENCE);
-        DoorLimits limits = new DoorLimits(4, 64, 8192, PATIENCE, PATIENCE, Duration.ofSeconds(15));
+        DoorLimits limits = new DoorLimits(8, 64, 8192, PATIENCE, PATIENCE, Duration.ofSeconds(15));
         door = Objects.requireNonNull(new CounterDoor("127.0.0.1", 0, limits)
                 .openMonitored(node, new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), true)
                 .block(PATIENCE));
         Sinks.One<CounterResult> answer = Sinks.one();
         node.answerWith(answer::asMono);
-        try (RawClient first = RawClient.to(door.address());
-                RawClient second = RawClient.to(door.address());
-                RawClient third = RawClient.to(door.address());
-                RawClient refused = RawClient.to(door.address())) {
-            for (RawClient waiting : List.of(first, second, third)) {
-                waiting.send(ADD + "\r\n");
+        List<RawClient> callers = new ArrayList<>();
+        try (RawClient probe = RawClient.to(door.address())) {
+            for (int i = 0; i < limits.busyCount(); i++) {
+                callers.add(adding());
             }
             Flux.interval(Duration.ofMillis(5))
-                    .filter(tick -> node.submitCount() == 3)
+                    .filter(tick -> node.submitCount() == 6)
                     .blockFirst(PATIENCE);
-
-            refused.send(ADD + "Connection: close\r\n\r\n");
-
-            assertThat(refused.lineStartingWith("HTTP/")).isEqualTo("HTTP/1.1 503 Service Unavailable");
-            assertThat(node.submitCount()).isEqualTo(3);
-            assertThat(refused.isEnded()).isTrue();
-            try (RawClient probe = RawClient.to(door.address())) {
-                probe.send("HEAD /metrics HTTP/1.1\r\nHost: test\r\n\r\n");
-                assertThat(probe.lineStartingWith("HTTP/")).isEqualTo("HTTP/1.1 200 OK");
+            for (int i = 0; i < 3; i++) {
+                RawClient refused = adding();
+                callers.add(refused);
+                assertThat(refused.lineStartingWith("HTTP/")).isEqualTo("HTTP/1.1 503 Service Unavailable");
             }
+
+            probe.send("HEAD /metrics HTTP/1.1\r\nHost: test\r\n\r\n");
+
+            assertThat(probe.lineStartingWith("HTTP/")).isEqualTo("HTTP/1.1 200 OK");
+            assertThat(node.submitCount()).isEqualTo(6);
+        } finally {
             answer.tryEmitValue(new CounterResult.Value(5, 1));
+            for (RawClient caller : callers) {
+                caller.close();
+            }
         }
+    }
+
+    private RawClient adding() throws Exception {
+        RawClient caller = RawClient.to(door.address());
+        caller.send(ADD + "\r\n");
+        return caller;
     }
 
     @ParameterizedTest
