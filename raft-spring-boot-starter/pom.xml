@@ -146,7 +146,7 @@
                                 <!-- Spring makes beans on a thread that may block, and a probe waits in real time. -->
                                 <exclude>io/github/reactiveraft/spring/StartChecks.class</exclude>
                                 <exclude>io/github/reactiveraft/spring/SliceConfiguration.class</exclude>
-                                <exclude>io/github/reactiveraft/spring/HealthConfiguration.class</exclude>
+                                <exclude>io/github/reactiveraft/spring/HealthChecks.class</exclude>
                             </excludes>
                         </configuration>
                     </execution>

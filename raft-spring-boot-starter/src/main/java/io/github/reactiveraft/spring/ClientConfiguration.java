@@ -10,15 +10,17 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.recipes.RecipeMachine;
 import io.github.reactiveraft.recipes.RecipeMessage;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
+import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import io.github.reactiveraft.transport.rsocket.Tls;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 
 /** Makes the application a client of a cluster in other processes. It starts even if that cluster is down. */
 @Configuration(proxyBeanMethods = false)
@@ -27,6 +29,7 @@ final class ClientConfiguration {
     private final RaftProperties properties;
     private final ObjectProvider<SslBundles> bundles;
     private final List<RaftCustomizer> customizers;
+    private final OpenWatches watches;
 
     /** A cluster, and the prefix of the properties that describe it. */
     private record Remote(
@@ -38,15 +41,25 @@ final class ClientConfiguration {
             @Nullable String token) {}
 
     ClientConfiguration(
-            RaftProperties properties, ObjectProvider<SslBundles> bundles, List<RaftCustomizer> customizers) {
+            RaftProperties properties,
+            ObjectProvider<SslBundles> bundles,
+            List<RaftCustomizer> customizers,
+            OpenWatches watches) {
+        this.watches = watches;
         this.properties = properties;
         this.bundles = bundles;
         this.customizers = customizers;
     }
 
+    /** After a build ahead of time, this bean is also the node, because only the start knows which it is. */
     @Bean(RaftAutoConfiguration.CLIENT)
-    @ConditionalOnMissingBean(NodeConfiguration.class)
-    RaftClient<?, ?, ?> raftClient(MachineBean machine) {
+    @Lazy(false)
+    @Conditional(NodeCondition.Uncertain.class)
+    RaftClient<?, ?, ?> raftClient(
+            MachineBean machine, Optional<NodeConfiguration> node, ObjectProvider<RSocketRaftTransport> transport) {
+        if (node.isPresent()) {
+            return node.get().raftNode(transport.getObject(), watches);
+        }
         require(
                 !properties.seeds().isEmpty(),
                 "Neither raft.node nor raft.seeds is set",
@@ -58,12 +71,14 @@ final class ClientConfiguration {
                         && !properties.join()
                         && !properties.strictBootstrap()
                         && properties.maxFeatureLevel() == null
+                        && properties.recipes().quota() == null
                         && properties.tokens().isEmpty(),
-                "raft.members, directory, listen, join, strict-bootstrap, max-feature-level and tokens are for a node,"
-                        + " but raft.node is not set",
+                "raft.members, directory, listen, join, strict-bootstrap, max-feature-level, recipes.quota and tokens"
+                        + " are for a node, but raft.node is not set",
                 "Remove them, or set raft.node instead of raft.seeds");
         return connect(
                 machine.codecs(),
+                machine.runsRecipes(),
                 new Remote(
                         "raft",
                         properties.clusterOf(machine),
@@ -82,6 +97,7 @@ final class ClientConfiguration {
                 : tls("raft.recipes.ssl-bundle", recipes.sslBundle());
         return connect(
                 new RecipeMachine(),
+                true,
                 new Remote(
                         "raft.recipes", recipes.cluster(), recipes.clusterId(), recipes.seeds(), tls, recipes.token()));
     }
@@ -90,14 +106,19 @@ final class ClientConfiguration {
         return bundle == null ? null : checked(property, () -> BundleTls.of(bundles.getObject(), bundle));
     }
 
-    private <C, Q, R> RaftClient<C, Q, R> connect(Codecs<C, Q, R> codecs, Remote remote) {
+    private <C, Q, R> RaftClient<C, Q, R> connect(Codecs<C, Q, R> codecs, boolean runsRecipes, Remote remote) {
         String token = remote.token;
         require(
                 token == null || remote.tls != null,
                 "Anybody on the way could read " + remote.prefix + ".token",
                 "Set raft.ssl.bundle");
+        require(
+                token == null || !token.contains("${"),
+                remote.prefix + ".token has an unresolved placeholder",
+                "Set the variable that it names");
         var named = checked(remote.prefix + ".cluster", () -> RSocketRaftClient.of(codecs, remote.cluster));
-        var seeded = checked(remote.prefix + ".seeds", () -> named.seeds(remote.seeds.toArray(String[]::new)));
+        var seeded = checked(
+                remote.prefix + ".seeds", () -> named.seeds(TypedValues.seeds(remote.prefix + ".seeds", remote.seeds)));
         var patient = checked("raft.patience", () -> seeded.patience(properties.patience()));
         String id = remote.clusterId;
         var pinned = id == null
@@ -110,6 +131,6 @@ final class ClientConfiguration {
         for (RaftCustomizer customizer : customizers) {
             client = customizer.client(client);
         }
-        return started(client.connect(), "Correct the SSL bundle");
+        return watches.tracked(started(client::connect, "Remove the cause, or correct the SSL bundle"), runsRecipes);
     }
 }

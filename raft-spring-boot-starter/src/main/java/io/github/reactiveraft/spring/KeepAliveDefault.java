@@ -1,17 +1,19 @@
 package io.github.reactiveraft.spring;
 
-import org.springframework.boot.EnvironmentPostProcessor;
-import org.springframework.boot.SpringApplication;
-import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
+import org.springframework.context.ApplicationListener;
 
-/** A node has only daemon threads: without this, an application that has no web server would end after its start. */
-final class KeepAliveDefault implements EnvironmentPostProcessor {
+/**
+ * A node has only daemon threads: without this, an application that has no web server would end after its start. It is
+ * a listener, because {@code EnvironmentPostProcessor} is in different packages in Spring Boot 3 and 4.
+ */
+final class KeepAliveDefault implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
 
     @Override
-    public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
-        if (environment.containsProperty("raft.node") && environment.getProperty("raft.enabled", Boolean.class, true)) {
+    public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
+        if (Switches.isStarterOn(event.getEnvironment()) && NodeCondition.isNode(event.getEnvironment())) {
             // Spring Boot binds spring.main.keep-alive later, so that property wins.
-            application.setKeepAlive(true);
+            event.getSpringApplication().setKeepAlive(true);
         }
     }
 }

@@ -8,7 +8,11 @@ import static java.util.Objects.requireNonNull;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
+import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.core.RaftServer;
+import io.github.reactiveraft.recipes.RecipeMachine;
+import io.github.reactiveraft.recipes.RecipeMessage;
+import io.github.reactiveraft.recipes.RecipeQuota;
 import io.github.reactiveraft.transport.rsocket.Authenticator;
 import io.github.reactiveraft.transport.rsocket.Authorizer;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
@@ -16,36 +20,85 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.util.StringUtils;
 
 /** Makes the application a member of its cluster. */
 @Configuration(proxyBeanMethods = false)
-@ConditionalOnProperty("raft.node")
+@OnNode
 final class NodeConfiguration {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeConfiguration.class);
 
     private final RaftProperties properties;
     private final MachineBean machine;
     private final List<RaftCustomizer> customizers;
-    private final SortedMap<NodeId, String> addresses;
     private final NodeId self;
+    private final Place place;
+    private final StateMachine<?, ?, ?> replica;
 
-    NodeConfiguration(RaftProperties properties, MachineBean machine, List<RaftCustomizer> customizers) {
+    /** Where the node keeps its data and listens, and whom it starts with. */
+    private record Place(Path directory, String listen, SortedMap<NodeId, String> addresses, boolean isAlone) {}
+
+    NodeConfiguration(
+            RaftProperties properties,
+            MachineBean machine,
+            List<RaftCustomizer> customizers,
+            ConfigurableEnvironment environment,
+            Optional<TestNodePlace> inTest) {
         this.properties = properties;
         this.machine = machine;
         this.customizers = customizers;
-        this.addresses = properties.addresses();
         this.self = checked("raft.node", () -> NodeId.of(requireNonNull(properties.node())));
         checked("raft.cluster", () -> NodeId.of(properties.clusterOf(machine)));
         require(
-                properties.seeds().isEmpty() && properties.token() == null,
+                (properties.seeds().isEmpty() || areSeedsOfCommandLine(environment)) && properties.token() == null,
                 "raft.seeds and raft.token are for a remote client, but raft.node is set",
                 "Remove them, or raft.node");
+        require(
+                properties.recipes().quota() == null || machine.runsRecipes(),
+                "raft.recipes.quota is set, but this node runs your state machine",
+                "Set the quota on the members that run the recipes");
+        this.replica = machine.machine();
+        Place configured = configuredPlace(environment);
+        this.place = inTest.flatMap(test -> test.substituteFor(configured.directory, configured.listen))
+                .map(this::alone)
+                .orElse(configured);
+    }
+
+    /** Spring Boot takes RAFT_SEEDS, which operators export for the {@code raft} command, for {@code raft.seeds}. */
+    private static boolean areSeedsOfCommandLine(ConfigurableEnvironment environment) {
+        List<PropertySource<?>> others = environment.getPropertySources().stream()
+                .filter(source -> !(source instanceof SystemEnvironmentPropertySource))
+                .toList();
+        List<String> elsewhere = new Binder(
+                        ConfigurationPropertySources.from(others), new PropertySourcesPlaceholdersResolver(environment))
+                .bind("raft.seeds", Bindable.listOf(String.class))
+                .orElseGet(List::of);
+        if (!TypedValues.items(elsewhere).isEmpty()) {
+            return false;
+        }
+        LOG.info("RAFT_SEEDS is ignored: raft.node is set, so this application is a member, not a remote client");
+        return true;
+    }
+
+    private Place configuredPlace(ConfigurableEnvironment environment) {
+        SortedMap<NodeId, String> addresses = properties.addresses();
         require(
                 addresses.containsKey(self),
                 "raft.members does not have this node, " + self,
@@ -54,18 +107,32 @@ final class NodeConfiguration {
                 StringUtils.hasText(properties.directory()),
                 "raft.directory is not set",
                 "Set it to a directory that outlasts restarts, and that no other node uses");
+        String listen = properties.listen();
+        return new Place(
+                DataDirectory.of(requireNonNull(properties.directory()), environment),
+                listen == null ? requireNonNull(addresses.get(self)) : TypedValues.address("raft.listen", listen),
+                addresses,
+                false);
+    }
+
+    private Place alone(Path directory) {
+        LOG.info(
+                "Another test context has the directory or the address of {}, so this one runs a cluster of one in {}",
+                self,
+                directory);
+        return new Place(directory, "127.0.0.1:0", new TreeMap<>(), true);
     }
 
     @Bean
+    @OnNode
     RSocketRaftTransport raftTransport(
             ObjectProvider<SslBundles> bundles,
             Optional<Authenticator> authenticator,
             Optional<Authorizer> authorizer) {
-        String listen = properties.listen();
         RSocketRaftTransport listening = checked(
-                listen == null ? "raft.members" : "raft.listen",
-                () -> RSocketRaftTransport.listening(listen == null ? requireNonNull(addresses.get(self)) : listen));
-        RSocketRaftTransport transport = checked("raft.members", () -> listening.peers(addresses));
+                properties.listen() == null ? "raft.members" : "raft.listen",
+                () -> RSocketRaftTransport.listening(place.listen));
+        RSocketRaftTransport transport = checked("raft.members", () -> listening.peers(place.addresses));
         Optional<Authenticator> tokens = tokens(authenticator);
         String bundle = properties.ssl().bundle();
         if (bundle == null) {
@@ -102,28 +169,42 @@ final class NodeConfiguration {
     /** Never lazy: the other members need this one, even if no bean does. */
     @Bean(RaftAutoConfiguration.CLIENT)
     @Lazy(false)
-    RaftNode<?, ?, ?> raftNode(RSocketRaftTransport raftTransport) {
+    @Conditional(NodeCondition.Certain.class)
+    RaftNode<?, ?, ?> raftNode(RSocketRaftTransport raftTransport, OpenWatches watches) {
         RaftSettings settings = checked("raft.members or a RaftCustomizer", () -> RaftSettings.of(this::describe));
-        String directory = requireNonNull(properties.directory());
-        require(
-                !directory.contains("${"),
-                "raft.directory has an unresolved placeholder",
-                "Set the variable in " + directory);
-        return started(
-                properties
-                        .configure(RaftServer.of(machine.machine(), settings))
+        RecipeQuota quota = properties.quota();
+        RaftNode<?, ?, ?> node = started(
+                () -> properties
+                        .configure(RaftServer.of(replica, settings))
                         .transport(raftTransport)
-                        .directory(Path.of(directory))
+                        .directory(place.directory)
                         .start(),
                 "Remove the cause, or correct the properties raft.*");
+        if (machine.runsRecipes()) {
+            keep(quota, node);
+        }
+        return watches.tracked(node, machine.runsRecipes());
+    }
+
+    /** Empty if the node runs another state machine. */
+    Optional<RecipeMachine> recipeMachine() {
+        return replica instanceof RecipeMachine recipes ? Optional.of(recipes) : Optional.empty();
+    }
+
+    @SuppressWarnings("unchecked") // The node runs the recipes.
+    private static void keep(RecipeQuota quota, RaftNode<?, ?, ?> node) {
+        quota.keep((RaftNode<RecipeMessage, RecipeMessage, RecipeMessage>) node)
+                .subscribe(none -> {}, failure -> LOG.warn("node={} no longer tells its quota", node.id(), failure));
     }
 
     private void describe(RaftSettings.Spec spec) {
         spec.cluster(properties.clusterOf(machine)).node(self.value());
-        if (properties.join()) {
+        if (place.isAlone) {
+            spec.members(self.value());
+        } else if (properties.join()) {
             spec.joining();
         } else {
-            addresses.keySet().forEach(member -> spec.members(member.value()));
+            place.addresses.keySet().forEach(member -> spec.members(member.value()));
         }
         properties.tune(spec);
         customizers.forEach(customizer -> customizer.settings(spec));

@@ -1,34 +1,41 @@
 package io.github.reactiveraft.spring;
 
 import static io.github.reactiveraft.spring.StartChecks.checked;
-import static java.util.Objects.requireNonNull;
 
 import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.recipes.RecipeMessage;
 import io.github.reactiveraft.recipes.Recipes;
 import java.util.Optional;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
 
 /**
  * Starts a node if {@code raft.node} is set, and else a remote client.
  *
  * <p>The dependencies of the beans order the shutdown. Spring stops the web server before it destroys any bean,
- * destroys a bean after those that use it, and waits for the {@code Mono} of each {@code close()}.
+ * destroys a bean after those that use it, and waits for the {@code Mono} of each {@code close()}. {@link Shutdown}
+ * adds the dependencies that Spring cannot see.
  */
 @AutoConfiguration(
-        afterName = "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration")
-@ConditionalOnBooleanProperty(name = "raft.enabled", matchIfMissing = true)
+        afterName = {
+            "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration",
+            "org.springframework.boot.actuate.autoconfigure.observation.ObservationAutoConfiguration"
+        })
+@Conditional(Switches.Starter.class)
 @EnableConfigurationProperties(RaftProperties.class)
 @Import({
+    EmptyValues.class,
     MachineBean.class,
+    OpenWatches.class,
+    Shutdown.class,
     NodeConfiguration.class,
     ClientConfiguration.class,
     HealthConfiguration.class,
@@ -46,8 +53,13 @@ public final class RaftAutoConfiguration {
     RaftAutoConfiguration() {}
 
     @Bean
-    static BeanFactoryPostProcessor raftTypeArguments() {
-        return beans -> new MachineBean(beans).parameterize(CLIENT, requireNonNull(beans.getType(CLIENT)));
+    static BeanFactoryPostProcessor raftTypeArguments(Environment environment) {
+        return beans -> {
+            TypedValues.checkUnits(environment);
+            NodeCondition.removeWhatDoesNotApply(beans, environment);
+            boolean isNode = !NodeCondition.isBuilding() && NodeCondition.isNode(environment);
+            new MachineBean(beans).parameterize(CLIENT, isNode ? RaftNode.class : RaftClient.class);
+        };
     }
 
     @Bean

@@ -2,11 +2,14 @@ package io.github.reactiveraft.spring;
 
 import static io.github.reactiveraft.spring.StartChecks.checked;
 import static io.github.reactiveraft.spring.StartChecks.require;
+import static io.github.reactiveraft.spring.TypedValues.items;
+import static io.github.reactiveraft.spring.TypedValues.text;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.SessionPolicy;
 import io.github.reactiveraft.core.RaftServer;
+import io.github.reactiveraft.recipes.RecipeQuota;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +19,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.unit.DataSize;
 
 /**
  * The properties {@code raft.*}. Not public, so that it can get more components.
@@ -42,16 +46,16 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 @ConfigurationProperties(prefix = "raft", ignoreUnknownFields = false)
 record RaftProperties(
-        @DefaultValue("true") boolean enabled,
+        @DefaultValue("true") Boolean enabled,
         @Nullable String cluster,
         @Nullable String node,
         @DefaultValue List<String> members,
         @Nullable String directory,
         @Nullable String listen,
-        boolean join,
-        boolean strictBootstrap,
+        @DefaultValue("false") Boolean join,
+        @DefaultValue("false") Boolean strictBootstrap,
         @Nullable Integer maxFeatureLevel,
-        boolean readmitEmptyMembers,
+        @DefaultValue("false") Boolean readmitEmptyMembers,
         @DefaultValue List<String> seeds,
         @Nullable String clusterId,
         @DefaultValue("10s") Duration patience,
@@ -63,6 +67,17 @@ record RaftProperties(
 
     /** The default of raft-server, too. */
     private static final String RECIPES_CLUSTER = "recipes";
+
+    RaftProperties {
+        cluster = text(cluster);
+        node = text(node);
+        members = items(members);
+        directory = text(directory) == null ? null : directory;
+        listen = text(listen);
+        seeds = items(seeds);
+        clusterId = text(clusterId);
+        token = text(token);
+    }
 
     /**
      * Elections and heartbeats.
@@ -81,12 +96,19 @@ record RaftProperties(
      *
      * @param bundle Name of the SSL bundle for TLS with members and clients.
      */
-    record Ssl(@Nullable String bundle) {}
+    record Ssl(@Nullable String bundle) {
+
+        Ssl {
+            bundle = text(bundle);
+        }
+    }
 
     /**
      * The bean of the recipes.
      *
      * @param sessionTimeout How long the locks and leases of this application outlast it, if it is killed or cut off.
+     * @param quota How much data a member lets the recipes hold. The least quota of all members applies. Defaults to
+     *     256MB.
      * @param seeds Addresses of another cluster that runs the recipes, for an application with its own state machine.
      * @param cluster Name of the cluster at raft.recipes.seeds.
      * @param clusterId Id that the cluster at raft.recipes.seeds must have.
@@ -95,11 +117,21 @@ record RaftProperties(
      */
     record RecipeOptions(
             @DefaultValue("10s") Duration sessionTimeout,
+            @Nullable DataSize quota,
             @DefaultValue List<String> seeds,
             @DefaultValue(RECIPES_CLUSTER) String cluster,
             @Nullable String clusterId,
             @Nullable String sslBundle,
-            @Nullable String token) {}
+            @Nullable String token) {
+
+        RecipeOptions {
+            seeds = items(seeds);
+            cluster = Objects.requireNonNullElse(text(cluster), RECIPES_CLUSTER);
+            clusterId = text(clusterId);
+            sslBundle = text(sslBundle);
+            token = text(token);
+        }
+    }
 
     /** The defaults differ, so that a node refuses its directory if a state machine bean appears or goes missing. */
     String clusterOf(MachineBean machine) {
@@ -112,13 +144,22 @@ record RaftProperties(
             String[] parts = member.split("=", 2);
             require(parts.length == 2, "raft.members has '" + member + "'", "Write name=host:port");
             NodeId id = checked("raft.members", () -> NodeId.of(parts[0]));
+            String address = TypedValues.address("raft.members", parts[1]);
             require(
-                    !addresses.containsKey(id) && !addresses.containsValue(parts[1]),
+                    !addresses.containsKey(id) && !addresses.containsValue(address),
                     "raft.members repeats the name or the address of " + member,
                     "Give each member its own");
-            addresses.put(id, parts[1]);
+            addresses.put(id, address);
         }
         return addresses;
+    }
+
+    /** The quota of a member of the recipes. */
+    RecipeQuota quota() {
+        DataSize size = recipes.quota;
+        return size == null
+                ? RecipeQuota.defaults()
+                : checked("raft.recipes.quota", () -> RecipeQuota.ofBytes(size.toBytes()));
     }
 
     /** Sets what real and simulated nodes have in common. */

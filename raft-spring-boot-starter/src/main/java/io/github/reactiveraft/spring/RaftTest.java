@@ -16,8 +16,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.autoconfigure.OverrideAutoConfiguration;
-import org.springframework.boot.test.context.filter.annotation.TypeExcludeFilters;
 import org.springframework.test.context.BootstrapWith;
+import org.springframework.test.context.ContextCustomizerFactories;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
 /**
@@ -25,8 +25,9 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
  * needs raft-test and spring-boot-starter-test.
  *
  * <p>Each test gets a new context, with a {@link RaftCluster} that has a leader, a {@link RaftClient} and, as in
- * production, {@link Recipes}. A {@link RaftNode} is n1, until that crashes. These move no time: wrap what uses them in
- * {@code cluster.drive(...)}, or it waits for ever. {@link Seeds} repeats a test with several seeds.
+ * production, {@link Recipes}. A {@link RaftNode} is n1, until that crashes. Time moves while the test's thread is in
+ * {@code block()} or in an adapter of the recipes. Wrap other subscriptions in {@code cluster.drive(...)}, or they wait
+ * for ever. {@link Seeds} repeats a test with several seeds.
  *
  * <p>Of the application's components, only the state machine, {@link RaftCustomizer}s and those in {@link #value} are
  * loaded.
@@ -38,7 +39,7 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 @BootstrapWith(SliceExtension.Bootstrapper.class)
 @ExtendWith({SliceExtension.class, SpringExtension.class, RaftClusterExtension.class})
 @OverrideAutoConfiguration(enabled = false)
-@TypeExcludeFilters(SliceExtension.Components.class)
+@ContextCustomizerFactories(SliceExtension.Components.class)
 @ImportAutoConfiguration(SliceConfiguration.class)
 // Concurrent tests would share a cached context, but a cluster belongs to one thread.
 @ResourceLock("io.github.reactiveraft.spring.RaftTest")

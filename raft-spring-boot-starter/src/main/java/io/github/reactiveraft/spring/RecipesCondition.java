@@ -45,9 +45,9 @@ final class RecipesCondition implements Condition {
 
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            return !Binder.get(context.getEnvironment())
-                    .bind("raft.recipes.seeds", Bindable.listOf(String.class))
-                    .orElseGet(List::of)
+            return !TypedValues.items(Binder.get(context.getEnvironment())
+                            .bind("raft.recipes.seeds", Bindable.listOf(String.class))
+                            .orElseGet(List::of))
                     .isEmpty();
         }
     }

@@ -1,7 +1,5 @@
 package io.github.reactiveraft.spring;
 
-import static java.util.Objects.requireNonNull;
-
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.StateMachine;
@@ -12,19 +10,22 @@ import io.github.reactiveraft.test.RaftClusterExtension;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Fallback;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.test.context.TestContextAnnotationUtils;
 
 /** The beans of {@link RaftTest}. None is closed: they hold nothing real, and closing would wait for virtual time. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(RaftProperties.class)
+@Import(EmptyValues.class)
 final class SliceConfiguration {
 
     @Bean
@@ -43,8 +44,7 @@ final class SliceConfiguration {
     RaftCluster<?, ?, ?> raftCluster(
             ConfigurableListableBeanFactory beans, RaftProperties properties, List<RaftCustomizer> customizers) {
         ExtensionContext test = SliceExtension.currentTest();
-        RaftTest slice = requireNonNull(
-                TestContextAnnotationUtils.findMergedAnnotation(test.getRequiredTestClass(), RaftTest.class));
+        RaftTest slice = SliceExtension.annotationOf(test.getRequiredTestClass());
         MachineBean bean = new MachineBean(beans);
         RaftCluster<?, ?, ?> cluster = RaftClusterExtension.clustersOf(test)
                 .simulated(
@@ -57,13 +57,21 @@ final class SliceConfiguration {
         return cluster;
     }
 
+    /** Before the other beans, because their users may block while they are initialized. */
+    @Bean
+    DisposableBean raftBlockingCalls(RaftCluster<?, ?, ?> cluster) {
+        return cluster.driveBlockingCalls()::dispose;
+    }
+
     @Bean(destroyMethod = "")
+    @DependsOn("raftBlockingCalls")
     RaftClient<?, ?, ?> raftClient(RaftCluster<?, ?, ?> cluster) {
         return cluster.backgroundClient("application");
     }
 
     @Bean(destroyMethod = "")
     @Fallback
+    @DependsOn("raftBlockingCalls")
     RaftNode<?, ?, ?> raftNode(RaftCluster<?, ?, ?> cluster) {
         return cluster.node(1).raft().orElseThrow();
     }
@@ -71,6 +79,7 @@ final class SliceConfiguration {
     /** Lazy, because only a cluster of the recipes can have it. */
     @Bean(destroyMethod = "")
     @Lazy
+    @DependsOn("raftBlockingCalls")
     @ConditionalOnMissingBean
     Recipes raftRecipes(
             Optional<RaftCluster<RecipeMessage, RecipeMessage, RecipeMessage>> ofRecipes, RaftProperties properties) {

@@ -4,7 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.github.reactiveraft.api.RaftException;
 import java.util.function.Supplier;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.ssl.NoSuchSslBundleException;
+import org.springframework.core.convert.ConversionException;
 import reactor.core.publisher.Mono;
 
 /** Turns what can go wrong at the start into a {@link RaftStartException}. */
@@ -22,18 +24,24 @@ final class StartChecks {
     static <T> T checked(String property, Supplier<T> use) {
         try {
             return use.get();
-        } catch (IllegalArgumentException | NoSuchSslBundleException wrong) {
+        } catch (IllegalArgumentException | ConversionException | NoSuchSslBundleException wrong) {
             throw new RaftStartException(
                     property + " is not valid: " + wrong.getMessage(), "Correct " + property, wrong);
         }
     }
 
     /** Blocks until a node or a client has started. */
-    static <T> T started(Mono<T> start, String action) {
+    static <T> T started(Supplier<? extends Mono<? extends T>> start, String action) {
         try {
-            return requireNonNull(start.block());
+            return requireNonNull(start.get().block());
         } catch (RaftException failure) {
             throw new RaftStartException(String.valueOf(failure.getMessage()), action, failure);
+        } catch (LinkageError failure) {
+            throw new RaftStartException(
+                    "A library is missing or does not fit Spring Boot " + SpringBootVersion.getVersion() + ": "
+                            + failure,
+                    "Use Spring Boot 3.5 or 4, and let its BOM choose the versions of Netty and Reactor",
+                    failure);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.github.reactiveraft.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.micrometer.RaftObservations;
 import io.github.reactiveraft.recipes.Recipes;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -44,6 +45,22 @@ class ActuatorTest extends ApplicationFixture {
         nodeOf(n1).close().block(LIMIT);
         assertThat(get(n1, LIVENESS)).startsWith("503");
         assertThat(get(n1, "/actuator/raft")).contains("\"problem\":", "closed");
+    }
+
+    @Test
+    void theQuotaOfTheRecipesIsAPropertyAndAMeter() {
+        var member = start(node(1, 1) + " raft.recipes.quota=2MB", Everything.class);
+        MeterRegistry meters = member.getBean(MeterRegistry.class);
+
+        await().atMost(LIMIT)
+                .until(() -> meters.get("raft.recipes.quota").gauge().value() == 2 << 20);
+        member.getBean(Recipes.class)
+                .map("m", Codec.utf8())
+                .put("k", "v".repeat(10_000))
+                .block(LIMIT);
+
+        assertThat(meters.get("raft.recipes.used").tag("node", "n1").gauge().value())
+                .isGreaterThan(10_000);
     }
 
     @Test

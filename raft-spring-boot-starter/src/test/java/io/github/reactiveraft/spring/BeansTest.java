@@ -131,7 +131,7 @@ class BeansTest extends ApplicationFixture {
 
         assertThat(metadata.path("properties").values())
                 .filteredOn(property -> property.path("name").asString().startsWith("raft."))
-                .hasSize(25)
+                .hasSize(26)
                 .allSatisfy(property -> {
                     assertThat(property.path("description").asString("")).isNotBlank();
                     assertThat(manual).contains("`" + property.path("name").asString());

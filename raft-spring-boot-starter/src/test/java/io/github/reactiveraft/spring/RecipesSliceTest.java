@@ -2,6 +2,9 @@ package io.github.reactiveraft.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.recipes.Lease;
+import io.github.reactiveraft.recipes.Recipes;
+import io.github.reactiveraft.recipes.internal.Blocking;
 import io.github.reactiveraft.test.RaftCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -12,6 +15,21 @@ import reactor.core.publisher.Mono;
 @RaftTest
 @ContextConfiguration(classes = Reports.class)
 class RecipesSliceTest {
+
+    @Test
+    void blockingCodeNeedsNoDriving(@Autowired Recipes recipes, @Autowired RaftCluster<?, ?, ?> cluster) {
+        Lease first = recipes.lock("job").acquire().blockOptional().orElseThrow();
+        Mono.delay(Duration.ofSeconds(20), cluster.scheduler())
+                .then(first.release())
+                .subscribe();
+        cluster.crash(cluster.leader());
+
+        // As the adapters wait.
+        Lease second = Blocking.await(recipes.lock("job").acquire()).orElseThrow();
+
+        assertThat(second.isHeld()).isTrue();
+        assertThat(cluster.elapsed()).isGreaterThan(Duration.ofSeconds(20));
+    }
 
     @Test
     void recipesRunInVirtualTime(@Autowired Reports reports, @Autowired RaftCluster<?, ?, ?> cluster) {

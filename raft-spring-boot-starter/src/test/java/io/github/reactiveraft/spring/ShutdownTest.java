@@ -1,15 +1,28 @@
 package io.github.reactiveraft.spring;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.recipes.Lease;
 import io.github.reactiveraft.recipes.Recipes;
+import jakarta.annotation.PreDestroy;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Flux;
@@ -41,6 +54,124 @@ class ShutdownTest extends ApplicationFixture {
                     .last()
                     .map(count -> count + " done, held: " + lease.isHeld()));
         }
+    }
+
+    /** They are created before the recipes and know nothing of them, so Spring would destroy them later. */
+    static class Executors {
+        @Bean
+        ThreadPoolTaskExecutor pool() {
+            ThreadPoolTaskExecutor pool = new ThreadPoolTaskExecutor();
+            pool.setWaitForTasksToCompleteOnShutdown(true);
+            pool.setAwaitTerminationSeconds(60);
+            return pool;
+        }
+
+        @Bean
+        ThreadPoolTaskScheduler scheduler() {
+            ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
+            scheduler.setWaitForTasksToCompleteOnShutdown(true);
+            scheduler.setAwaitTerminationSeconds(60);
+            return scheduler;
+        }
+
+        @Bean
+        Worker worker() {
+            return new Worker();
+        }
+    }
+
+    /** No executor, but it finishes its work when it is destroyed. */
+    static class Worker {
+        private Runnable rest = () -> {};
+
+        @PreDestroy
+        void finish() {
+            rest.run();
+        }
+    }
+
+    @Test
+    void sessionOutlivesEveryBeanThatWaitsForItsWork() {
+        var application = start(node(1, 1), Executors.class);
+        Recipes recipes = application.getBean(Recipes.class);
+        Lease lease = requireNonNull(recipes.lock("job").acquire().block(LIMIT));
+        List<Boolean> wasHeld = new CopyOnWriteArrayList<>();
+        Runnable work = () -> wasHeld.add(
+                recipes.lock("next").guard(Mono.fromSupplier(lease::isHeld)).block(LIMIT));
+        var pool = application.getBean(ThreadPoolTaskExecutor.class).getThreadPoolExecutor();
+        var scheduler = application.getBean(ThreadPoolTaskScheduler.class).getScheduledExecutor();
+        for (ExecutorService executor : List.of(pool, scheduler)) {
+            executor.execute(() -> {
+                await().atMost(LIMIT).until(executor::isShutdown);
+                work.run();
+            });
+        }
+        application.getBean(Worker.class).rest = work;
+
+        application.close();
+
+        assertThat(wasHeld).containsExactly(true, true, true);
+        assertThat(lease.isHeld()).isFalse();
+    }
+
+    /** Stands for the web server, which waits for its responses before any bean is destroyed. */
+    static class Draining implements SmartLifecycle {
+        private Runnable drain = () -> {};
+        private boolean hasDrained;
+
+        @Override
+        public void start() {}
+
+        @Override
+        public void stop() {
+            drain.run();
+            hasDrained = true;
+        }
+
+        @Override
+        public boolean isRunning() {
+            return true;
+        }
+    }
+
+    @Test
+    void watchesEndBeforeTheWebServerWaits() {
+        start(node(2, 2) + " raft.members=n2=" + address(2));
+        var application = start(node(1, 1) + " raft.recipes.seeds=" + address(2), Total.class, Draining.class);
+        Recipes recipes = application.getBean(Recipes.class);
+        List<CompletableFuture<Void>> watches = Stream.of(
+                        totalOf(application).watch(),
+                        totalOf(application).watch(1),
+                        recipes.map("m", Codec.utf8()).watch(),
+                        recipes.atomicValue("v", Codec.utf8()).watch(),
+                        recipes.service("s", Codec.utf8()).watch(),
+                        recipes.leaderLatch("l").leaders())
+                .map(watch -> watch.then().toFuture())
+                .toList();
+        Draining server = application.getBean(Draining.class);
+        server.drain = () -> assertThat(watches).allSatisfy(watch -> assertThat(watch)
+                .failsWithin(LIMIT)
+                .withThrowableThat()
+                .withCauseInstanceOf(RaftException.Closed.class));
+
+        application.close();
+
+        assertThat(server.hasDrained).isTrue();
+    }
+
+    @Test
+    void leaderHandsOverBeforeTheWebServerWaits() {
+        start(node(2, 2), Total.class);
+        var application = start(node(1, 2), Total.class, Draining.class);
+        RaftNode<?, ?, ?> leader = nodeOf(application);
+        await().atMost(LIMIT).until(() -> leader.health().isReady());
+        leader.transferLeadership(leader.id()).block(LIMIT);
+        Draining server = application.getBean(Draining.class);
+        server.drain = () -> await().atMost(LIMIT).until(() -> leader.status().role() != Role.LEADER);
+
+        application.close();
+
+        assertThat(server.hasDrained).isTrue();
     }
 
     @Test

@@ -40,6 +40,19 @@ class StartFailuresTest extends ApplicationFixture {
             NODE raft.tokens.a=s3cret                 | raft.tokens is not valid
             NODE raft.tokens.a=${A_TOKEN_THAT_IS_UNSET} | raft.tokens.a has an unresolved placeholder
             NODE raft.tokens.a=s3cret-s3cret-s3cret   | protect nothing without TLS
+            NODE raft.directory=classpath:data        | no directory of a file system
+            NODE raft.directory=file://volume/data    | a URL with a host
+            NODE raft.directory=~other/data           | only a shell would understand
+            NODE raft.directory=$HOME/data            | only a shell would understand
+            NODE raft.directory="data"                | only a shell would understand
+            NODE raft.patience=10                     | Write 10s or 10ms
+            NODE raft.timing.electionTimeoutMax=2     | Write 2s or 2ms
+            NODE raft.recipes.session-timeout=30      | Write 30s or 30ms
+            NODE raft.recipes.quota=512               | raft.recipes.quota is not valid
+            raft.seeds=ADDRESS raft.recipes.quota=1GB | are for a node
+            NODE raft.enabled=ture                    | raft.enabled is not valid
+            raft.seeds=http://ADDRESS                 | nodes speak RSocket over TCP
+            raft.seeds=${SEEDS_THAT_ARE_UNSET}        | raft.seeds has an unresolved placeholder
             raft.seeds=127.0.0.1                      | raft.seeds is not valid
             raft.seeds=ADDRESS raft.join=true         | are for a node
             raft.seeds=ADDRESS raft.strict-bootstrap=true | are for a node

@@ -23,6 +23,7 @@ final class Total implements StateMachine<Long, String, Long> {
     @Override
     public Long apply(Long delta, ApplyContext<Long> context) {
         sum += delta;
+        context.emit(sum);
         return sum;
     }
 

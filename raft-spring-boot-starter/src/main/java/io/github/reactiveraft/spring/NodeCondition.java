@@ -1,0 +1,68 @@
+package io.github.reactiveraft.spring;
+
+import org.springframework.aot.AotDetector;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.aot.AbstractAotProcessor;
+import org.springframework.core.SpringProperties;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.util.StringUtils;
+
+/**
+ * Decides {@link OnNode}. A build ahead of time evaluates conditions once and for all, but {@code raft.node} differs
+ * from process to process. So such a build keeps all beans, and each start removes those that do not apply.
+ */
+final class NodeCondition implements Condition {
+
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+        return isBuilding()
+                || applies(metadata.getAnnotations().get(OnNode.class).synthesize(), context.getEnvironment());
+    }
+
+    static boolean isNode(Environment environment) {
+        return StringUtils.hasText(environment.getProperty("raft.node"));
+    }
+
+    static boolean isBuilding() {
+        return SpringProperties.getFlag(AbstractAotProcessor.AOT_PROCESSING);
+    }
+
+    static void removeWhatDoesNotApply(ConfigurableListableBeanFactory beans, Environment environment) {
+        if (!AotDetector.useGeneratedArtifacts() || isBuilding()) {
+            return;
+        }
+        for (String name : beans.getBeanDefinitionNames()) {
+            OnNode mark = beans.findAnnotationOnBean(name, OnNode.class, false);
+            if (mark != null && !applies(mark, environment)) {
+                ((BeanDefinitionRegistry) beans).removeBeanDefinition(name);
+            }
+        }
+    }
+
+    private static boolean applies(OnNode mark, Environment environment) {
+        return isNode(environment)
+                && (!mark.withTls() || StringUtils.hasText(environment.getProperty("raft.ssl.bundle")));
+    }
+
+    /** Whether the start will be a node's for certain, so that conditions of the application can see its type. */
+    static final class Certain implements Condition {
+
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return !isBuilding() && isNode(context.getEnvironment());
+        }
+    }
+
+    /** Whether the start will be a remote client's, or may be. */
+    static final class Uncertain implements Condition {
+
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return !new Certain().matches(context, metadata);
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.github.reactiveraft.spring;
+
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.session.UserCodeGuard;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+/**
+ * Ends the application's watches when the shutdown begins. A watch never completes, so a response that streams one
+ * would keep the web server waiting until its timeout.
+ */
+final class OpenWatches {
+
+    /** The topics behind the watches of the recipes. Their other topics serve locks, which work until the end. */
+    private static final List<String> RECIPE_TOPICS = List.of("map/", "value/", "service/", "latch/");
+
+    private final Sinks.Empty<Void> ended = Sinks.empty();
+
+    void end() {
+        // It fails only if the watches have ended already.
+        var unused = ended.tryEmitEmpty();
+    }
+
+    /** A proxy, so that methods that the interfaces get later reach the client, too, and not their defaults. */
+    @SuppressWarnings("unchecked") // It has the interface of the client.
+    <T extends RaftClient<?, ?, ?>> T tracked(T client, boolean runsRecipes) {
+        Class<?> type = client instanceof RaftNode ? RaftNode.class : RaftClient.class;
+        return (T) Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new Calls(client, runsRecipes));
+    }
+
+    /** Not {@code takeUntilOther} with an error, which would leave the watch subscribed. */
+    private <T> Flux<T> untilEnd(Flux<T> watch) {
+        return watch.takeUntilOther(ended.asMono())
+                .concatWith(Mono.error(
+                        () -> new RaftException.Closed("The application shuts down: watch on another instance")));
+    }
+
+    private final class Calls implements InvocationHandler {
+
+        private final RaftClient<?, ?, ?> client;
+        private final boolean runsRecipes;
+
+        Calls(RaftClient<?, ?, ?> client, boolean runsRecipes) {
+            this.client = client;
+            this.runsRecipes = runsRecipes;
+        }
+
+        @Override
+        public @Nullable Object invoke(Object proxy, Method method, @Nullable Object[] arguments) throws Throwable {
+            if (method.getName().equals("equals")) {
+                return proxy == arguments[0];
+            }
+            try {
+                Object result = method.invoke(client, arguments);
+                return result instanceof Flux<?> watch && isOfApplication(method, arguments)
+                        ? UserCodeGuard.around(untilEnd(watch))
+                        : result;
+            } catch (InvocationTargetException thrown) {
+                throw thrown.getTargetException();
+            }
+        }
+
+        private boolean isOfApplication(Method method, @Nullable Object[] arguments) {
+            if (!method.getName().equals("watch")) {
+                return false;
+            }
+            return !(runsRecipes && method.getParameterCount() > 0 && arguments[0] instanceof String topic)
+                    || RECIPE_TOPICS.stream().anyMatch(topic::startsWith);
+        }
+    }
+}
