@@ -11,7 +11,7 @@
     <artifactId>raft-release-checks</artifactId>
 
     <name>Reactive Raft: release checks</name>
-    <description>Tests only: the API beside that of the last release, and a project that uses the published files.</description>
+    <description>Tests only: the API beside that of the last release, and projects that use the published files.</description>
 
     <properties>
         <module.name>io.github.reactiveraft.release</module.name>
@@ -37,6 +37,20 @@
             <artifactId>raft-server</artifactId>
             <version>${project.version}</version>
             <scope>test</scope>
+        </dependency>
+        <!-- Only so that it is in the release folder before the tests run. -->
+        <dependency>
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-spring-boot-starter</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
         </dependency>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
@@ -89,6 +103,7 @@
                     <forkCount>2</forkCount>
                     <systemPropertyVariables>
                         <maven.home>${maven.home}</maven.home>
+                        <release.version>${project.version}</release.version>
                         <release.folder>${release.folder}</release.folder>
                     </systemPropertyVariables>
                 </configuration>

@@ -3,13 +3,14 @@ package io.github.reactiveraft.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.benchmarks.process.ChildProcess;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,38 +29,54 @@ class ConsumerIT {
         Matcher dependencies = Pattern.compile("```xml\n(.*?)```", Pattern.DOTALL)
                 .matcher(Files.readString(Path.of("..", "README.md")));
         assertThat(dependencies.find()).isTrue();
-        Path pom = Files.writeString(
+        Files.writeString(
                 project.resolve("pom.xml"),
                 Files.readString(Path.of("src/test/resources/consumer-pom.xml"))
                         .replace("<!-- README -->", dependencies.group(1)));
         copy("main", "Tally");
         copy("main", "TallyNode");
         copy("test", "TallyTest");
-        Path repository = project.resolve("repository");
+        ConsumerProject consumer = new ConsumerProject(project, "plain");
 
-        // Its own local repository is empty. Ours is only read, so that other libraries need no download.
-        List<String> command = List.of(
-                "env",
-                "MAVEN_OPTS=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC",
-                System.getProperty("maven.home") + "/bin/mvn",
-                "-B",
-                "-ntp",
-                "-U",
-                "-f",
-                pom.toString(),
-                "-Dmaven.repo.local=" + repository,
-                "-Dmaven.repo.local.tail=" + System.getProperty("localRepository"),
-                "-Drelease.url=" + Path.of(System.getProperty("release.folder")).toUri(),
-                "test");
-        try (ChildProcess maven = ChildProcess.start(project, command)) {
-            assertThat(maven.exitCode())
-                    .as(() -> String.join("\n", maven.outLines()))
-                    .isZero();
-            assertThat(maven.outLines()).contains("[INFO] Tests run: 20, Failures: 0, Errors: 0, Skipped: 0");
+        consumer.build(20);
+
+        assertThat(consumer.versionsOf("netty-")).hasSize(1);
+        assertThat(consumer.jars())
+                .map(Path::toString)
+                .anyMatch(jar -> jar.matches(".*native-epoll.*linux-x86_64.jar"))
+                .anyMatch(jar -> jar.matches(".*native-epoll.*linux-aarch_64.jar"));
+        runsOnTheModulePath(consumer);
+    }
+
+    private void runsOnTheModulePath(ConsumerProject consumer) throws IOException {
+        String modules = consumer.jars().stream()
+                .map(Path::toString)
+                .filter(jar -> !jar.matches(".*/(junit-|raft-test-|reactor-test-|opentest4j-|apiguardian-)[^/]*"))
+                .collect(Collectors.joining(File.pathSeparator));
+        String classes = project.resolve("module").toString();
+        String sources = "src/test/resources/module-consumer/";
+        Release.run(
+                "javac",
+                "-p",
+                modules,
+                "-d",
+                classes,
+                sources + "module-info.java",
+                sources + "tally/Main.java",
+                String.format(Locale.ROOT, EXAMPLE, "main", "Tally"));
+
+        try (ChildProcess node = consumer.java(
+                "node",
+                "--add-modules",
+                "ALL-MODULE-PATH",
+                "-p",
+                classes + File.pathSeparator + modules,
+                "-m",
+                "tally/tally.Main",
+                project.resolve("data").toString())) {
+            assertThat(node.exitCode()).as("%s", node.errLines()).isZero();
+            assertThat(node.outLines()).contains("total 5");
         }
-        assertThat(repository.resolve("io/github/reactiveraft/raft-core"))
-                .as("fetched from the release folder")
-                .isDirectoryRecursivelyContaining("glob:**.jar");
     }
 
     private void copy(String kind, String name) throws IOException {

@@ -93,7 +93,7 @@ record Release(String commit, List<String> modules) {
         return new File(entry).getName().startsWith("raft-") && entry.endsWith(".jar");
     }
 
-    private static void run(String tool, String... arguments) {
+    static void run(String tool, String... arguments) {
         StringWriter output = new StringWriter();
         PrintWriter out = new PrintWriter(output);
         assertThat(ToolProvider.findFirst(tool).orElseThrow().run(out, out, arguments))

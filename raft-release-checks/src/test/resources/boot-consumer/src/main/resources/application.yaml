@@ -1,0 +1,10 @@
+raft:
+  members: n1=127.0.0.1:${RAFT_TEST_PORT}
+  directory: target/data
+server:
+  address: 127.0.0.1
+  port: 0
+spring.reactor.netty.shutdown-quiet-period: 0s
+management.endpoint.health:
+  probes.enabled: true
+  show-details: always
