@@ -101,8 +101,10 @@
                         <id>main</id>
                         <configuration>
                             <excludes>
-                                <!-- It chooses the default timers. -->
+                                <!-- They choose the default timers. -->
                                 <exclude>io/github/reactiveraft/recipes/Recipes.class</exclude>
+                                <exclude>io/github/reactiveraft/recipes/Recipes$Builder.class</exclude>
+                                <exclude>io/github/reactiveraft/recipes/RecipeQuota.class</exclude>
                                 <!-- They time calls of libraries that run in real time. -->
                                 <exclude>io/github/reactiveraft/recipes/bucket4j/RaftProxyManager.class</exclude>
                                 <exclude>io/github/reactiveraft/recipes/shedlock/RaftLockProvider.class</exclude>
