@@ -1,5 +1,6 @@
 package io.github.reactiveraft.spring;
 
+import java.util.function.Supplier;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.Map;
@@ -17,10 +18,11 @@ final class BootThreeIndicator implements FactoryBean<Object> {
 
     private final Class<?> indicator = load(TYPE);
     private final Class<?> health = load("org.springframework.boot.actuate.health.Health");
-    private final Mono<HealthChecks.Report> check;
+    private final Supplier<Mono<HealthChecks.Report>> checks;
 
-    BootThreeIndicator(Mono<HealthChecks.Report> check) {
-        this.check = check;
+    /** @param checks is asked late, because Spring makes this factory early to learn its type */
+    BootThreeIndicator(Supplier<Mono<HealthChecks.Report>> checks) {
+        this.checks = checks;
     }
 
     @Override
@@ -30,6 +32,7 @@ final class BootThreeIndicator implements FactoryBean<Object> {
 
     @Override
     public Object getObject() {
+        Mono<HealthChecks.Report> check = checks.get();
         return Proxy.newProxyInstance(
                 indicator.getClassLoader(), new Class<?>[] {indicator}, (proxy, method, arguments) -> {
                     if (method.isDefault()) {

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.spring;
 
+import org.springframework.beans.factory.ObjectProvider;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftNode;
 import java.util.Set;
@@ -61,15 +62,15 @@ final class HealthConfiguration {
 
         @Bean(READINESS)
         @ConditionalOnMissingBean(name = READINESS)
-        BootThreeIndicator readiness(@Qualifier(RaftAutoConfiguration.CLIENT) RaftClient<?, ?, ?> client) {
-            return new BootThreeIndicator(HealthChecks.readiness(client));
+        BootThreeIndicator readiness(@Qualifier(RaftAutoConfiguration.CLIENT) ObjectProvider<RaftClient<?, ?, ?>> client) {
+            return new BootThreeIndicator(() -> HealthChecks.readiness(client.getObject()));
         }
 
         @Bean(LIVENESS)
         @OnNode
         @ConditionalOnMissingBean(name = LIVENESS)
-        BootThreeIndicator liveness(@Qualifier(RaftAutoConfiguration.CLIENT) RaftNode<?, ?, ?> node) {
-            return new BootThreeIndicator(HealthChecks.liveness(node));
+        BootThreeIndicator liveness(@Qualifier(RaftAutoConfiguration.CLIENT) ObjectProvider<RaftNode<?, ?, ?>> node) {
+            return new BootThreeIndicator(() -> HealthChecks.liveness(node.getObject()));
         }
     }
 
