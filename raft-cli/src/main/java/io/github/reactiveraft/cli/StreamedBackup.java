@@ -37,6 +37,7 @@ final class StreamedBackup {
     }
 
     /** The pieces as one stream, which throws what the iterator throws. */
+    @SuppressWarnings("JdkObsolete") // SequenceInputStream takes nothing newer.
     static InputStream joined(Iterator<ByteBuffer> pieces) {
         return new SequenceInputStream(new Enumeration<>() {
             @Override

@@ -110,7 +110,7 @@ class RaftAppTest {
     @Test
     void reportsAreAboutTheClusterThoughTheFirstSeedWaitsToBeAdded() {
         start(2, "n2", RaftSettings.Spec::joining);
-        String id = nodes.get(0).clusterIds().blockFirst(LIMIT).toString();
+        String id = String.valueOf(nodes.get(0).clusterIds().blockFirst(LIMIT));
         String seeds = " --cluster echo --seeds " + address(2) + "," + address(1);
 
         assertThat(offline("status" + seeds).done())
@@ -124,7 +124,7 @@ class RaftAppTest {
 
     @Test
     void commandThatIsPinnedToAnotherClusterNamesBothIds() {
-        String id = nodes.get(0).clusterIds().blockFirst(LIMIT).toString();
+        String id = String.valueOf(nodes.get(0).clusterIds().blockFirst(LIMIT));
         String other = "0".repeat(32);
 
         assertThat(raft("members --cluster-id " + id).done()).contains("n1");

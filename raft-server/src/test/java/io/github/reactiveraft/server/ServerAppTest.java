@@ -155,7 +155,8 @@ class ServerAppTest {
         List<Socket> silent = new ArrayList<>();
         try {
             for (int i = 0; i <= MonitoringServer.MAX_CONNECTIONS; i++) {
-                silent.add(new Socket("127.0.0.1", service.http().port()));
+                silent.add(new Socket(
+                        InetAddress.getLoopbackAddress(), service.http().port()));
             }
 
             assertThat(ask(service, "HEAD", "/health/live")).isEqualTo("200 ");
