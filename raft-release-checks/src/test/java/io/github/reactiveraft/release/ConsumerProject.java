@@ -8,6 +8,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -69,7 +70,7 @@ final class ConsumerProject {
                 "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath"));
         command.addAll(List.of(goals));
         try (ChildProcess maven = ChildProcess.start(directory, command)) {
-            assertThat(maven.exitCode())
+            assertThat(maven.exitCode(Duration.ofMinutes(10)))
                     .as(() -> String.join("\n", maven.outLines()))
                     .isZero();
             assertThat(maven.outLines())

@@ -1,9 +1,9 @@
 package io.github.reactiveraft.spring;
 
-import java.util.function.Supplier;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.util.ClassUtils;
 import reactor.core.publisher.Mono;

@@ -1,12 +1,12 @@
 package io.github.reactiveraft.spring;
 
-import org.springframework.beans.factory.ObjectProvider;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftNode;
 import java.util.Set;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -62,7 +62,8 @@ final class HealthConfiguration {
 
         @Bean(READINESS)
         @ConditionalOnMissingBean(name = READINESS)
-        BootThreeIndicator readiness(@Qualifier(RaftAutoConfiguration.CLIENT) ObjectProvider<RaftClient<?, ?, ?>> client) {
+        BootThreeIndicator readiness(
+                @Qualifier(RaftAutoConfiguration.CLIENT) ObjectProvider<RaftClient<?, ?, ?>> client) {
             return new BootThreeIndicator(() -> HealthChecks.readiness(client.getObject()));
         }
 

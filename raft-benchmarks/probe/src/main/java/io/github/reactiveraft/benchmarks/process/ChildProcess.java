@@ -127,9 +127,14 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Waits for its end. */
     public int exitCode() {
+        return exitCode(PATIENCE);
+    }
+
+    /** Waits for the end of a program that may take long. */
+    public int exitCode(Duration limit) {
         try {
-            if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
-                throw new IllegalStateException("The process did not end within " + PATIENCE + ": " + errLines());
+            if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
+                throw new IllegalStateException("The process did not end within " + limit + ": " + errLines());
             }
             return process.exitValue();
         } catch (InterruptedException interrupted) {
