@@ -40,6 +40,9 @@ public final class ClientFrontend<C, Q, R> {
 
     /** In heartbeat intervals; the first pause takes one. */
     private static final int LONGEST_PAUSE = 16;
+    /** The largest command that may use the reserve, in bytes. */
+    private static final int SMALL_BYTES = 256;
+
     /** For a request that is part of another one, which is admitted and released as a whole. */
     static final Runnable NO_RELEASE = () -> {};
 
@@ -52,6 +55,14 @@ public final class ClientFrontend<C, Q, R> {
     private final PayloadCodec payloads;
     private final Admission admission;
     private final IntFunction<Runnable> admitting = this::admit;
+
+    /**
+     * For a small command of a client that has no other one under way, if the admission is full. Clients that flood a
+     * node must not shut out one that only renews its leases.
+     */
+    private final Admission reserve;
+
+    private final IntFunction<Runnable> admittingWithReserve = this::admitWithReserve;
     private final ProposalQueue<R> proposals;
     private final LeaderForwarding forwarding;
     private final Proposal opening;
@@ -78,6 +89,8 @@ public final class ClientFrontend<C, Q, R> {
         this.publisher = publisher;
         this.payloads = new PayloadCodec(settings.limits().entryBytes());
         this.admission = new Admission(settings.node(), settings.limits());
+        int reserveCount = settings.limits().pendingCount() / 4;
+        this.reserve = new Admission(settings.node().value(), reserveCount, Long.MAX_VALUE);
         this.proposals = new ProposalQueue<>(loop, settings.node(), settings.limits(), logTime);
         this.forwarding = new LeaderForwarding(parts, publisher);
         this.opening = Proposal.openSession(settings.sessions().timeout());
@@ -89,7 +102,7 @@ public final class ClientFrontend<C, Q, R> {
         this.session = new CommandSession(Mono.defer(this::openOwnSession), pauses, patience, parts.loop());
         this.retries = new Retries(pauses, patience, parts.time()::nanos, this::isLeaderAwaited);
         this.reads = new ClientReads<>(loop, machine, parts, this::leaderToAsk, forwarding, retries, this::refusal);
-        this.wakeups = new WakeupTimer<>(parts, loop::view, machine, logTime, this::proposeWakeup);
+        this.wakeups = new WakeupTimer<>(parts, loop::view, machine, logTime, this::proposeWakeup, reads.requests());
     }
 
     /** Whether a leader will come. Without forwarding, the caller is told at once which leader to ask. */
@@ -156,6 +169,23 @@ public final class ClientFrontend<C, Q, R> {
         return () -> admission.release(size);
     }
 
+    private Runnable admitWithReserve(int size) {
+        RaftException overloaded = admission.admit(size);
+        if (overloaded == null) {
+            return () -> admission.release(size);
+        }
+        if (reserve.admit(size) != null) {
+            throw refusal(overloaded);
+        }
+        return () -> reserve.release(size);
+    }
+
+    private IntFunction<Runnable> admissionOf(@Nullable Ticket ticket, Bytes payload) {
+        return ticket != null && ticket.lag() == 0 && payload.length() <= SMALL_BYTES
+                ? admittingWithReserve
+                : admitting;
+    }
+
     private Mono<R> send(@Nullable Ticket ticket, Bytes payload, BooleanSupplier claim) {
         NodeId leader = leaderToAsk();
         if (leader == null) {
@@ -189,12 +219,15 @@ public final class ClientFrontend<C, Q, R> {
             return propose(ticket, payload, payloads);
         }
         int size = EntryBatch.ENTRY_OVERHEAD + payload.length();
-        return Mono.using(() -> admit(size), release -> forwarding.submit(leader, ticket, payload), Runnable::run);
+        return Mono.using(
+                () -> admissionOf(ticket, payload).apply(size),
+                release -> forwarding.submit(leader, ticket, payload),
+                Runnable::run);
     }
 
     private Mono<Bytes> propose(@Nullable Ticket ticket, Bytes payload, PayloadCodec limited) {
         Proposal proposal = proposal(ticket, payload);
-        Mono<R> submission = proposals.submit(proposal, admitting);
+        Mono<R> submission = proposals.submit(proposal, admissionOf(ticket, payload));
         return versions.before(requireDecodable(payload), observer.proposal(submission))
                 .map(result -> limited.encodeDone(resultCodec, result));
     }

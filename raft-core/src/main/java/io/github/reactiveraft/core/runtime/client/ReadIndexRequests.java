@@ -43,6 +43,19 @@ public final class ReadIndexRequests {
     /** The round that gives that index, if this node leads. */
     private @Nullable RoundBegun round;
 
+    /**
+     * Reads that wait for the first wakeup of this leader. Until then the state has the time of an earlier term, and
+     * may show what has expired since, for example while the cluster was down. Bounded by the admission of reads.
+     */
+    private final List<PendingRead> beforeWakeup = new ArrayList<>();
+
+    /** The greatest index that one of them has to reach. */
+    private long indexBeforeWakeup;
+
+    private boolean isWakeupAwaited;
+    private long termOfWakeup;
+    private long indexOfWakeup;
+
     private @Nullable RaftException closed;
 
     /**
@@ -122,8 +135,41 @@ public final class ReadIndexRequests {
         RoundBegun begun = round;
         if (begun != null && begun.round() <= confirmedRound) {
             round = null;
-            answered(begun.readIndex());
+            if (isWakeupAwaited && termOfWakeup < loop.view().term()) {
+                holdForWakeup(begun.readIndex());
+            }
+            answered(Math.max(begun.readIndex(), indexOfWakeup));
         }
+    }
+
+    /** The node's own questions for an index go on, because the wakeup may wait for one of them. */
+    private void holdForWakeup(long index) {
+        List<PendingRead> own = new ArrayList<>();
+        for (PendingRead read : asking) {
+            (read instanceof PendingRead.Index && !read.isForwarded() ? own : beforeWakeup).add(read);
+        }
+        asking = own;
+        indexBeforeWakeup = Math.max(indexBeforeWakeup, index);
+    }
+
+    /** A {@link WakeupTimer} runs, and calls {@link #timeMoved} in each term that this node leads. */
+    void awaitWakeups() {
+        isWakeupAwaited = true;
+    }
+
+    /** @param index of the term's first wakeup; 0 if none was needed, or it was refused */
+    void timeMoved(long term, long index) {
+        if (term > termOfWakeup && term == loop.view().term()) {
+            termOfWakeup = term;
+            indexOfWakeup = index;
+            answer(takeBeforeWakeup(), Math.max(indexBeforeWakeup, index));
+        }
+    }
+
+    private List<PendingRead> takeBeforeWakeup() {
+        List<PendingRead> batch = List.copyOf(beforeWakeup);
+        beforeWakeup.clear();
+        return batch;
     }
 
     /** This node does not lead. */
@@ -133,9 +179,11 @@ public final class ReadIndexRequests {
 
     /** Nobody will learn whether this node still led when the reads came. */
     public void leadershipLost() {
+        String message = self + " lost its leadership while reading: read again";
+        takeBeforeWakeup().forEach(read -> read.failed(new RaftException.Unavailable(message)));
         if (round != null) {
             round = null;
-            fail(new RaftException.Unavailable(self + " lost its leadership while reading: read again"));
+            fail(new RaftException.Unavailable(message));
         }
     }
 
@@ -152,14 +200,18 @@ public final class ReadIndexRequests {
     }
 
     private void answered(long index) {
-        for (PendingRead read : takeAsking()) {
+        answer(takeAsking(), index);
+        askLater();
+    }
+
+    private void answer(List<PendingRead> reads, long index) {
+        for (PendingRead read : reads) {
             if (read.isForwarded()) {
                 read.answer(index);
             } else {
                 waiters.await(index, read);
             }
         }
-        askLater();
     }
 
     private void fail(RaftException cause) {
@@ -177,6 +229,7 @@ public final class ReadIndexRequests {
     void close(RaftException cause) {
         closed = cause;
         round = null;
+        takeBeforeWakeup().forEach(read -> read.failed(cause));
         fail(cause);
     }
 }

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +33,8 @@ public final class WakeupTimer<C> {
     private final Supplier<RaftView> view;
     private final StateMachine<C, ?, ?> machine;
     private final LongSupplier logTime;
-    private final Function<C, Mono<?>> propose;
+    private final Function<C, Mono<Long>> propose;
+    private final ReadIndexRequests reads;
     private final Sinks.Many<Due> moments = Sinks.many().multicast().directBestEffort();
 
     private Optional<Wakeup<C>> next = Optional.empty();
@@ -52,12 +54,14 @@ public final class WakeupTimer<C> {
             Supplier<RaftView> view,
             StateMachine<C, ?, ?> machine,
             LongSupplier logTime,
-            Function<C, Mono<?>> propose) {
+            Function<C, Mono<Long>> propose,
+            ReadIndexRequests reads) {
         this.parts = parts;
         this.view = view;
         this.machine = machine;
         this.logTime = logTime;
         this.propose = propose;
+        this.reads = reads;
     }
 
     /** Entries were applied, the last of which has this term. */
@@ -68,14 +72,16 @@ public final class WakeupTimer<C> {
         next = machine.nextWakeup();
         if (next.isEmpty()) {
             settledTerm = term;
+            reads.timeMoved(term, 0);
             moments.emitNext(Due.NEVER, FAIL_FAST);
         } else {
             moments.emitNext(new Due(term, term == settledTerm ? next.get().at() : Instant.EPOCH), FAIL_FAST);
         }
     }
 
-    /** Never ends. */
+    /** Never ends. From now on, the reads of a new leader wait for its first wakeup. */
     public Flux<Void> run() {
+        reads.awaitWakeups();
         return moments.asFlux().distinctUntilChanged().switchMap(due -> Mono.defer(() -> attempt(due))
                 .repeat(() -> leads(due.term())));
     }
@@ -104,6 +110,10 @@ public final class WakeupTimer<C> {
         isProposing = true;
         return Mono.defer(() -> propose.apply(next.orElseThrow().command()))
                 .doOnNext(applied -> settledTerm = term)
+                .doOnNext(index -> reads.timeMoved(term, index))
+                .doOnError(
+                        Predicate.not(RaftException.OutcomeUnknown.class::isInstance),
+                        failure -> reads.timeMoved(term, 0))
                 .doOnError(this::report)
                 .onErrorComplete(RaftException.class)
                 .doOnTerminate(() -> isProposing = false)

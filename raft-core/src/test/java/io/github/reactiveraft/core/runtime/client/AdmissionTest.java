@@ -12,6 +12,7 @@ import io.github.reactiveraft.api.model.RaftRequest.Forward;
 import io.github.reactiveraft.api.model.RaftRequest.Forward.Kind;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded.Outcome;
+import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.core.runtime.Words;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
@@ -55,6 +56,22 @@ class AdmissionTest extends FrontendFixture {
         lab.commitAll();
 
         assertThat(heard).hasSize(4).endsWith(10L, 20L, 30L);
+    }
+
+    @Test
+    void aClientWithNothingElseUnderWayIsNotShutOutByOthers() {
+        bench.limits = bench.limits.withPending(4, 16 * 1024 * 1024);
+        ClientFrontend<Long, Long, Long> frontend = leading();
+        for (int lag = 0; lag < 4; lag++) {
+            hear(frontend.submit(new Ticket(1, lag + 1, lag), bytes(1)));
+        }
+
+        hear(Mono.defer(() -> frontend.submit(new Ticket(1, 5, 4), bytes(1))));
+        assertThat(heard).singleElement().isInstanceOf(Overloaded.class);
+        hear(Mono.defer(() -> frontend.submit(new Ticket(2, 9, 0), bytes(2))));
+        assertThat(heard).hasSize(1);
+        hear(Mono.defer(() -> frontend.submit(new Ticket(3, 9, 0), bytes(3))));
+        assertThat(heard).hasSize(2).allMatch(Overloaded.class::isInstance);
     }
 
     /** The session that a command needs is part of it. */
