@@ -142,6 +142,11 @@ final class BucketRules {
             return new Decided(isAllowed, Math.max(0, rate.capacity() - rate.permitsIn(debt)), wait);
         }
 
+        RateRules.Reserve inFirstVersion() {
+            long each = rate.nanosPerPermit();
+            return new RateRules.Reserve(name, permits * each, rate.capacity() * each, longestWait);
+        }
+
         /** From the buckets of other rates, and from the debt that command version 1 has left. */
         private BigInteger inherited(Store store, List<Bucket> others) {
             Stream<BigInteger> old = store.table(RateRules.Debt.class).get(Key.of(name)).stream()

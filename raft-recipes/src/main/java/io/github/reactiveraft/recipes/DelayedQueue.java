@@ -1,13 +1,16 @@
 package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.recipes.Messages.Numeric;
+import io.github.reactiveraft.recipes.internal.Texts;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 import org.reactivestreams.Publisher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import reactor.core.Exceptions;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -26,7 +29,17 @@ public final class DelayedQueue<T> {
     private final String name;
     private final Codec<T> codec;
 
+    private final long deliveryLimit;
+    private final String deadLetters;
+
     DelayedQueue(RecipeClient client, Leases leases, String name, Codec<T> codec) {
+        this(client, leases, name, codec, Long.MAX_VALUE, name);
+    }
+
+    private DelayedQueue(
+            RecipeClient client, Leases leases, String name, Codec<T> codec, long deliveryLimit, String deadLetters) {
+        this.deliveryLimit = deliveryLimit;
+        this.deadLetters = deadLetters;
         this.client = client;
         this.leases = leases;
         this.name = name;
@@ -44,13 +57,52 @@ public final class DelayedQueue<T> {
                 .map(Numeric::value);
     }
 
+    /** Removes an item that is ready or delayed. Returns false if a consumer has it at the moment, or it is gone. */
+    public Mono<Boolean> cancel(long id) {
+        return client.submit(() -> new QueueUpkeepRules.Cancel(name, id)).map(removed -> removed.value() > 0);
+    }
+
+    /**
+     * Removes all items that are ready or delayed, and returns their number. Each 10,000 are an operation of their own,
+     * so items that are offered meanwhile may be removed too.
+     */
+    public Mono<Long> clear() {
+        return client.submit(() -> new QueueUpkeepRules.Clear(name))
+                .map(Numeric::value)
+                .repeat()
+                .takeUntil(count -> count < QueueUpkeepRules.MOST_CLEARED)
+                .reduce(Long::sum);
+    }
+
+    /** How many items it has. */
+    public Mono<QueueSize> size() {
+        return client.read(() -> new QueueUpkeepRules.Count(name)).cast(QueueSize.class);
+    }
+
+    /**
+     * The same queue, for consumers that give up on an item. They move it to another queue when its last attempt has
+     * failed, or when they take it after that. So attempts count too that ended with a crash or a cancellation. The
+     * item keeps its id, and its attempts start again.
+     *
+     * @param attempts from 1
+     * @param deadLetters another queue of the same cluster
+     */
+    public DelayedQueue<T> withDeliveryLimit(int attempts, DelayedQueue<?> deadLetters) {
+        Limits.check("The number of attempts", attempts, 1, Integer.MAX_VALUE);
+        if (deadLetters.name.equals(name)) {
+            throw new IllegalArgumentException(
+                    Texts.printable(name) + " cannot take its own dead letters: name another queue");
+        }
+        return new DelayedQueue<>(client, leases, name, codec, attempts, deadLetters.name);
+    }
+
     /**
      * Takes one item after the other and handles it, until the subscriber cancels; also through outages. Subscribe
      * several times to handle several at once.
      *
      * <p>An item is removed when its handler completes. If the handler or the codec fails, that is logged, and the item
      * comes again after the delay. If the session is lost or the subscriber cancels, the handler is cancelled, and the
-     * item gets its old place.
+     * item gets its old place. A {@link LinkageError} or {@link VirtualMachineError} also ends this stream.
      *
      * @return each item whose removal the cluster has confirmed
      */
@@ -58,46 +110,85 @@ public final class DelayedQueue<T> {
         return Mono.fromSupplier(() -> Limits.millis("The delay", retryDelay))
                 .repeat()
                 .concatMap(delay -> leases.using(
-                        new QueueRules.NextItem(name), leases.forever(), lease -> deliver(lease, delay, handler)));
+                        new QueueRules.NextItem(name), leases.forever(), lease -> deliver(lease, delay, handler)))
+                .as(UserCode::around);
     }
+
+    /** Neither a delivery nor a failure if the item has had all its attempts. */
+    private record Outcome<T>(QueueRules.Item item, Optional<Delivery<T>> done, Optional<Throwable> failure) {}
 
     private Flux<Delivery<T>> deliver(
             Lease lease, long retryDelay, Function<Delivery<T>, ? extends Publisher<?>> handler) {
-        Flux<Optional<Delivery<T>>> handled = client.read(
+        Flux<Outcome<T>> handled = client.read(
                         () -> new QueueRules.Fetch(lease.session().id(), lease.claim()))
                 .retryWhen(client.throughOutages())
                 .flatMapIterable(QueueRules.Fetched::items)
                 .filter(item -> lease.isHeld())
-                .concatMap(item -> handle(item, lease.token(), handler).singleOptional());
+                .concatMap(item -> handle(item, lease, handler));
         return lease.guard(held -> handled)
                 .singleOrEmpty()
                 // The item goes back with the session, whose loss is logged.
                 .onErrorComplete(LeaseLostException.class)
-                .filterWhen(done -> settle(lease, done.isPresent(), retryDelay))
-                .flatMapMany(Mono::justOrEmpty);
+                .flatMapMany(outcome -> settle(lease, outcome, retryDelay).flatMap(isConfirmed -> outcome.failure()
+                        .filter(Exceptions::isJvmFatal)
+                        .map(UserCode::<Delivery<T>>error)
+                        .orElseGet(() -> Mono.justOrEmpty(outcome.done().filter(done -> isConfirmed)))));
     }
 
-    /** Empty if it has failed. */
-    private Mono<Delivery<T>> handle(
-            QueueRules.Item item, long token, Function<Delivery<T>, ? extends Publisher<?>> handler) {
-        return Mono.fromSupplier(() ->
-                        new Delivery<>(item.id(), codec.decode(item.value().buffer()), item.attempts(), token))
-                .flatMap(delivery -> Flux.from(handler.apply(delivery)).then(Mono.just(delivery)))
-                .doOnError(failure -> LOG.warn(
-                        "{} item={} attempt={} has failed, and comes again", name, item.id(), item.attempts(), failure))
-                .onErrorComplete();
+    private Mono<Outcome<T>> handle(
+            QueueRules.Item item, Lease lease, Function<Delivery<T>, ? extends Publisher<?>> handler) {
+        if (item.attempts() > deliveryLimit) {
+            return Mono.just(new Outcome<>(item, Optional.empty(), Optional.empty()));
+        }
+        return UserCode.work(lease, () -> {
+                    Delivery<T> delivery = new Delivery<>(
+                            item.id(), codec.decode(item.value().buffer()), item.attempts(), lease.token());
+                    return Flux.from(handler.apply(delivery)).then(Mono.just(delivery));
+                })
+                .single()
+                .map(delivery -> new Outcome<>(item, Optional.of(delivery), Optional.empty()))
+                .onErrorResume(failure -> {
+                    LOG.warn(
+                            "{} item={} attempt={} has failed",
+                            Texts.printable(name),
+                            item.id(),
+                            item.attempts(),
+                            failure);
+                    return Mono.just(new Outcome<>(item, Optional.empty(), Optional.of(failure)));
+                });
     }
 
     /**
      * Returns whether the cluster has confirmed it. The session knows the claim until then, or a renewal would release
      * it.
      */
-    private Mono<Boolean> settle(Lease lease, boolean isDone, long retryDelay) {
+    private Mono<Boolean> settle(Lease lease, Outcome<T> outcome, long retryDelay) {
         lease.end();
-        return lease.session()
-                .insist(new QueueRules.Settle(lease.session().id(), lease.claim(), isDone, retryDelay))
+        Session session = lease.session();
+        boolean isDone = outcome.done().isPresent();
+        Mono<Numeric> settled = session.insist(new QueueRules.Settle(session.id(), lease.claim(), isDone, retryDelay));
+        return (isDone || outcome.item().attempts() < deliveryLimit ? settled : giveUp(lease, outcome.item(), settled))
                 .map(item -> item.value() > 0)
                 .doFinally(signal -> lease.session().forget(lease.claim()))
                 .cache();
+    }
+
+    private Mono<Numeric> giveUp(Lease lease, QueueRules.Item item, Mono<Numeric> otherwise) {
+        String queue = Texts.printable(name);
+        return lease.session()
+                .insist(new QueueUpkeepRules.Move(lease.session().id(), lease.claim(), deadLetters))
+                .doOnNext(moved -> LOG.warn(
+                        "{} item={} has had its attempts, and goes to {}",
+                        queue,
+                        item.id(),
+                        Texts.printable(deadLetters)))
+                .onErrorResume(RaftException.Rejected.class, refused -> {
+                    LOG.warn(
+                            "{} item={} has had its attempts, but stays: {}",
+                            queue,
+                            item.id(),
+                            Texts.printable(refused.getMessage()));
+                    return otherwise;
+                });
     }
 }

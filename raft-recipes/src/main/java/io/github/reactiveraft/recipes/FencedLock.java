@@ -1,6 +1,7 @@
 package io.github.reactiveraft.recipes;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.reactivestreams.Publisher;
@@ -13,7 +14,9 @@ import reactor.util.context.ContextView;
  * use it.
  *
  * <p>It is reentrant by owner. Guarded work is an owner, through Reactor's context: inside it, the same lock is granted
- * at once, with the same token. Elsewhere each claim stands for itself, unless it is {@link #ownedBy} somebody.
+ * at once, with the same token. Elsewhere each claim stands for itself, unless it is {@link #ownedBy} somebody. Work
+ * that blocks on its own lock has no such context, and gets an {@link IllegalStateException} instead of waiting for
+ * itself.
  */
 public final class FencedLock {
 
@@ -58,8 +61,8 @@ public final class FencedLock {
      * cancellation releases at once, though a blocking call of the work may still run. If the work must end first, add
      * {@code cache()} after the guard.
      *
-     * @return the work's outcome, after the release; or {@link LeaseLostException} if the session is lost first. The
-     *     work is then cancelled before anybody else can hold, unless this process stands still
+     * @return the work's outcome, after the release; or {@link LeaseLostException} if the lease is lost first. The work
+     *     is then cancelled before anybody else can hold, unless this process stands still
      */
     public <T> Mono<T> guard(Mono<T> work) {
         return guard(lease -> work);
@@ -72,7 +75,7 @@ public final class FencedLock {
 
     /** Like {@link #guard(Mono)}, for work that needs the {@link Lease#token}. */
     public <T> Mono<T> guard(Function<Lease, ? extends Mono<T>> work) {
-        return guardMany(work).singleOrEmpty();
+        return UserCode.around(guardMany(work).singleOrEmpty());
     }
 
     /** Like {@link #guard(Flux)}, for work that needs the {@link Lease#token}. */
@@ -84,14 +87,17 @@ public final class FencedLock {
      * Like {@link #guard(Function)}, but waits as {@link #tryAcquire(Duration)} does. Empty if the work was not run.
      */
     public <T> Mono<T> tryGuard(Duration longestWait, Function<Lease, ? extends Mono<T>> work) {
-        return guarded(() -> leases.atMost(longestWait), work).singleOrEmpty();
+        return UserCode.around(guarded(() -> leases.atMost(longestWait), work).singleOrEmpty());
     }
 
     private <T> Flux<T> guarded(Supplier<Leases.Waiting> waiting, Function<Lease, ? extends Publisher<T>> work) {
         return Flux.deferContextual(context -> {
             String known = ownerIn(context);
             String owner = known.isEmpty() && isReentrant ? leases.newOwner() : known;
-            return leases.using(withOwner(owner), waiting.get(), lease -> lease.guard(work))
+            return leases.using(
+                            withOwner(owner),
+                            unlessDeadlocked(waiting.get(), owner, context),
+                            lease -> lease.guard(work))
                     .contextWrite(inner -> inner.put(ownerKey(), owner));
         });
     }
@@ -121,7 +127,30 @@ public final class FencedLock {
     }
 
     private Mono<Lease> acquired(Supplier<Leases.Waiting> waiting) {
-        return Mono.deferContextual(context -> leases.acquire(withOwner(ownerIn(context)), waiting.get()));
+        Mono<Lease> acquired = Mono.deferContextual(context -> {
+            String owner = ownerIn(context);
+            return leases.acquire(withOwner(owner), unlessDeadlocked(waiting.get(), owner, context));
+        });
+        return UserCode.around(acquired, untaken -> untaken.release().subscribe());
+    }
+
+    /** A blocking call starts with an empty context, so it is not the owner that its caller is. */
+    private Leases.Waiting unlessDeadlocked(Leases.Waiting waiting, String owner, ContextView context) {
+        WorkScope caller = waiting.isInLine() ? WorkScope.ofCaller(context) : null;
+        for (Lease outer : caller == null ? List.<Lease>of() : caller.blockedLeases()) {
+            if (leases.isOwn(outer) && outer.resource() instanceof PermitRules.Permits held && excludes(held, owner)) {
+                throw new IllegalStateException("Work that holds " + outer + " blocks to take it again, and would"
+                        + " wait for itself: return the inner call as a part of the work"
+                        + (isReentrant ? ", or use the same ownedBy(...) for both" : ""));
+            }
+        }
+        return waiting;
+    }
+
+    private boolean excludes(PermitRules.Permits held, String owner) {
+        return held.name().equals(permits.name())
+                && (owner.isEmpty() || !owner.equals(held.owner()))
+                && (long) held.count() + permits.count() > permits.capacity();
     }
 
     private String ownerIn(ContextView context) {
@@ -135,6 +164,6 @@ public final class FencedLock {
     }
 
     private PermitRules.Permits withOwner(String owner) {
-        return PermitRules.Permits.of(permits.name(), permits.capacity(), permits.count(), owner);
+        return permits.ownedBy(owner);
     }
 }

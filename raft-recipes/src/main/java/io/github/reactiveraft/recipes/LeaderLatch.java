@@ -19,9 +19,9 @@ public final class LeaderLatch {
     }
 
     /**
-     * Stands for election, and runs the work while this candidate leads. If the session is lost, the work is cancelled,
-     * and the candidate stands again. It steps down for good when the work ends, the lease is released or the
-     * subscriber cancels.
+     * Stands for election, and runs the work while this candidate leads. If the lease is lost or revoked, the work is
+     * cancelled, and the candidate stands again. It steps down for good when the work ends, the lease is released or
+     * the subscriber cancels.
      *
      * @param candidate what {@link #leader} tells others, such as an address; up to 4 KiB
      * @param work called for each time that the candidate leads
@@ -38,7 +38,7 @@ public final class LeaderLatch {
 
     /** The leader now and after changes, also through outages. A leader of a moment may be skipped. */
     public Flux<Optional<String>> leaders() {
-        return leases.followHolders(name).map(LeaderLatch::first);
+        return UserCode.around(leases.followHolders(name).map(LeaderLatch::first));
     }
 
     private static Optional<String> first(PermitRules.Notes notes) {

@@ -60,7 +60,7 @@ public final class Lease {
      * {@link #release}.
      */
     public Mono<Void> lost() {
-        return ended().publishOn(signals);
+        return UserCode.around(ended().publishOn(signals));
     }
 
     /**
@@ -68,7 +68,7 @@ public final class Lease {
      * ends after the session is lost; never fails. A cancelled release goes on.
      */
     public Mono<Void> release() {
-        return release;
+        return UserCode.around(release);
     }
 
     /**
@@ -76,7 +76,7 @@ public final class Lease {
      * {@link LeaseLostException}.
      */
     <T> Flux<T> guard(Function<Lease, ? extends Publisher<T>> work) {
-        return Flux.<T>defer(() -> isHeld() ? work.apply(this) : Flux.empty())
+        return UserCode.<T>work(this, () -> isHeld() ? work.apply(this) : Flux.empty())
                 .onErrorMap(failure -> !isHeld(), failure -> new LeaseLostException(this, failure))
                 .takeUntilOther(ended())
                 .doOnNext(value -> requireHeld())

@@ -29,7 +29,7 @@ final class Leases {
 
     /** Starts a claim again, after it or its session was lost. It never reaches the application. */
     private static final class SessionLost extends RuntimeException {
-        private static final Retry RETRY = Retry.indefinitely().filter(SessionLost.class::isInstance);
+        private static final Retry RETRY = UserCode.retryAfter(SessionLost.class::isInstance);
 
         SessionLost() {
             super(null, null, false, false);
@@ -85,14 +85,28 @@ final class Leases {
         return "guard/" + lastOwner.incrementAndGet();
     }
 
+    /** An owner that no other process has either, and that can outlast the present session. */
+    Mono<String> newRegistration() {
+        return forever()
+                .session()
+                .map(session -> "registration/" + session.id().index() + "/"
+                        + session.id().term() + "/" + client.timers().now(TimeUnit.MILLISECONDS) + "/"
+                        + lastOwner.incrementAndGet());
+    }
+
+    /** Whether these recipes have granted the lease. */
+    boolean isOwn(Lease lease) {
+        return lease.session() == latest;
+    }
+
     /** How a caller waits: for a session, and then for the grant. The lease has no token afterwards if it gave up. */
-    record Waiting(Mono<Session> session, Function<Lease, Mono<Void>> grant) {}
+    record Waiting(boolean isInLine, Mono<Session> session, Function<Lease, Mono<Void>> grant) {}
 
     /** For as long as it takes, also through outages of the cluster. */
     Waiting forever() {
-        return new Waiting(session().retryWhen(client.throughOutages()), lease -> lease.granted()
+        return new Waiting(true, session().retryWhen(client.throughOutages()), lease -> lease.granted()
                 .or(lease.session()
-                        .request(lease, true)
+                        .request(lease, true, true)
                         .retryWhen(client.throughOutages())
                         .then(Mono.never())));
     }
@@ -100,7 +114,7 @@ final class Leases {
     /** From now on. The cluster's first answer is awaited in any case; an outage is an error. */
     Waiting atMost(Duration longestWait) {
         if (Limits.millis("The time to wait", longestWait) == 0) {
-            return new Waiting(session(), lease -> lease.session().request(lease, false));
+            return new Waiting(false, session(), lease -> lease.session().request(lease, false, false));
         }
         Scheduler timers = client.timers();
         long start = timers.now(TimeUnit.NANOSECONDS);
@@ -108,8 +122,8 @@ final class Leases {
                 .filter(left -> !left.isNegative())
                 .flatMap(left -> Mono.delay(left, timers))
                 .then();
-        return new Waiting(session(), lease -> lease.session()
-                .request(lease, true)
+        return new Waiting(true, session(), lease -> lease.session()
+                .request(lease, true, false)
                 .then(lease.granted().or(over)));
     }
 
@@ -146,7 +160,8 @@ final class Leases {
                         lease -> lease.token() > 0
                                 ? lease.release()
                                 : Mono.fromRunnable(() -> lease.release().subscribe())))
-                .retryWhen(SessionLost.RETRY);
+                .retryWhen(SessionLost.RETRY)
+                .as(UserCode::around);
     }
 
     /** Guards the work; after a loss it gets in line again and starts the work anew. A release ends it for good. */
@@ -179,7 +194,7 @@ final class Leases {
     }
 
     Mono<Void> close() {
-        return close;
+        return UserCode.around(close);
     }
 
     private Mono<Void> closeSession() {

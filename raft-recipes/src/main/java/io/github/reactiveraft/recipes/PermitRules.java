@@ -39,6 +39,10 @@ final class PermitRules {
             return new Permits(name, capacity, 1, "", true, note);
         }
 
+        Permits ownedBy(String other) {
+            return new Permits(name, capacity, count, other, isListed, note);
+        }
+
         @Override
         public void check(Store store, ClaimRules.Claim claim) {
             Optional<Size> size = size(store, name);

@@ -2,27 +2,24 @@ package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.recipes.Messages.Numeric;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import reactor.core.publisher.Mono;
 
-/** A token bucket that all processes share. It is full at first, and is filled by the log's time. */
+/**
+ * A token bucket that all processes share. It is full at first, and is filled by the log's time.
+ *
+ * <p>To change a limit, use the same name with another rate. That applies from the first call on, and the permits that
+ * were used count against it, up to the size of the new bucket.
+ */
 public final class RateLimiter {
-
     private final RecipeClient client;
     private final String name;
-    private final long capacity;
-
-    /** Rounded up, so that the rate is never exceeded. */
-    private final long nanosPerPermit;
+    private final BucketRules.Rate rate;
 
     RateLimiter(RecipeClient client, String name, long capacity, Duration period) {
-        long nanos = TimeUnit.MILLISECONDS.toNanos(
-                Limits.millis("The period", period, Duration.ofMillis(1), Limits.LONGEST_TIME));
-        Limits.check("The number of permits in this period", capacity, 1, nanos);
         this.client = client;
         this.name = name;
-        this.capacity = capacity;
-        this.nanosPerPermit = (nanos + capacity - 1) / capacity;
+        this.rate = new BucketRules.Rate(
+                capacity, Limits.millis("The period", period, Duration.ofMillis(1), Limits.LONGEST_TIME));
     }
 
     /** Takes the permits if the bucket has them now; returns whether it did. */
@@ -38,16 +35,27 @@ public final class RateLimiter {
      * @return true when they may be used; or false at once, and nothing is taken
      */
     public Mono<Boolean> tryAcquire(long permits, Duration longestWait) {
-        return client.submit(() -> {
-                    Limits.check("The number of permits", permits, 1, capacity);
-                    return new RateRules.Reserve(
-                            name,
-                            permits * nanosPerPermit,
-                            capacity * nanosPerPermit,
-                            Limits.millis("The time to wait", longestWait));
-                })
-                .map(Numeric::value)
+        Mono<Long> exact =
+                client.submit(() -> take(permits, longestWait)).map(told -> told.isAllowed() ? told.millis() : -1);
+        Mono<Long> rounded =
+                client.submit(() -> take(permits, longestWait).inFirstVersion()).map(Numeric::value);
+        return UserCode.around(client.newerOrElse(exact, rounded)
                 .delayUntil(wait -> wait > 0 ? Mono.delay(Duration.ofMillis(wait), client.timers()) : Mono.empty())
-                .map(wait -> wait >= 0);
+                .map(wait -> wait >= 0));
+    }
+
+    /** Like {@link #tryAcquire(long)}, but also tells what remains, and when to try again. */
+    public Mono<RateDecision> attempt(long permits) {
+        return client.submit(() -> take(permits, Duration.ZERO)).cast(RateDecision.class);
+    }
+
+    /** The whole permits that the bucket has now. It is a command, because only commands know the present time. */
+    public Mono<Long> remaining() {
+        return client.submit(() -> new BucketRules.Take(name, rate, 0, 0)).map(RateDecision::remaining);
+    }
+
+    private BucketRules.Take take(long permits, Duration longestWait) {
+        Limits.check("The number of permits", permits, 1, rate.capacity());
+        return new BucketRules.Take(name, rate, permits, Limits.millis("The time to wait", longestWait));
     }
 }

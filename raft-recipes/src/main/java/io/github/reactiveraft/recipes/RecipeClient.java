@@ -37,6 +37,7 @@ final class RecipeClient {
     private final RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client;
     private final Scheduler timers;
     private final Scheduler sessionTimers;
+    private final RequestWindow window = new RequestWindow();
 
     /** When the cluster last refused a command for its version. */
     private volatile SessionDeadline.@Nullable Moment foundOld;
@@ -60,7 +61,20 @@ final class RecipeClient {
 
     /** Each subscription is a new command. */
     <R extends RecipeMessage> Mono<R> submit(Supplier<? extends Command<R>> command) {
-        return Mono.defer(() -> client.submit(command.get())).map(RecipeClient::typed);
+        return call(() -> {
+            Command<R> made = command.get();
+            return window.inTurn(made.valueBytes(), client.submit(made));
+        });
+    }
+
+    /** For what keeps a session: it goes before all requests that wait. */
+    <R extends RecipeMessage> Mono<R> submitUrgent(Command<R> command) {
+        return call(() -> client.submit(command));
+    }
+
+    /** Holds other requests back for as long as a renewal is late. */
+    void yieldToRenewals(boolean isRenewalLate) {
+        window.narrow(isRenewalLate);
     }
 
     /** Uses a newer command if its version is in force, and otherwise one that does about the same. */
@@ -77,7 +91,11 @@ final class RecipeClient {
     }
 
     <R extends RecipeMessage> Mono<R> read(Supplier<? extends Query<R>> query) {
-        return Mono.defer(() -> client.read(query.get())).map(RecipeClient::typed);
+        return call(() -> window.inTurn(0, client.read(query.get())));
+    }
+
+    private static <R extends RecipeMessage> Mono<R> call(Supplier<Mono<RecipeMessage>> request) {
+        return UserCode.around(Mono.defer(request).map(RecipeClient::<R>typed));
     }
 
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"

@@ -4,6 +4,10 @@ import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -114,6 +118,18 @@ public final class Recipes {
     /** A lock with one holder at a time. It is the write lock of this name. */
     public FencedLock lock(String name) {
         return readWriteLock(name).writeLock();
+    }
+
+    /** The locks of 1 to 64 names, which are taken together without a deadlock. A repeated name counts once. */
+    public FencedLocks locks(Collection<String> names) {
+        NavigableMap<String, FencedLock> locks = new TreeMap<>();
+        names.forEach(name -> locks.put(name, lock(name)));
+        return new FencedLocks(locks, client.timers());
+    }
+
+    /** See {@link #locks(Collection)}. */
+    public FencedLocks locks(String... names) {
+        return locks(List.of(names));
     }
 
     /** A lock for many readers or one writer. */

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.recipes;
 
+import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.recipes.Messages.Command;
@@ -7,8 +8,9 @@ import io.github.reactiveraft.recipes.Messages.Numeric;
 import java.time.Duration;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import reactor.core.publisher.Flux;
@@ -21,6 +23,9 @@ import reactor.core.publisher.Mono;
  * @param <V> values, up to 1 MiB each
  */
 public final class ReplicatedMap<V> {
+
+    /** Changes that wait in the client; each may be as large as a value. */
+    private static final int PREFETCH = 32;
 
     private final RecipeClient client;
     private final String name;
@@ -37,7 +42,7 @@ public final class ReplicatedMap<V> {
         return client.read(() -> new MapRules.Get(name, key))
                 .flatMapIterable(MapRules.Page::entries)
                 .singleOrEmpty()
-                .map(this::decode);
+                .flatMap(UserCode.calling(this::decode));
     }
 
     /** Returns the new version. */
@@ -89,7 +94,8 @@ public final class ReplicatedMap<V> {
     /** All entries in the order of their keys. They are read in pages, so later ones may be of a later moment. */
     public Flux<Map.Entry<String, Versioned<V>>> entries() {
         return pages().concatMapIterable(MapRules.Page::entries, 1)
-                .map(stored -> Map.entry(stored.text(), decode(stored)));
+                .concatMap(UserCode.calling(stored -> Map.entry(stored.text(), decode(stored))))
+                .as(UserCode::around);
     }
 
     /**
@@ -105,21 +111,37 @@ public final class ReplicatedMap<V> {
     /**
      * Like {@link #watch()}, for a subscriber that has to know where the present entries end.
      *
-     * @param present transforms them; {@code doOnComplete}, for example, tells when a copy is ready
+     * @param present transforms them; {@code doOnComplete}, for example, tells when a copy is ready, and {@code present
+     *     -> Flux.empty()} leaves only the changes
      */
     public Flux<MapChange<V>> watch(UnaryOperator<Flux<MapChange<V>>> present) {
-        return client.currentIndex().flatMapMany(start -> {
-            NavigableMap<String, Long> readAt = new TreeMap<>();
-            Flux<MapChange<V>> later = client.watchAfter(name, start)
-                    .map(change -> change(change.value(), change.index()))
-                    .filter(change ->
-                            change.version() > readAt.floorEntry(change.key()).getValue());
-            return pages().doOnNext(page -> readAt.put(page.from(), page.index()))
+        return UserCode.around(client.currentIndex().flatMapMany(start -> {
+            // From each key on, the index up to which the pages have the changes. Those of unread keys all count.
+            NavigableMap<String, Long> readAt = new ConcurrentSkipListMap<>(Map.of("", start));
+            Flux<MapChange<V>> entries = pages().doOnNext(page -> {
+                        readAt.put(page.from(), page.index());
+                        if (page.hasMore()) {
+                            readAt.put(page.next(), start);
+                        }
+                    })
                     .concatMapIterable(MapRules.Page::entries, 1)
-                    .map(stored -> change(stored, stored.version()))
-                    .transform(present)
-                    .concatWith(later);
-        });
+                    .concatMap(UserCode.calling(stored -> change(stored, stored.version())));
+            // The watch begins at once: a member keeps the position only of a watcher that it knows.
+            return client.watchAfter(name, start)
+                    .publish(
+                            later -> UserCode.around(Flux.defer(() -> present.apply(entries)))
+                                    .concatWith(later.filter(change -> isNews(change, readAt))
+                                            .concatMap(UserCode.calling(
+                                                    change -> change(change.value(), change.index())))),
+                            PREFETCH);
+        }));
+    }
+
+    private static boolean isNews(Change<RecipeMessage> change, NavigableMap<String, Long> readAt) {
+        String key = change.value() instanceof MapRules.Removed removed
+                ? removed.key()
+                : ((MapRules.Stored) change.value()).text();
+        return change.index() > Objects.requireNonNull(readAt.floorEntry(key)).getValue();
     }
 
     private Flux<MapRules.Page> pages() {

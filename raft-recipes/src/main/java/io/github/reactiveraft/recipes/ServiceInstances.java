@@ -26,24 +26,28 @@ public final class ServiceInstances<T> {
     }
 
     /**
-     * Lists the instance until the subscriber cancels, and again after a lost session. If 2,048 are listed, it waits
-     * until one leaves.
+     * Lists the instance until the subscriber cancels, and again after a lost session, but never twice. If 2,048 are
+     * listed, it waits until one leaves.
      *
      * @return a lease for each time that it was listed; completes only if that is released
      */
     public Flux<Lease> register(T instance) {
-        return Flux.defer(() -> leases.keep(
-                PermitRules.Permits.listed(name, MOST_INSTANCES, Blob.of(codec, instance)),
-                lease -> Flux.<Lease>never().startWith(lease)));
+        return Mono.just(instance)
+                .flatMap(UserCode.calling(own -> Blob.of(codec, own)))
+                .map(note -> PermitRules.Permits.listed(name, MOST_INSTANCES, note))
+                .zipWhen(listed -> leases.newRegistration(), PermitRules.Permits::ownedBy)
+                .flatMapMany(listed ->
+                        leases.keep(listed, lease -> Flux.<Lease>never().startWith(lease)))
+                .as(UserCode::around);
     }
 
     /** The instances at present, the oldest first. */
     public Mono<List<T>> list() {
-        return leases.holders(name).map(notes -> notes.decode(codec));
+        return leases.holders(name).flatMap(UserCode.calling(notes -> notes.decode(codec)));
     }
 
     /** The instances now and after changes, also through outages. Changes in quick succession may come as one. */
     public Flux<List<T>> watch() {
-        return leases.followHolders(name).map(notes -> notes.decode(codec));
+        return UserCode.around(leases.followHolders(name).concatMap(UserCode.calling(notes -> notes.decode(codec))));
     }
 }

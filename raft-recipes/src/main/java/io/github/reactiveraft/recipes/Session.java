@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,12 @@ final class Session {
     private static final Logger LOG = LoggerFactory.getLogger(Session.class);
     private static final int RENEWALS_PER_TIMEOUT = 6;
 
+    /** One may hang without holding up the next. More would only add to the load of a slow cluster. */
+    private static final int MOST_RENEWALS_UNDER_WAY = 2;
+
+    /** How many late answers a session waits through in the hope of a timely one, before it is used all the same. */
+    private static final int MOST_CONFIRMATIONS = 6;
+
     private final RecipeClient client;
     private final SessionRules.Id id;
     private final Duration timeout;
@@ -39,6 +46,8 @@ final class Session {
 
     /** Those that wait or hold, oldest first. Any other claim of this session is left over, and is released. */
     private final Map<Long, Lease> leases = new LinkedHashMap<>();
+
+    private final AtomicInteger lateAnswerCount = new AtomicInteger();
 
     private long lastClaim;
     private volatile @Nullable Throwable lastingFailure;
@@ -55,11 +64,34 @@ final class Session {
         SessionRules.Open open = new SessionRules.Open(timeout.toMillis());
         Function<Command<SessionRules.Id>, Mono<Session>> opened = command -> Mono.defer(() -> {
             SessionDeadline.Moment sent = SessionDeadline.Moment.now(client.sessionTimers());
-            return client.submit(() -> command)
+            return client.submitUrgent(command)
                     .map(id -> new Session(
                             client, id, timeout, new SessionDeadline(client.sessionTimers(), timeout, sent)));
         });
-        return client.newerOrElse(opened.apply(new SessionRules.OpenAs(open, description)), opened.apply(open));
+        return client.newerOrElse(opened.apply(new SessionRules.OpenAs(open, description)), opened.apply(open))
+                .flatMap(session -> session.confirmed(MOST_CONFIRMATIONS));
+    }
+
+    /**
+     * A cluster that answers slowly would lose a session right after its first grant, and the lease would then hold up
+     * others. So a client waits with its claims until an answer has come within the period of its renewals. Nothing is
+     * held yet, so the deadline may start anew.
+     *
+     * @return empty if the cluster has ended the session
+     */
+    private Mono<Session> confirmed(int attemptsLeft) {
+        if (attemptsLeft == 0 || deadline.remaining().compareTo(timeout.dividedBy(2)) >= 0) {
+            return Mono.just(this);
+        }
+        // The first answer may only have waited for an election. After a second, a pause leaves the cluster to holders.
+        Duration pause = attemptsLeft == MOST_CONFIRMATIONS ? Duration.ZERO : timeout.dividedBy(RENEWALS_PER_TIMEOUT);
+        return Mono.delay(pause, client.sessionTimers())
+                .map(paused -> SessionDeadline.Moment.now(client.sessionTimers()))
+                .filterWhen(
+                        sent -> client.submitUrgent(new SessionRules.Renew(id)).map(SessionRules.Renewed::isLive))
+                .map(sent ->
+                        new Session(client, id, timeout, new SessionDeadline(client.sessionTimers(), timeout, sent)))
+                .flatMap(session -> session.confirmed(attemptsLeft - 1));
     }
 
     void start() {
@@ -97,18 +129,49 @@ final class Session {
     private Mono<Void> lapse() {
         return Mono.defer(() -> Mono.delay(deadline.remaining(), client.sessionTimers()))
                 .repeat(this::isLive)
-                .then(Mono.fromRunnable(() -> lose(
-                        "no renewal was answered in time; the cluster is out of reach, or this process stood still")));
+                .then(Mono.fromRunnable(this::lapsed));
     }
 
-    /** They overlap, so that one that hangs does not hold up the next. */
+    /** Its waiting claims would be granted to nobody, and hold up their lines until the session ends. */
+    private void lapsed() {
+        List<Lease> waiting =
+                leases().stream().filter(lease -> lease.token() == 0).toList();
+        // A cluster without an id may have been replaced by one that uses the same numbers for another session.
+        if (lose(deadline.cause()) && id.isUnique()) {
+            Flux.fromIterable(waiting)
+                    .filter(lease -> lease.token() == 0)
+                    .flatMap(lease -> orByExpiry(client.submit(() -> new ClaimRules.Release(id, lease.claim()))))
+                    .subscribe();
+        }
+    }
+
+    /** From halfway between the normal case and one renewal without an answer. */
+    private boolean isLate() {
+        Duration left = deadline.remaining();
+        return !left.isZero() && left.compareTo(timeout.multipliedBy(5).dividedBy(12)) < 0;
+    }
+
+    /**
+     * Work that begins while renewals are late would probably be cancelled. A later renewal tells of the grant again.
+     * If they are always late, there is no better moment.
+     */
+    private void grantUnlessLate(Lease lease, long token) {
+        if (!isLate() || lateAnswerCount.get() >= MOST_CONFIRMATIONS) {
+            lease.grant(token);
+        }
+    }
+
+    /** Those that are due while two are under way become one. */
     private Mono<Void> renewals() {
         Duration period = timeout.dividedBy(RENEWALS_PER_TIMEOUT);
-        Retry retry = client.throughOutages().scheduler(client.sessionTimers());
+        // A refused renewal is tried often enough to get through right after an outage of almost half the timeout.
+        Retry retry = client.throughOutages().maxBackoff(timeout.dividedBy(24)).scheduler(client.sessionTimers());
         // The first comes sooner if the session was slow to open.
         return Flux.interval(deadline.remaining().dividedBy(4), period, client.sessionTimers())
-                .onBackpressureDrop()
-                .flatMap(tick -> renew().retryWhen(retry).take(timeout, client.sessionTimers()))
+                .doOnNext(tick -> client.yieldToRenewals(isLate()))
+                .onBackpressureLatest()
+                .flatMap(
+                        tick -> renew().retryWhen(retry).take(timeout, client.sessionTimers()), MOST_RENEWALS_UNDER_WAY)
                 .then();
     }
 
@@ -127,12 +190,12 @@ final class Session {
     private Mono<Long> renew() {
         return Mono.defer(() -> {
             if (!isLive()) {
-                lose("this process stood still, or its wall clock was set forward");
+                lapsed();
                 return Mono.empty();
             }
             SessionDeadline.Moment sent = SessionDeadline.Moment.now(client.sessionTimers());
             List<Lease> held = leases().stream().filter(Lease::isHeld).toList();
-            return client.submit(() -> new SessionRules.Renew(id))
+            return client.submitUrgent(new SessionRules.Renew(id))
                     .doOnNext(answer -> renewed(sent, held, answer))
                     .map(SessionRules.Renewed::index);
         });
@@ -149,6 +212,8 @@ final class Session {
             lose("the cluster was restored to an older state");
         } else {
             deadline.renewed(sent);
+            lateAnswerCount.updateAndGet(count -> isLate() ? Math.min(count + 1, MOST_CONFIRMATIONS) : 0);
+            client.yieldToRenewals(isLate());
             answer.held().stream().filter(grant -> !isRevocation(grant)).forEach(this::granted);
         }
     }
@@ -171,7 +236,7 @@ final class Session {
             lease.revoke();
             release(grant.claim()).subscribe();
         } else {
-            lease.grant(grant.token());
+            grantUnlessLate(lease, grant.token());
         }
     }
 
@@ -186,12 +251,18 @@ final class Session {
         return lease;
     }
 
-    /** Asks the cluster, and completes when it has answered. May be done twice. */
-    Mono<Void> request(Lease lease, boolean waits) {
+    /**
+     * Asks the cluster, and completes when it has answered. May be done twice.
+     *
+     * @param hasTime whether the caller waits without a limit, so that a grant may be held back
+     */
+    Mono<Void> request(Lease lease, boolean waits, boolean hasTime) {
         return client.submit(() -> new ClaimRules.Acquire(id, lease.claim(), lease.resource(), waits))
                 .doOnNext(answer -> {
                     if (answer.equals(ClaimRules.Acquire.NO_SESSION)) {
                         lose("the cluster has ended it");
+                    } else if (answer.value() > 0 && hasTime) {
+                        grantUnlessLate(lease, answer.value());
                     } else if (answer.value() > 0) {
                         lease.grant(answer.value());
                     } else if (!waits) {
@@ -222,7 +293,7 @@ final class Session {
     /** Ends the leases here first, then in the cluster. */
     Mono<Void> close() {
         end();
-        return orByExpiry(client.submit(() -> new SessionRules.Close(id)));
+        return orByExpiry(client.submitUrgent(new SessionRules.Close(id)));
     }
 
     private Mono<Void> orByExpiry(Mono<?> release) {
@@ -234,19 +305,26 @@ final class Session {
                 .then();
     }
 
-    /** The cluster is not told. It waits out the timeout, which gives cancelled work time to stop. */
-    private void lose(String cause) {
-        if (!upkeep.isDisposed()) {
-            int count = leases().size();
-            end();
-            LOG.warn("session={} leases={} is lost: {}", id.index(), count, Texts.printable(cause));
+    /**
+     * Held leases are not released. The cluster waits out the timeout, which gives cancelled work time to stop.
+     *
+     * @return whether this call has ended the session
+     */
+    private boolean lose(String cause) {
+        if (upkeep.isDisposed()) {
+            return false;
         }
+        int count = leases().size();
+        end();
+        LOG.warn("session={} leases={} is lost: {}", id.index(), count, Texts.printable(cause));
+        return true;
     }
 
     private void end() {
         deadline.end();
         upkeep.dispose();
         leases().forEach(Lease::end);
+        client.yieldToRenewals(false);
     }
 
     private synchronized List<Lease> leases() {

@@ -39,6 +39,19 @@ final class SessionDeadline {
         return isOver ? Duration.ZERO : left;
     }
 
+    /** Why it has run out, as far as the clocks tell. Whoever asks has just noticed that it is over. */
+    synchronized String cause() {
+        Moment now = Moment.now(clock);
+        long passed = now.nanos() - sent.nanos();
+        long tolerance = trusted.toNanos() / 4;
+        if (now.nanosSince(sent) - passed > tolerance) {
+            return "the wall clock of this process was set forward, or its machine was suspended";
+        }
+        return passed - trusted.toNanos() > tolerance
+                ? "this process was paused, or its timers were blocked, so the cluster got no renewal in time"
+                : "the cluster answered no renewal in time: it is unavailable or overloaded, or this process was paused";
+    }
+
     /** The cluster has taken a renewal that was sent at this moment. */
     synchronized void renewed(Moment newSent) {
         if (!remaining().isZero() && newSent.nanos() - sent.nanos() > 0) {

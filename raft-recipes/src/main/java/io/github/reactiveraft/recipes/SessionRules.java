@@ -109,6 +109,11 @@ final class SessionRules {
             return index < FIRST_NUMBER ? index : term;
         }
 
+        /** Whether no other cluster has a session with this number. */
+        boolean isUnique() {
+            return index >= FIRST_NUMBER;
+        }
+
         /** False for a session that was opened before its cluster had an id. */
         boolean isOfOtherCluster(ClusterId cluster) {
             return index >= FIRST_NUMBER && index - term != firstNumberOf(cluster);

@@ -37,7 +37,11 @@ final class Application implements RaftClient<RecipeMessage, RecipeMessage, Reci
         answers = new PausableScheduler(cluster.scheduler());
         watches = new PausableScheduler(cluster.scheduler());
         client = cluster.backgroundClient(name);
-        recipes = Recipes.over(this, sessionTimeout, threads);
+        recipes = Recipes.builder(this)
+                .sessionTimeout(sessionTimeout)
+                .timers(threads)
+                .description(name)
+                .build();
     }
 
     /** Holds up one part after the other, for random times up to the given one, until it is cancelled. */

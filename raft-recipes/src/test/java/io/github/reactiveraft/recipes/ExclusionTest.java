@@ -3,6 +3,7 @@ package io.github.reactiveraft.recipes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.SnapshotPolicy;
 import io.github.reactiveraft.test.RaftCluster;
 import io.github.reactiveraft.test.RaftClusters;
@@ -59,6 +60,7 @@ class ExclusionTest {
         Flux<Void> all = Flux.fromIterable(applications)
                 .flatMap(application -> Mono.when(
                         compete(application, random),
+                        intervene(application, random),
                         application.faults(random, TIMEOUT.multipliedBy(2), cluster.scheduler())));
         Mono<Void> faults = Mono.delay(TIMEOUT, cluster.scheduler()).then(cluster.chaos(Duration.ofSeconds(30)));
         StepVerifier.create(cluster.drive(all.takeUntilOther(faults))).verifyComplete();
@@ -90,6 +92,12 @@ class ExclusionTest {
                         recipes.lock("impatient")
                                 .guardMany(work.apply("impatient", ALL))
                                 .takeUntilOther(aWhile.then(aWhile)),
+                        recipes.locks("shared", "lock")
+                                .guard(leases -> Flux.fromIterable(leases.keySet())
+                                        .flatMap(name -> work.apply(name, ALL).apply(leases.get(name)))
+                                        .doOnNext(this::store)
+                                        .then(Mono.<Hold>empty()))
+                                .flux(),
                         recipes.semaphore("two", 2).permits(1).guardMany(work.apply("two", ALL / 2)),
                         recipes.leaderLatch("latch").lead("", work.apply("latch", ALL)))
                 .flatMap(once -> once.doOnNext(this::store)
@@ -102,7 +110,30 @@ class ExclusionTest {
                 .onErrorComplete(RecipeClient::mayPass)
                 .repeat();
         return Mono.when(
-                writes, offers, queue.consume(TIMEOUT, item -> aWhile.doOnNext(done -> handled.add(item.id()))));
+                writes,
+                offers,
+                queue.withDeliveryLimit(1, recipes.queue("dead", Codec.utf8()))
+                        .consume(TIMEOUT, item -> aWhile.doOnNext(done -> handled.add(item.id()))));
+    }
+
+    /** An operator takes names and sessions from their holders, and makes the semaphore smaller and larger. */
+    private Mono<Void> intervene(Application application, RandomGenerator random) {
+        RecipeAdmin admin = application.recipes.admin();
+        List<Mono<?>> orders = List.of(
+                admin.revoke(RecipeName.of("lock", "lock")),
+                admin.revoke(RecipeName.of("lock", "shared")),
+                admin.revoke(RecipeName.of("semaphore", "two")),
+                admin.revoke(RecipeName.of("latch", "latch")),
+                admin.revoke(RecipeName.of("queue", "queue")),
+                admin.sessions().next().flatMap(session -> admin.revokeSession(session.id())),
+                application.recipes.semaphore("two", 2).resize(1),
+                application.recipes.semaphore("two", 2).resize(2));
+        return Mono.defer(() -> Mono.delay(Duration.ofMillis(random.nextInt(12_000)), application.threads))
+                .flatMap(waited -> orders.get(random.nextInt(orders.size())))
+                .onErrorComplete(
+                        failure -> RecipeClient.mayPass(failure) || failure instanceof RaftException.NewerVersion)
+                .repeat()
+                .then();
     }
 
     /** Nobody else believes to hold; and nobody else's work runs on, unless its process stands still. */
@@ -136,10 +167,14 @@ class ExclusionTest {
         return Mono.when(
                 Flux.just("lock", "shared", "impatient")
                         .flatMap(name -> recipes.lock(name).acquire()),
-                recipes.semaphore("two", 2).permits(2).acquire(),
+                // Behind the orders that are still on their way.
+                Mono.delay(TIMEOUT, application.threads)
+                        .then(recipes.semaphore("two", 2).resize(2))
+                        .then(recipes.semaphore("two", 2).permits(2).acquire()),
                 recipes.leaderLatch("latch").lead("", lease -> Mono.empty()),
-                recipes.queue("queue", Codec.utf8())
-                        .consume(TIMEOUT, item -> Mono.just(handled.add(item.id())))
+                Flux.just("queue", "dead")
+                        .flatMap(name -> recipes.queue(name, Codec.utf8())
+                                .consume(TIMEOUT, item -> Mono.just(handled.add(item.id()))))
                         .takeUntilOther(Flux.interval(Duration.ofSeconds(1), application.threads)
                                 .filter(tick -> handled.containsAll(offered))));
     }

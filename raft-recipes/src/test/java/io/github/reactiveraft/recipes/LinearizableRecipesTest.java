@@ -1,18 +1,25 @@
 package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.SnapshotPolicy;
+import io.github.reactiveraft.recipes.Messages.Numeric;
 import io.github.reactiveraft.test.RaftCluster;
 import io.github.reactiveraft.test.RaftClusters;
 import io.github.reactiveraft.test.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,7 +70,11 @@ class LinearizableRecipesTest {
                 counter(),
                 ids(),
                 queue(),
-                rateLimiter());
+                rateLimiter(),
+                delayedItems(),
+                resizedSemaphore(),
+                severalLocks(),
+                revocation());
         Mono<Long> calm = Mono.delay(Duration.ofSeconds(4), cluster.scheduler());
         Flux<Void> all = Flux.just("a", "b", "c")
                 .map(name -> new Application(cluster, name, Duration.ofMinutes(2)))
@@ -225,11 +236,117 @@ class LinearizableRecipesTest {
         RecipeHistory<Long> history = history("rate limiter", 80L);
         return (recipes, id) -> {
             long count = 1 + id % 3;
-            return history.write(
-                    "take " + count,
-                    recipes.rateLimiter("k", 80, Limits.LONGEST_TIME).tryAcquire(count),
-                    left -> left >= count,
-                    left -> left >= count ? left - count : left);
+            RateLimiter limiter = recipes.rateLimiter("k", 80, Limits.LONGEST_TIME);
+            UnaryOperator<Long> taken = left -> left >= count ? left - count : left;
+            return switch (random.nextInt(3)) {
+                case 0 -> history.write("take " + count, limiter.tryAcquire(count), left -> left >= count, taken);
+                case 1 ->
+                    history.write(
+                            "attempt " + count,
+                            limiter.attempt(count).map(told -> List.of(told.isAllowed(), told.remaining())),
+                            left -> List.of(left >= count, taken.apply(left)),
+                            taken);
+                default -> history.read(limiter.remaining(), left -> left);
+            };
+        };
+    }
+
+    private Round delayedItems() {
+        RecipeHistory<List<Long>> history = history("delayed items", List.of());
+        return (recipes, id) -> {
+            DelayedQueue<Long> queue = recipes.queue("l", Codec.int64());
+            Mono<Long> offer = queue.offer(id, Duration.ofDays(1)).cache();
+            return switch (random.nextInt(5)) {
+                case 0 -> history.write("clear", queue.clear(), items -> (long) items.size(), items -> List.of());
+                case 1 -> history.read(queue.size().map(QueueSize::totalCount), items -> (long) items.size());
+                case 2 ->
+                    history.read(
+                            recipes.admin()
+                                    .names("queue", "l")
+                                    .map(NameInfo::entryCount)
+                                    .single(0L),
+                            items -> (long) items.size());
+                default ->
+                    history.write("offer " + id, offer.then(), items -> NOTHING, items -> plus(items, id, 1))
+                            .then(aWhile())
+                            .then(offer)
+                            .flatMap(item -> history.write(
+                                    "cancel " + id,
+                                    queue.cancel(item),
+                                    items -> items.contains(id),
+                                    items -> minus(items, id)));
+            };
+        };
+    }
+
+    /** A claim for more than the size is refused, which shows the size. */
+    private Round resizedSemaphore() {
+        RecipeHistory<Integer> history = history("resized semaphore", 9);
+        return (recipes, id) -> {
+            FencedSemaphore semaphore = recipes.semaphore("m", 9);
+            int count = 1 + random.nextInt(9);
+            Mono<Boolean> fits = semaphore
+                    .permits(count)
+                    .tryGuard(Duration.ZERO, lease -> Mono.empty())
+                    .thenReturn(true)
+                    .onErrorReturn(RaftException.Rejected.class, false);
+            return random.nextBoolean()
+                    ? history.write("resize " + count, semaphore.resize(count), size -> NOTHING, size -> count)
+                    : history.read(fits, size -> count <= size);
+        };
+    }
+
+    /** Each two of the sets share a lock, so their work has one order. */
+    private Round severalLocks() {
+        RecipeHistory<Boolean> history = history("several locks", false);
+        List<List<String>> sets = List.of(List.of("n", "o"), List.of("o", "p"), List.of("p", "n"));
+        Mono<?> work = history.write("enter", Mono.just(true), isInside -> !isInside, isInside -> true)
+                .then(aWhile())
+                .then(history.write("leave", Mono.just(true), isInside -> isInside, isInside -> false));
+        return (recipes, id) ->
+                recipes.locks(sets.get(random.nextInt(sets.size()))).guard(work);
+    }
+
+    /** Each lock is free (0), held (1) or revoked (2). A revoked lock outlasts the test. */
+    private Round revocation() {
+        RecipeHistory<Map<Long, Integer>> history = history("revocation", Map.of());
+        RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> plainClient = cluster.backgroundClient("holder");
+        SessionRules.Open forLong = new SessionRules.Open(Limits.LONGEST_SESSION.toMillis());
+        SessionRules.Id holder = (SessionRules.Id)
+                cluster.submit(new SessionRules.OpenAs(forLong, "")).block();
+        return (recipes, id) -> {
+            long number = id / 150;
+            RecipeName name = RecipeName.of("lock", "q" + number);
+            Function<Map<Long, Integer>, Integer> stage = all -> all.getOrDefault(number, 0);
+            Function<Integer, UnaryOperator<Map<Long, Integer>>> advance = from -> all -> {
+                Map<Long, Integer> next = new HashMap<>(all);
+                next.put(number, stage.apply(all).equals(from) ? from + 1 : stage.apply(all));
+                return next;
+            };
+            // Sent as a plain claim, because a client would give up one that is revoked before it has the answer.
+            Mono<Boolean> hold = history.write(
+                    "hold " + number,
+                    plainClient
+                            .submit(new ClaimRules.Acquire(
+                                    holder, id, PermitRules.Permits.of(name.stored(), 1, 1, ""), false))
+                            .map(token -> !token.equals(Numeric.NONE)),
+                    all -> stage.apply(all) == 0,
+                    advance.apply(0));
+            return switch (random.nextInt(3)) {
+                case 0 -> hold;
+                case 1 ->
+                    history.write(
+                            "revoke " + number,
+                            recipes.admin().revoke(name).hasElement(),
+                            all -> stage.apply(all) > 0,
+                            advance.apply(1));
+                default ->
+                    history.read(
+                            recipes.admin().claims(name).map(claims -> claims.holders().stream()
+                                    .mapToInt(claim -> claim.isRevoked() ? 2 : 1)
+                                    .sum()),
+                            stage);
+            };
         };
     }
 

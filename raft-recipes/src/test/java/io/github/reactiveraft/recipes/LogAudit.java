@@ -22,6 +22,7 @@ final class LogAudit {
     private final Map<Long, Instant> promisedUntil = new HashMap<>();
     private final Map<Key, ClaimRules.Resource> asked = new HashMap<>();
     private final Map<Key, PermitRules.Permits> held = new HashMap<>();
+    private final Map<Key, Instant> revokedUntil = new HashMap<>();
     private final Set<Long> ended = new HashSet<>();
     private final Duration timeout;
 
@@ -46,7 +47,11 @@ final class LogAudit {
                 : Key.of(0, 0);
         held.remove(released);
         for (RecipeMessage change : entry.context().changes()) {
-            if (change instanceof ClaimRules.Granted grant) {
+            if (change instanceof ClaimRules.Granted grant && grant.token() == ClaimRules.Granted.REVOKED) {
+                revokedUntil.put(
+                        Key.of(grant.session(), grant.claim()),
+                        promisedUntil.getOrDefault(grant.session(), Instant.MAX));
+            } else if (change instanceof ClaimRules.Granted grant) {
                 granted(Key.of(grant.session(), grant.claim()), entry);
                 // An expiry may grant a claim in the very entry that releases it.
                 held.remove(released);
@@ -78,11 +83,11 @@ final class LogAudit {
         for (Map.Entry<Key, PermitRules.Permits> other : held.entrySet()) {
             long session = other.getKey().major();
             if (other.getValue().name().equals(permits.name())) {
-                if (promisedUntil
-                        .getOrDefault(session, Instant.MAX)
+                if (revokedUntil
+                        .getOrDefault(other.getKey(), promisedUntil.getOrDefault(session, Instant.MAX))
                         .isAfter(entry.context().timestamp())) {
                     taken += other.getValue().count();
-                } else if (permits.count() == permits.capacity()) {
+                } else if (permits.count() == permits.capacity() && !revokedUntil.containsKey(other.getKey())) {
                     ended.add(session);
                 }
             }

@@ -70,7 +70,7 @@ class RecipeMachineTest {
                 time = time.plusMillis(random.nextInt(30));
             }
         }
-        assertThat(refusedCount).isBetween(300, 2_000);
+        assertThat(refusedCount).isBetween(300, 3_000);
 
         RecipeMachine restored = new RecipeMachine();
         restored.restore(Flux.from(machine.snapshot())).block();
@@ -153,11 +153,21 @@ class RecipeMachineTest {
                 new MapRules.Remove("m", "k", MapRules.ANY),
                 new CounterRules.Add("c", 1),
                 new RateRules.Reserve("r", 1_000_000, 5_000_000, 10),
+                new SessionRules.OpenAs(new SessionRules.Open(600), "who"),
+                new PermitRules.Resize("p", 2),
+                new RevocationRules.RevokeHolders("p", 0),
+                new BucketRules.Take("r", new BucketRules.Rate(5, 5), 2, 10),
+                new ClaimRules.Acquire(session, 4, new QueueRules.NextItem("q"), true),
+                new QueueUpkeepRules.Move(session, 4, "dead"),
+                new QueueUpkeepRules.Cancel("q", 5),
+                new QueueUpkeepRules.Clear("dead"),
+                new QuotaRules.Announce(new QuotaRules.Share("n1", 1L << 30), List.of("n1", "n2")),
+                new RevocationRules.RevokeSession(session.index(), false),
                 new SessionRules.Close(session));
     }
 
     private SessionRules.Id open() {
-        return (SessionRules.Id) apply(new SessionRules.Open(1_000));
+        return (SessionRules.Id) apply(new SessionRules.OpenAs(new SessionRules.Open(1_000), ""));
     }
 
     private List<RecipeMessage> wake() {

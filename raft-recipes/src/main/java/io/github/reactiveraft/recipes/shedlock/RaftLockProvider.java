@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.recipes.Recipes;
 import io.github.reactiveraft.recipes.ReplicatedMap;
 import io.github.reactiveraft.recipes.internal.Blocking;
+import io.github.reactiveraft.recipes.internal.Texts;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -64,7 +65,8 @@ public final class RaftLockProvider implements ExtensibleLockProvider {
             return Blocking.await(call);
         } catch (RaftException failure) {
             throw new LockException(
-                    "Cannot " + action + " the lock '" + lock.getName() + "'. " + failure.getMessage(), failure);
+                    "Cannot " + action + " the lock '" + Texts.printable(lock.getName()) + "'. " + failure.getMessage(),
+                    failure);
         }
     }
 
@@ -91,7 +93,7 @@ public final class RaftLockProvider implements ExtensibleLockProvider {
             if (!await("release", lockConfiguration, release).orElseThrow()) {
                 LOG.warn(
                         "lock={} ended before its task did: raise lockAtMostFor, which is {}",
-                        name,
+                        Texts.printable(name),
                         lockConfiguration.getLockAtMostFor());
             }
         }

@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.recipes.FencedLock;
 import io.github.reactiveraft.recipes.Lease;
 import io.github.reactiveraft.recipes.internal.Blocking;
+import io.github.reactiveraft.recipes.internal.Texts;
 import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.Optional;
@@ -22,8 +23,8 @@ import reactor.core.publisher.Mono;
  * event loop. If the cluster fails an attempt, that throws {@link CannotAcquireLockException}, and the lock is not
  * held.
  *
- * <p>The lock is lost with its session. The holder is not interrupted, but each of its calls to lock or unlock throws
- * {@link ConcurrentModificationException} until it has unlocked as often as it had locked.
+ * <p>The lock is lost with its session, or if it is revoked. The holder is not interrupted, but each of its calls to
+ * lock or unlock throws {@link ConcurrentModificationException} until it has unlocked as often as it had locked.
  */
 public final class RaftLock implements Lock {
 
@@ -147,8 +148,8 @@ public final class RaftLock implements Lock {
     private Mono<Lease> withSpringErrors(Mono<Lease> attempt) {
         return attempt.onErrorMap(
                 RaftException.class,
-                failure ->
-                        new CannotAcquireLockException("Cannot lock '" + name + "'. " + failure.getMessage(), failure));
+                failure -> new CannotAcquireLockException(
+                        "Cannot lock '" + Texts.printable(name) + "'. " + failure.getMessage(), failure));
     }
 
     private boolean enter(Optional<Lease> answer) {
@@ -173,7 +174,7 @@ public final class RaftLock implements Lock {
         Hold hold = registry.holds().get(holder());
         if (hold == null) {
             throw new IllegalMonitorStateException(
-                    "This thread has not locked '" + name + "': use the thread that did");
+                    "This thread has not locked '" + Texts.printable(name) + "': use the thread that did");
         }
         return hold;
     }
@@ -183,8 +184,8 @@ public final class RaftLock implements Lock {
     }
 
     private static ConcurrentModificationException lost(Hold hold) {
-        return new ConcurrentModificationException(
-                hold.lease() + " was lost with its session, and others may have held it since: check what it guards");
+        return new ConcurrentModificationException(hold.lease()
+                + " was revoked or lost with its session, and others may have held it since: check what it guards");
     }
 
     @Override

@@ -1,0 +1,67 @@
+package io.github.reactiveraft.recipes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.github.reactiveraft.api.Codec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+class QueueTest extends RecipesFixture {
+
+    private DelayedQueue<String> queue(String name) {
+        return first.recipes.queue(name, Codec.utf8());
+    }
+
+    @Test
+    void itemsAreCountedAndCancelledUnlessAConsumerHasThem() {
+        long taken = await(queue("q").offer("taken"));
+        inBackground(queue("q").consume(SECOND, item -> Mono.never()));
+        long ready = await(queue("q").offer("ready"));
+        List<Long> delayed =
+                await(queue("q").offer("later", Duration.ofDays(30)).repeat(2).collectList());
+
+        assertThat(await(queue("q").size())).isEqualTo(new QueueUpkeepRules.Counted(1, 3, 1));
+        verify(Flux.just(taken, ready, ready, delayed.get(1)).concatMap(queue("q")::cancel))
+                .expectNext(false, true, false, true)
+                .verifyComplete();
+        assertThat(await(queue("q").clear())).isEqualTo(2);
+        assertThat(await(queue("q").size()).totalCount()).isOne();
+    }
+
+    @Test
+    void anItemThatFailsEachAttemptGoesToTheDeadLetters() {
+        long id = await(queue("q").offer("poison"));
+        List<Long> attempts = new ArrayList<>();
+
+        inBackground(queue("q").withDeliveryLimit(3, queue("dead")).consume(Duration.ZERO, item -> {
+            attempts.add(item.attempt());
+            return Mono.error(new IllegalStateException("As planned"));
+        }));
+        Delivery<String> dead =
+                await(queue("dead").consume(SECOND, item -> Mono.empty()).next());
+
+        assertThat(attempts).containsExactly(1L, 2L, 3L);
+        assertThat(dead).isEqualTo(new Delivery<>(id, "poison", 1, dead.token()));
+        assertThat(await(queue("q").size()).totalCount()).isZero();
+    }
+
+    @Test
+    void soDoesOneThatHasKilledItsConsumer() {
+        run(queue("q").offer("poison"));
+        inBackground(second.recipes.queue("q", Codec.utf8()).consume(SECOND, item -> Mono.never()));
+        second.threads.pause();
+
+        List<Delivery<String>> handled =
+                inBackground(queue("q").withDeliveryLimit(1, queue("dead")).consume(SECOND, item -> Mono.empty()));
+        cluster.advance(TIMEOUT.plus(SECOND));
+
+        assertThat(handled).isEmpty();
+        assertThat(await(queue("dead").size()).readyCount()).isOne();
+        assertThatIllegalArgumentException().isThrownBy(() -> queue("q").withDeliveryLimit(1, queue("q")));
+    }
+}
