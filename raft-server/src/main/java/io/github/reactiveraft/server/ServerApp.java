@@ -17,9 +17,8 @@ import picocli.CommandLine.ScopeType;
         subcommands = {DemoCommand.class, NodeCommand.class, RestoreCommand.class, LogCommand.class},
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "2:wrong options or files; a restart will not help",
+            "2:wrong options, or a port or file cannot be used",
             "3:the node had to stop",
-            "75:cannot start now, as when a port or the directory is in use",
             "130, 143:stopped by Ctrl-C or SIGTERM"
         })
 public final class ServerApp {

@@ -93,12 +93,12 @@ class ServerAppTest {
         }
     }
 
-    private static String refusal(int exitCode, String... options) {
+    private static String refusal(String... options) {
         StringWriter err = new StringWriter();
         assertThat(new CommandLine(new NodeCommand())
                         .setErr(new PrintWriter(err, true))
                         .execute(options))
-                .isEqualTo(exitCode);
+                .isEqualTo(2);
         return err.toString().lines().findFirst().orElseThrow();
     }
 
@@ -210,7 +210,7 @@ class ServerAppTest {
     @Test
     void busyHttpPortLeavesTheNodeClosed() throws IOException {
         try (ServerSocket busy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            assertThat(refusal(75, node(busy.getLocalPort()))).startsWith("Cannot listen for HTTP");
+            assertThat(refusal(node(busy.getLocalPort()))).startsWith("Cannot listen for HTTP");
         }
         assertThat(get(start(new NodeCommand(), node(0)), "/health/live")).startsWith("200 ");
     }
@@ -242,7 +242,7 @@ class ServerAppTest {
         Files.createDirectory(directory.resolve("empty"));
         Files.createFile(directory.resolve("key.pem"));
 
-        assertThat(refusal(2, node(0, options.split(" ", -1))))
+        assertThat(refusal(node(0, options.split(" ", -1))))
                 .contains(message)
                 .doesNotContain("secret");
         assertThat(directory.resolve("data")).doesNotExist();

@@ -1,12 +1,9 @@
 package io.github.reactiveraft.cli.node;
 
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.examples.members.Running;
 import io.github.reactiveraft.examples.members.StartFailure;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.FileSystemException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -16,16 +13,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import reactor.core.publisher.Mono;
-import reactor.netty.ChannelBindException;
 
 /** Starts nodes, prints where they run, and waits until they or the process end. */
 public abstract class RunCommand<S extends Running> implements Callable<Integer> {
 
     public static final int CANNOT_START = 2;
     public static final int NODE_FAILED = 3;
-
-    /** The same command line may work later; {@code EX_TEMPFAIL} of {@code sysexits.h}. */
-    public static final int CANNOT_START_NOW = 75;
 
     /** Enough for the last writes and answers; if it takes longer, something hangs. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
@@ -50,22 +43,8 @@ public abstract class RunCommand<S extends Running> implements Callable<Integer>
             return await(service);
         } catch (RaftException.Fatal | StartFailure failure) {
             spec.commandLine().getErr().println(failure.getMessage());
-            return mayPass(failure) ? CANNOT_START_NOW : CANNOT_START;
+            return CANNOT_START;
         }
-    }
-
-    /** Whether a supervisor should try again. A port or a directory is often still held by the previous process. */
-    private static boolean mayPass(Throwable failure) {
-        Throwable cause = failure.getCause();
-        if (failure instanceof StorageException storage) {
-            return switch (storage.reason()) {
-                case IN_USE, FULL -> true;
-                // Unlike an error of the device, this one is about a path or its permissions.
-                case IO -> cause instanceof IOException && !(cause instanceof FileSystemException);
-                case IDENTITY, CORRUPT, VERSION, SUPERSEDED -> false;
-            };
-        }
-        return failure instanceof ChannelBindException || (cause != null && mayPass(cause));
     }
 
     /** Blocks until the nodes have ended, and returns the exit code. */

@@ -8,8 +8,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /**
- * {@code java -jar counter.jar}. Exit codes: 0 for a normal end, 2 for wrong options or files, 75 if it cannot start
- * now (a port or the directory is in use), 3 if a node had to stop, 143 and 130 after a clean shutdown by a signal. The
+ * {@code java -jar counter.jar}. Exit codes: 0 for a normal end, 2 if it could not start (wrong options, a port in use,
+ * a directory in use or of another node), 3 if a node had to stop, 143 and 130 after a clean shutdown by a signal. The
  * {@code log} tools: 0 if a node can start from the directory, 1 if it is damaged, 2 if it cannot be read.
  * {@code members}: 0 if it was done, 1 if it was refused, 2 if no node answers or the end of a change was not seen.
  */

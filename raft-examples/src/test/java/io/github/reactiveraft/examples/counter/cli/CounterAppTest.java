@@ -127,7 +127,7 @@ class CounterAppTest {
     void busyHttpPortIsOneLineAndLeavesTheNodeClosed() throws IOException {
         int port = freePort();
         try (ServerSocket busy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            assertThat(execute(node("n1", port, busy.getLocalPort()))).isEqualTo(75);
+            assertThat(execute(node("n1", port, busy.getLocalPort()))).isEqualTo(2);
             assertOneLine("Cannot listen for HTTP on 127.0.0.1:" + busy.getLocalPort() + ": Address already in use");
         }
 
@@ -137,7 +137,7 @@ class CounterAppTest {
     @Test
     void busyPortIsOneLine() throws IOException {
         try (ServerSocket busy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            assertThat(execute(node("n1", busy.getLocalPort(), 0))).isEqualTo(75);
+            assertThat(execute(node("n1", busy.getLocalPort(), 0))).isEqualTo(2);
 
             assertThat(err.toString().lines())
                     .singleElement()
@@ -150,7 +150,7 @@ class CounterAppTest {
     void directoryInUseIsOneLine() {
         start(node("n1", freePort(), 0));
 
-        assertThat(execute(node("n1", freePort(), 0))).isEqualTo(75);
+        assertThat(execute(node("n1", freePort(), 0))).isEqualTo(2);
 
         assertThat(err.toString().lines()).singleElement().asString().contains(directory.toString());
     }
