@@ -242,9 +242,7 @@ class ServerAppTest {
         Files.createDirectory(directory.resolve("empty"));
         Files.createFile(directory.resolve("key.pem"));
 
-        assertThat(refusal(node(0, options.split(" ", -1))))
-                .contains(message)
-                .doesNotContain("secret");
+        assertThat(refusal(node(0, options.split(" ", -1)))).contains(message).doesNotContain("secret");
         assertThat(directory.resolve("data")).doesNotExist();
     }
 }

@@ -16,10 +16,6 @@ final class ChildJvm {
 
     static final Path RECIPES = Path.of("target", "mutants", "recipes");
 
-    private static final Path CORE_TESTS = Path.of("..", "raft-core", "target", "test-classes")
-            .toAbsolutePath()
-            .normalize();
-
     /** It is over before a better compiler would have paid. */
     private static final List<String> SHORT_LIVED = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
 
@@ -62,17 +58,20 @@ final class ChildJvm {
                 overlay.classes().toString(),
                 System.getProperty("java.class.path"),
                 RECIPES.toString(),
-                coreTests().toString()));
+                testsOf("raft-api"),
+                testsOf("raft-core")));
         line.addAll(command);
         return line;
     }
 
-    private static Path coreTests() {
-        if (!Files.isDirectory(CORE_TESTS)) {
+    private static String testsOf(String module) {
+        Path classes =
+                Path.of("..", module, "target", "test-classes").toAbsolutePath().normalize();
+        if (!Files.isDirectory(classes)) {
             throw new IllegalStateException(
-                    CORE_TESTS + " is not there: build raft-core with its tests first, as -am does");
+                    classes + " is not there: build " + module + " with its tests first, as -am does");
         }
-        return CORE_TESTS;
+        return classes.toString();
     }
 
     private static Optional<String> verdict(int exitValue, Path output) throws IOException {
