@@ -203,7 +203,11 @@ class ReplicationPipelineTest extends PipelineFixture {
         bench.storage.holding(entries(1, 50));
         tail.truncateFrom(1);
         RuntimeException broken = HookedStorage.broken("Sector 7 cannot be read");
-        bench.storage.beforeRead(HookedStorage.failing(broken));
+        bench.storage.beforeRead(() -> {
+            // Only once, so that a flow which ignores the failure does not read for ever.
+            bench.storage.beforeRead(() -> {});
+            throw broken;
+        });
 
         follow(10);
         bench.io.runAll();
