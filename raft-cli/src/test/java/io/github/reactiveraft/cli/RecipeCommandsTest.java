@@ -239,7 +239,9 @@ class RecipeCommandsTest {
 
     @Test
     void signalsReachTheCommandWhichKeepsTheLockUntilItEnds() throws IOException {
-        String script = "trap 'echo hangup' HUP; trap 'exit 7' TERM; echo started $PPID; while :; do sleep 0.05; done";
+        // Only SIGTERM: a build that runs in the background or under nohup inherits that the others are ignored.
+        String script = "first() { trap 'exit 7' TERM; echo ignored; }; trap first TERM; echo started $PPID;"
+                + " while :; do sleep 0.05; done";
         List<String> arguments = List.of(
                 "-cp",
                 System.getProperty("java.class.path"),
@@ -256,11 +258,11 @@ class RecipeCommandsTest {
         try (ChildProcess raft = ChildProcess.start(directory, ChildProcess.java("128m", arguments))) {
             String pid = raft.awaitLine("started ").substring("started ".length());
 
-            new ProcessBuilder("sh", "-c", "kill -s HUP " + pid)
+            new ProcessBuilder("sh", "-c", "kill -s TERM " + pid)
                     .start()
                     .onExit()
                     .join();
-            raft.awaitLine("hangup");
+            raft.awaitLine("ignored");
             assertThat(application.lock("signalled").tryAcquire().blockOptional(LIMIT))
                     .isEmpty();
             raft.terminate();
