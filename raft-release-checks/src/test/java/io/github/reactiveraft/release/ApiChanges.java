@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javassist.CtClass;
 import javassist.CtField;
@@ -24,13 +25,19 @@ import javassist.bytecode.ByteArray;
  */
 final class ApiChanges {
 
+    /** The adapters of the recipes extend their classes, which no jar of ours contains. */
+    private static final Pattern OPTIONAL_LIBRARIES =
+            Pattern.compile("(io\\.github\\.bucket4j|net\\.javacrumbs\\.shedlock|org\\.springframework)\\..*");
+
     private final SortedSet<String> lines = new TreeSet<>();
 
     private ApiChanges() {}
 
     static SortedSet<String> between(List<Path> before, List<Path> after) {
         ApiChanges changes = new ApiChanges();
-        new JarArchiveComparator(new JarArchiveComparatorOptions())
+        JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
+        options.getIgnoreMissingClasses().setIgnoreMissingClassRegularExpression(List.of(OPTIONAL_LIBRARIES));
+        new JarArchiveComparator(options)
                 .compare(archives(before), archives(after)).stream()
                         .filter(type ->
                                 type.getOldClass().filter(ApiChanges::isVisible).isPresent())
