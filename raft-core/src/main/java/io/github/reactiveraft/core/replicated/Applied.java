@@ -29,8 +29,13 @@ public record Applied<R>(Kind kind, @Nullable R result, List<Change<R>> changes,
         FORGOTTEN
     }
 
+    /** An outcome that opens no session. */
+    public Applied(Kind kind, @Nullable R result, List<Change<R>> changes) {
+        this(kind, result, changes, 0);
+    }
+
     private static <R> Applied<R> of(Kind kind) {
-        return new Applied<>(kind, null, List.of(), 0);
+        return new Applied<>(kind, null, List.of());
     }
 
     public static <R> Applied<R> nothing() {
@@ -38,12 +43,22 @@ public record Applied<R>(Kind kind, @Nullable R result, List<Change<R>> changes,
     }
 
     public static <R> Applied<R> executed(@Nullable R result, List<Change<R>> changes) {
-        return new Applied<>(Kind.EXECUTED, result, changes, 0);
+        return new Applied<>(Kind.EXECUTED, result, changes);
     }
 
     /** The result is null if it was dropped meanwhile. */
     public static <R> Applied<R> repeated(@Nullable R result) {
-        return new Applied<>(Kind.REPEATED, result, List.of(), 0);
+        return new Applied<>(Kind.REPEATED, result, List.of());
+    }
+
+    /**
+     * An opened session whose number is not told.
+     *
+     * @deprecated the number is no longer the entry's index: use {@link #opened(long)}
+     */
+    @Deprecated
+    public static <R> Applied<R> opened() {
+        return of(Kind.OPENED);
     }
 
     public static <R> Applied<R> opened(long session) {

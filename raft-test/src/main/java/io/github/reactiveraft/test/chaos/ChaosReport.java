@@ -4,6 +4,7 @@ import io.github.reactiveraft.test.chaos.mistakes.Mistake;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.FaultCounts;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -35,6 +36,32 @@ public record ChaosReport(
         long traceHash,
         Optional<String> violation,
         Optional<String> doubt) {
+
+    /** The report of a run in which no operator makes mistakes. */
+    public ChaosReport(
+            long seed,
+            String reproduction,
+            Duration elapsed,
+            SortedSet<Fault> enabled,
+            FaultCounts faults,
+            int operationCount,
+            long takenOverCount,
+            long traceHash,
+            Optional<String> violation,
+            Optional<String> doubt) {
+        this(
+                seed,
+                reproduction,
+                elapsed,
+                enabled,
+                faults,
+                Collections.emptySortedMap(),
+                operationCount,
+                takenOverCount,
+                traceHash,
+                violation,
+                doubt);
+    }
 
     /** Whether nothing was violated and nothing is unknown. */
     public boolean isSound() {
