@@ -85,6 +85,15 @@ public interface StateMachine<C, Q, R> extends Codecs<C, Q, R> {
     }
 
     /**
+     * The newest command version that this member lets the cluster switch to while the node is held at a feature level;
+     * asked once, at the start. It is for a state machine that is released together with this library, so that one
+     * setting keeps a rollback possible. The member still applies every version up to {@link #commandVersion}.
+     */
+    default int commandVersionAt(int featureLevel) {
+        return commandVersion();
+    }
+
+    /**
      * The next moment at which something in the state is due, such as the end of a lease. The leader submits the
      * command then, so that the log's time moves though no client writes. A new leader also submits it once right away.
      * So the command may come early, late or twice: it must compare with {@link ApplyContext#timestamp}.

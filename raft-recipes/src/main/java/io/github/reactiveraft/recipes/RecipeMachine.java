@@ -67,6 +67,11 @@ public final class RecipeMachine implements StateMachine<RecipeMessage, RecipeMe
     }
 
     @Override
+    public int commandVersionAt(int featureLevel) {
+        return featureLevel == 0 ? 1 : commandVersion;
+    }
+
+    @Override
     public int commandVersionOf(RecipeMessage command) {
         return command instanceof Command<?> known ? known.version() : 1;
     }

@@ -9,12 +9,15 @@ import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.test.RaftCluster;
 import io.github.reactiveraft.test.RaftClusters;
 import io.github.reactiveraft.test.Seeds;
+import io.github.reactiveraft.test.sim.SimCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
@@ -71,6 +74,24 @@ class UpgradeTest {
         await(recipes.lock("old").acquire());
         assertThat(ReleasedRecipes.call(oldHeld, "isHeld")).isEqualTo(false);
         assertThat(await(old("lock", "acquire", "again"))).isNotNull();
+    }
+
+    @Test
+    void featureLevelZeroKeepsTheWayBackOpen() {
+        SimCluster<RecipeMessage, RecipeMessage, RecipeMessage> held =
+                SimCluster.of(RecipeMachine::new, spec -> spec.maxFeatureLevel(0));
+        held.startAll();
+        held.advance(TIMEOUT);
+
+        CompletableFuture<RecipeMessage> cleared = held.client("c", TIMEOUT)
+                .submit(new QueueUpkeepRules.Clear("q"))
+                .toFuture();
+        held.advance(TIMEOUT);
+
+        assertThat(cleared)
+                .failsWithin(Duration.ZERO)
+                .withThrowableThat()
+                .withCauseInstanceOf(RaftException.NewerVersion.class);
     }
 
     private void restart(Supplier<StateMachine<RecipeMessage, RecipeMessage, RecipeMessage>> next, int... members)

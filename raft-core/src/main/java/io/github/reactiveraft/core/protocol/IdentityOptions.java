@@ -7,10 +7,11 @@ package io.github.reactiveraft.core.protocol;
  * @param allowedLevel the highest feature level that the node lets its cluster switch to
  * @param isBootstrapStrict whether all initial members must answer and be empty
  * @param startsHandshakes false for a transport of an earlier release: until the node is bound, it only answers them
+ * @param maxLevel the operator's setting, whatever the storage and the transport support
  */
 public record IdentityOptions(
-        int supportedLevel, int allowedLevel, boolean isBootstrapStrict, boolean startsHandshakes) {
+        int supportedLevel, int allowedLevel, boolean isBootstrapStrict, boolean startsHandshakes, int maxLevel) {
 
     /** A node that works like one of release 0.2. */
-    public static final IdentityOptions WITHOUT_ID = new IdentityOptions(0, 0, false, false);
+    public static final IdentityOptions WITHOUT_ID = new IdentityOptions(0, 0, false, false, 0);
 }

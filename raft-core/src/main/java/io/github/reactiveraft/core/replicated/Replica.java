@@ -43,6 +43,11 @@ public final class Replica<C, R> {
         return understoodVersion;
     }
 
+    /** See {@link StateMachine#commandVersionAt}. */
+    public int allowedVersion(int featureLevel) {
+        return Math.min(understoodVersion, machine.commandVersionAt(featureLevel));
+    }
+
     /** The command version in force after the last entry that was applied; from any thread. */
     public int commandVersion() {
         return commandVersion;

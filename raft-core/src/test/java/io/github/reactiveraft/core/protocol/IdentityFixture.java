@@ -43,9 +43,9 @@ final class IdentityFixture {
 
     static final ClusterIdentity OURS = ClusterIdentity.of(ClusterId.of(0, 0xA));
     static final ClusterIdentity OTHER = ClusterIdentity.of(ClusterId.of(0, 0xB));
-    static final IdentityOptions OPTIONS = new IdentityOptions(1, 1, false, true);
-    static final IdentityOptions STRICT = new IdentityOptions(1, 1, true, true);
-    static final IdentityOptions HELD_BACK = new IdentityOptions(1, 0, false, true);
+    static final IdentityOptions OPTIONS = new IdentityOptions(1, 1, false, true, 1);
+    static final IdentityOptions STRICT = new IdentityOptions(1, 1, true, true, 1);
+    static final IdentityOptions HELD_BACK = new IdentityOptions(1, 0, false, true, 0);
 
     private static final Listing UNLISTED = new Listing(0, false, false, 0);
 

@@ -169,6 +169,11 @@ public final class ComparedMachine<C, Q, R> implements StateMachine<C, Q, R> {
     }
 
     @Override
+    public int commandVersionAt(int featureLevel) {
+        return machine.commandVersionAt(featureLevel);
+    }
+
+    @Override
     public Optional<Wakeup<C>> nextWakeup() {
         return machine.nextWakeup();
     }

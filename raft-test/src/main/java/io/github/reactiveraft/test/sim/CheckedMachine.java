@@ -49,6 +49,11 @@ final class CheckedMachine<C, Q, R> implements StateMachine<C, Q, R> {
     }
 
     @Override
+    public int commandVersionAt(int featureLevel) {
+        return machine.commandVersionAt(featureLevel);
+    }
+
+    @Override
     public Optional<Wakeup<C>> nextWakeup() {
         return machine.nextWakeup();
     }

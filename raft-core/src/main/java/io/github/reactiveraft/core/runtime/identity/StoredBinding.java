@@ -29,7 +29,8 @@ public final class StoredBinding {
         int allowed = carriesMessages ? Math.min(supported, settings.maxFeatureLevel()) : 0;
         Binding unbound = Binding.unbound(
                 recovered.incarnation().drawn(),
-                new IdentityOptions(supported, allowed, settings.isBootstrapStrict(), carriesMessages));
+                new IdentityOptions(
+                        supported, allowed, settings.isBootstrapStrict(), carriesMessages, settings.maxFeatureLevel()));
         Optional<ClusterIdentity> bound = storage.flatMap(ClusterIdentityStorage::read);
         if (bound.isPresent()) {
             return unbound.at(Binding.Stage.BOUND, bound.get());

@@ -39,6 +39,7 @@ final class VersionSwitch {
     private final FirstReleaseCheck firstRelease;
     private final Replica<?, ?> replica;
     private final ClientFrontend<?, ?, ?> frontend;
+    private final int allowed;
     /** The newest version that this node has proposed, which may be in force before it is applied here. */
     private int proposed = 1;
 
@@ -57,6 +58,7 @@ final class VersionSwitch {
         this.firstRelease = firstRelease;
         this.replica = replica;
         this.frontend = frontend;
+        this.allowed = replica.allowedVersion(loop.view().binding().options().maxLevel());
     }
 
     /** Tries after each election timeout, until this node's own version is in force. */
@@ -77,9 +79,12 @@ final class VersionSwitch {
 
     /** The answer to {@link MessageType#UNDERSTOOD_VERSION}; from any thread. */
     Bytes understood() {
-        return Bytes.of(ByteBuffer.allocate(Integer.BYTES)
-                .putInt(replica.understoodVersion())
-                .array());
+        return Bytes.of(ByteBuffer.allocate(Integer.BYTES).putInt(told()).array());
+    }
+
+    /** A member that is held at a feature level tells less than it understands, but cannot undo a switch. */
+    private int told() {
+        return Math.max(allowed, replica.commandVersion());
     }
 
     /**
@@ -129,7 +134,7 @@ final class VersionSwitch {
     /** 0 if it does not answer. The first release does not know the question. */
     private Mono<Integer> understoodBy(NodeId node) {
         if (node.equals(parts.self())) {
-            return Mono.just(replica.understoodVersion());
+            return Mono.just(told());
         }
         return peers.client(node)
                 .ask(MessageType.UNDERSTOOD_VERSION.message(), parts.timing().electionTimeoutMax())
