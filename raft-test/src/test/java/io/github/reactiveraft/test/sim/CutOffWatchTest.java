@@ -77,6 +77,29 @@ class CutOffWatchTest {
         assertThat(ends).isEmpty();
     }
 
+    @ParameterizedTest(name = "stalled disk: {0}")
+    @ValueSource(booleans = {false, true})
+    void watchOfATopicEndsIfTheClientReachesNoOtherMember(boolean isDiskStalled) {
+        SimCluster<Long, String, Long> cluster = started(1);
+        int watched = member(cluster, false);
+        watch(cluster, cluster.client("watches", PATIENCE, watched).watch("quiet", 1));
+
+        if (isDiskStalled) {
+            cluster.stallFiles(watched, true);
+        } else {
+            cluster.disconnect(watched);
+        }
+        add(cluster, member(cluster, true));
+        cluster.advance(PATIENCE.multipliedBy(2));
+        assertThat(ends).singleElement().isInstanceOf(RaftException.Unavailable.class);
+
+        cluster.stallFiles(watched, false);
+        cluster.connect(watched);
+        cluster.advance(PATIENCE);
+        watch(cluster, cluster.client("later", PATIENCE, watched).watch(1));
+        assertThat(seen).containsExactly(1L);
+    }
+
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 4})
     void watchOfAFollowerOutlastsAnElection(long seed) {

@@ -19,21 +19,27 @@ public final class StaleWatchGuard {
     /** In election timeouts. After a start, the other members may still be starting. */
     private static final int FIRST_LEADER_TIMEOUT = 10;
 
-    /** One timer for all watches, which runs only while there are any. */
-    private final Flux<String> reasons;
+    /**
+     * Whether this member is stale, from its first watch on. So a client that comes back is refused at once, and does
+     * not take what its new watch begins with for progress.
+     */
+    private final Flux<Boolean> isStale;
+
+    private final StatusPublisher publisher;
 
     public StaleWatchGuard(NodeParts parts, StatusPublisher publisher) {
-        this.reasons = publisher
+        this.publisher = publisher;
+        this.isStale = publisher
                 .statuses()
                 // The watches end by themselves when the node does.
                 .onErrorComplete()
                 .distinctUntilChanged(StaleWatchGuard::getsTheLog)
                 .switchMap(status -> getsTheLog(status)
-                        ? Flux.<String>empty()
-                        : Flux.interval(timeout(parts.timing(), publisher.hasHadLeader()), parts.loop())
-                                .map(tick -> reason(publisher.status())))
+                        ? Mono.just(false)
+                        : Mono.delay(timeout(parts.timing(), publisher.hasHadLeader()), parts.loop())
+                                .thenReturn(true))
                 .concatWith(Mono.never())
-                .share();
+                .cache(1);
     }
 
     private static boolean getsTheLog(RaftStatus status) {
@@ -58,7 +64,8 @@ public final class StaleWatchGuard {
 
     /** Fails the watch with {@link RaftException.Unavailable} once it may be stale. */
     public <T> Flux<T> guard(Flux<T> watch) {
-        return watch.takeUntilOther(
-                reasons.next().flatMap(reason -> Mono.error(new RaftException.Unavailable(reason))));
+        return watch.takeUntilOther(isStale.filter(Boolean::booleanValue)
+                .next()
+                .flatMap(stale -> Mono.error(new RaftException.Unavailable(reason(publisher.status())))));
     }
 }
