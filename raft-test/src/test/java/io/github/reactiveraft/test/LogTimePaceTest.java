@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.ApplyContext;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.test.StepVerifier;
 
@@ -73,11 +74,8 @@ class LogTimePaceTest {
         cluster.advance(Duration.ofSeconds(15));
         cluster.restart(away);
         cluster.advance(Duration.ofSeconds(2));
-        StepVerifier.create(cluster.drive(cluster.leader().raft().orElseThrow().transferLeadership(away.id()))
-                        .then())
-                .verifyComplete();
+        handOver(cluster, away);
 
-        assertThat(cluster.leader().id()).isEqualTo(away.id());
         expectPace(cluster);
     }
 
@@ -96,5 +94,39 @@ class LogTimePaceTest {
         }
 
         expectPace(cluster);
+    }
+
+    /** Meanwhile the leader's wall clock has drawn the log's time back or forth by more than a second. */
+    @ParameterizedTest
+    @CsvSource({"1, true", "2, true", "3, true", "1, false", "2, false", "3, false"})
+    void goesOnAtItsPaceWithALeaderThatWasAwayForLong(long seed, boolean isRestarted) {
+        RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(Timed::new, spec -> spec.seed(seed));
+        StepVerifier.create(cluster.awaitConverged()).verifyComplete();
+        StepVerifier.create(cluster.submit(1L).then()).verifyComplete();
+        handOver(cluster, cluster.followers().get(0));
+        ClusterNode<Long, String, Long> away = cluster.followers().get(0);
+
+        cluster.isolate(away);
+        cluster.advance(MINUTE.multipliedBy(4));
+        if (isRestarted) {
+            cluster.heal();
+            cluster.crash(away);
+            cluster.restart(away);
+            cluster.advance(Duration.ofSeconds(2));
+        }
+        expectPace(cluster);
+        cluster.heal();
+        cluster.advance(Duration.ofSeconds(2));
+        handOver(cluster, away);
+
+        expectPace(cluster);
+    }
+
+    private static void handOver(RaftCluster<Long, String, Long> cluster, ClusterNode<Long, String, Long> next) {
+        StepVerifier.create(cluster.drive(cluster.leader().raft().orElseThrow().transferLeadership(next.id()))
+                        .then())
+                .verifyComplete();
+        cluster.advance(Duration.ofSeconds(1));
+        assertThat(cluster.leader().id()).isEqualTo(next.id());
     }
 }

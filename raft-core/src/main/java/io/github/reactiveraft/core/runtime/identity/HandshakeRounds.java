@@ -9,6 +9,7 @@ import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +30,9 @@ import reactor.core.publisher.Sinks;
 final class HandshakeRounds {
 
     private static final Logger LOG = LoggerFactory.getLogger(HandshakeRounds.class);
+
+    /** In election timeouts: how often the leader is asked for the log's time. */
+    private static final int TIME_PERIOD = 10;
 
     private final NodeParts parts;
     private final RaftLoop loop;
@@ -61,7 +65,25 @@ final class HandshakeRounds {
         return Flux.merge(ticks, changes, wanted.asFlux())
                 .flatMap(this::exchange, Integer.MAX_VALUE)
                 .then()
-                .and(first);
+                .and(first)
+                .and(timeOfLeader());
+    }
+
+    /**
+     * Entries tell the log's time only while they are new, so a member that was away has to ask. An exchange that is
+     * under way may be one that got lost meanwhile.
+     */
+    private Flux<PeerReply> timeOfLeader() {
+        Duration period = parts.timing().electionTimeoutMax().multipliedBy(TIME_PERIOD);
+        return loop.milestones()
+                .map(view -> Optional.ofNullable(view.binding().isBound() ? view.leader() : null))
+                .distinctUntilChanged()
+                .switchMap(leader -> Mono.justOrEmpty(leader.filter(node -> !node.equals(parts.self())))
+                        .flatMapMany(node -> Flux.interval(Duration.ZERO, period, parts.loop())
+                                .onBackpressureDrop()
+                                .mapNotNull(tick -> peers.known(node))
+                                .filter(peer -> !peer.isHandshakeDue())
+                                .concatMap(this::handshake)));
     }
 
     private List<PeerClient> everybody() {
@@ -96,9 +118,12 @@ final class HandshakeRounds {
         if (!underWay.add(peer.id())) {
             return Mono.empty();
         }
+        return handshake(peer).doOnTerminate(() -> underWay.remove(peer.id()));
+    }
+
+    private Mono<PeerReply> handshake(PeerClient peer) {
         return peer.handshake(parts.timing().electionTimeoutMax())
                 .doOnError(failure -> LOG.debug("No handshake from {}: {}", peer.id(), failure.toString()))
-                .onErrorComplete()
-                .doOnTerminate(() -> underWay.remove(peer.id()));
+                .onErrorComplete();
     }
 }

@@ -53,8 +53,11 @@ public final class EntryTimestamps implements StepObserver {
         return now;
     }
 
-    /** What to tell other members of the time. */
-    public LogClock.Reading reading() {
+    /** What to tell other members of the time. A leader tells what a new entry would get. */
+    public LogClock.Reading reading(boolean isLeader) {
+        if (isLeader) {
+            logClock.now(parts.time().nanos(), parts.time().wallMillis());
+        }
         return logClock.reading(parts.time().nanos());
     }
 
@@ -63,9 +66,9 @@ public final class EntryTimestamps implements StepObserver {
         logClock.follow(other, parts.time().nanos());
     }
 
-    /** The current leader has just told its time. */
-    public void heardLeader(LogClock.Reading leader) {
-        logClock.followLeader(leader, parts.time().nanos());
+    /** The current leader has told its time, in answer to a request at this monotonic time. */
+    public void heardLeader(LogClock.Reading leader, long askedAt) {
+        logClock.followLeader(leader, askedAt, parts.time().nanos());
     }
 
     @Override

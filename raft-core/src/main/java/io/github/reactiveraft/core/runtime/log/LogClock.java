@@ -20,9 +20,6 @@ public final class LogClock {
     /** No cluster is stopped for longer: a wall clock that says so is wrong. */
     private static final long LONGEST_STOP = Duration.ofDays(3_650).toMillis();
 
-    /** An answer may be this many nanoseconds old, so a smaller lead over it is no disagreement. */
-    private static final long LONGEST_TRANSIT = Duration.ofMillis(500).toNanos();
-
     /** In nanoseconds since the epoch, as of {@link #updatedAt}. */
     private long time;
 
@@ -105,15 +102,18 @@ public final class LogClock {
     }
 
     /**
-     * Takes over the time of the current leader. The two differ if this member ran on, cut off or removed, while all
-     * others were restarted. If it kept its own and led later, the log's time would jump.
+     * Takes over the time of the current leader. The two differ if this member ran on while all others were restarted,
+     * or has missed how the leader's wall clock corrected the time. If it kept its own and led later, the log's time
+     * would jump.
+     *
+     * @param askedAt the leader has read its time since, so a lead of up to the round trip is no disagreement
      */
-    void followLeader(Reading leader, long nanos) {
+    void followLeader(Reading leader, long askedAt, long nanos) {
         follow(leader, nanos);
         if (leader.ageMillis() == Long.MAX_VALUE) {
             advance(nanos);
             long told = toNanos(leader.millis());
-            time = time - told > LONGEST_TRANSIT ? told : Math.max(time, told);
+            time = Math.max(told, Math.min(time, told + (nanos - askedAt)));
         }
     }
 

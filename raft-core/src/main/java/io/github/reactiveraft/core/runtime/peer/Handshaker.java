@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.runtime.peer;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.PeerMessage;
@@ -17,6 +18,7 @@ import io.github.reactiveraft.core.protocol.Handshake;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.log.EntryTimestamps;
+import io.github.reactiveraft.core.runtime.log.LogClock;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -79,17 +81,20 @@ public final class Handshaker {
     Mono<PeerReply> exchange(PeerClient peer) {
         return loops.get()
                 .call(() -> Tuples.of(newsFor(peer.id()), MessageType.HANDSHAKE.message(own(peer.id()))))
-                .flatMap(told -> peer.sendUnchecked(told.getT2())
-                        .flatMap(reply -> loops.get().call(() -> answered(peer.id(), reply)))
-                        .doOnNext(reply -> peer.told(told.getT1())));
+                .flatMap(told -> {
+                    long askedAt = parts.time().nanos();
+                    return peer.sendUnchecked(told.getT2())
+                            .flatMap(reply -> loops.get().call(() -> answered(peer.id(), reply, askedAt)))
+                            .doOnNext(reply -> peer.told(told.getT1()));
+                });
     }
 
     private Bytes own(NodeId peer) {
-        return new HandshakeMessage(view().handshakeFor(peer), parts.transport().advertisedAddress(), logTime.reading())
-                .encode();
+        LogClock.Reading time = logTime.reading(view().role() == Role.LEADER);
+        return new HandshakeMessage(view().handshakeFor(peer), parts.transport().advertisedAddress(), time).encode();
     }
 
-    private PeerReply answered(NodeId peer, PeerReply reply) {
+    private PeerReply answered(NodeId peer, PeerReply reply, long askedAt) {
         Sender from = reply.from();
         RaftResponse response = reply.response();
         if (!from.node().equals(peer)) {
@@ -101,7 +106,7 @@ public final class Handshaker {
             // Only an answer is known to be recent: a request may have been on its way for any time.
             if (view().strangerRefusal(from) == null && view().handshakeRefusal(from, message.handshake()) == null) {
                 if (peer.equals(view().leader())) {
-                    logTime.heardLeader(message.logTime());
+                    logTime.heardLeader(message.logTime(), askedAt);
                 } else {
                     logTime.heard(message.logTime());
                 }

@@ -205,11 +205,20 @@ class LogClockTest {
         LogClock time = started(0);
         take(time);
 
-        time.followLeader(new LogClock.Reading(START - 100, Long.MAX_VALUE), nanos());
-        assertThat(time.reading(nanos()).millis()).isEqualTo(START);
-
-        time.followLeader(new LogClock.Reading(START - MINUTE, Long.MAX_VALUE), nanos());
+        time.followLeader(new LogClock.Reading(START - MINUTE, Long.MAX_VALUE), nanos(), nanos());
         assertThat(time.reading(nanos()).millis()).isEqualTo(START - MINUTE);
+    }
+
+    @Test
+    void leadersAnswerThatWaitedThroughAPauseSetsNoTimeBack() {
+        LogClock time = started(0);
+        take(time);
+        long askedAt = nanos();
+        pass(MINUTE);
+
+        time.followLeader(new LogClock.Reading(START + 1, Long.MAX_VALUE), askedAt, nanos());
+
+        assertThat(take(time)).isEqualTo(START + MINUTE);
     }
 
     @Test
