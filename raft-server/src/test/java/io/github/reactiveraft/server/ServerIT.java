@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
@@ -26,6 +27,7 @@ import reactor.core.publisher.Mono;
 class ServerIT {
 
     private static final String JAR = System.getProperty("raft-server.jar", "target/raft-server.jar");
+    private static final String CLASS_PATH = JAR + File.pathSeparator + "target/test-classes";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final String[] seeds =
@@ -69,6 +71,21 @@ class ServerIT {
         }
     }
 
+    @Test
+    @Tag("sweep")
+    void aThousandClientsThatStartAtOnceLoseNoLock() {
+        startMembers();
+        List<String> arguments =
+                new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-cp", CLASS_PATH, Crowd.class.getName()));
+        arguments.addAll(List.of(seeds));
+        processes.put("crowd", ChildProcess.start(directory.resolve("crowd"), ChildProcess.java("512m", arguments)));
+
+        assertThat(process("crowd").exitCode(Duration.ofMinutes(5))).isZero();
+        assertThat(process("crowd").outLines())
+                .noneMatch(line -> line.contains("is lost"))
+                .contains("served=1000 lost=0");
+    }
+
     private void startMembers() {
         String peers = "--peers=n0=" + seeds[0] + ",n1=" + seeds[1] + ",n2=" + seeds[2];
         for (int i = 0; i < seeds.length; i++) {
@@ -79,8 +96,8 @@ class ServerIT {
     }
 
     private Lease takeOverFromKilledHolder(Recipes recipes) {
-        String classPath = JAR + File.pathSeparator + "target/test-classes";
-        ChildProcess holder = java("holder", "-cp", classPath, LockHolder.class.getName(), seeds[0], seeds[1]);
+
+        ChildProcess holder = java("holder", "-cp", CLASS_PATH, LockHolder.class.getName(), seeds[0], seeds[1]);
         long token = Long.parseLong(holder.awaitLine("token ").substring("token ".length()));
         var waiting = recipes.lock(LockHolder.LOCK).acquire().toFuture();
         assertThat(recipes.lock(LockHolder.LOCK).tryAcquire().blockOptional(PATIENCE))

@@ -24,9 +24,6 @@ import reactor.core.scheduler.Scheduler;
  */
 public final class ClusterBinding {
 
-    /** A node that has not answered by then is left out of a survey. */
-    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
-
     /** The result of a survey is used for so long. */
     private static final Duration SURVEY_PAUSE = Duration.ofMillis(100);
 
@@ -42,10 +39,13 @@ public final class ClusterBinding {
     /** How a gateway reaches the nodes. */
     public interface Nodes {
 
+        /** A node that has not answered so long after it was asked is left out of a survey. */
+        Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
+
         /** The addresses to ask in a survey, the preferred ones first. */
         Mono<List<String>> addresses();
 
-        /** Asks one node once; empty if it does not answer. */
+        /** Asks one node once; empty if it cannot be reached, or does not answer within {@link #ANSWER_TIMEOUT}. */
         Mono<NodeReport> report(String address);
 
         /**
@@ -55,6 +55,9 @@ public final class ClusterBinding {
          * @param others all other nodes that have answered
          */
         default void onSurveyed(List<NodeReport> members, List<NodeReport> others) {}
+
+        /** A survey is over, and some node has answered; on the thread of the timers. */
+        default void onReached() {}
 
         /** The client has left its cluster, so it must forget that one's leader; on the thread of the timers. */
         default void onLeft(String reason) {}
@@ -259,7 +262,7 @@ public final class ClusterBinding {
         Comparator<NodeReport> order = Comparator.comparingInt(report -> addresses.indexOf(report.address()));
         List<NodeReport> reports = new ArrayList<>();
         return Flux.fromIterable(addresses)
-                .flatMap(address -> nodes.report(address).timeout(ANSWER_TIMEOUT, Mono.empty(), timers))
+                .flatMap(nodes::report)
                 .publishOn(timers)
                 .doOnNext(report -> {
                     reports.add(report);
@@ -298,6 +301,9 @@ public final class ClusterBinding {
         }
         if (state.isBound() || pinned != null) {
             choice.onSurvey(tie().id(), clusters, now()).ifPresent(this::leaveFor);
+        }
+        if (!reports.isEmpty()) {
+            nodes.onReached();
         }
         tell(reports);
     }

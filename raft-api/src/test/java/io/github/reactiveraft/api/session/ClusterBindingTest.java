@@ -186,7 +186,7 @@ class ClusterBindingTest implements ClusterBinding.Nodes {
 
     @Override
     public Mono<NodeReport> report(String address) {
-        return nodes.getOrDefault(address, Mono.empty());
+        return nodes.getOrDefault(address, Mono.empty()).timeout(ANSWER_TIMEOUT, Mono.empty(), clock);
     }
 
     private void run(@Nullable ClusterId id, String rest, String... addresses) {

@@ -52,6 +52,7 @@ final class SimClientLinks implements ClusterBinding.Nodes {
     public Mono<NodeReport> report(String address) {
         NodeId node = NodeId.of(address);
         return call(node, new Question<>("identity", true, door -> NodeReport.of(node, door.clients())))
+                .timeout(ANSWER_TIMEOUT, Mono.empty(), network.simulation().scheduler())
                 .onErrorComplete(RaftException.class);
     }
 

@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
 
 /** A client's connections to the members of a cluster, and what they report about the leader. */
@@ -34,6 +36,9 @@ final class ClusterLinks {
     /** A client that has had no leader for so long asks all nodes, again and again: its cluster may be gone. */
     private static final Duration SURVEY_INTERVAL = Duration.ofSeconds(1);
 
+    /** For opening a connection, with the wait in the {@link StartQueue}. */
+    private static final Duration LONGEST_CONNECT = Duration.ofMinutes(10);
+
     private final ClientSettings settings;
     private final EventLoops loops = EventLoops.shared();
     private final OpenChannels channels = new OpenChannels();
@@ -42,7 +47,10 @@ final class ClusterLinks {
     private final @Nullable TlsDialer dialer;
     private final ClusterBinding binding;
     private final LeaderTracker tracker;
+    private final Sinks.One<Boolean> started = Sinks.one();
+    private final Mono<Void> admission;
     private final Disposable subscription;
+
     private volatile boolean isClosed;
 
     /** @param dialer null for plain connections; its watch is closed with these links */
@@ -56,6 +64,7 @@ final class ClusterLinks {
         this.dialer = dialer;
         this.settings = settings;
         this.connector = new Connector(loops, channels, settings.tcp(), PAYLOAD_BYTES, FRAGMENT_BYTES);
+        this.admission = StartQueue.SHARED.admission(settings.seeds(), started.asMono(), timers());
         this.binding = new ClusterBinding(new NodeSurvey(this, settings, lookup), settings.clusterId(), timers());
         this.tracker = new LeaderTracker(settings.seeds(), this::reportsOfOwnCluster, timers());
         this.subscription = Flux.merge(listen(), surveyWithoutLeader()).subscribe();
@@ -95,9 +104,18 @@ final class ClusterLinks {
         return links.containsKey(node);
     }
 
-    /** A connection for one question, which the subscriber must close. */
-    Mono<RSocket> connectOnce(Endpoint node) {
-        return connector.connect(node, ClientRequest.SETUP_MIME, dialer).timeout(settings.connectTimeout(), timers());
+    /** A new connection, which the subscriber must close. */
+    Mono<RSocket> connect(Endpoint node) {
+        Duration timeout = settings.connectTimeout();
+        Mono<RSocket> attempt = connector
+                .connect(node, ClientRequest.SETUP_MIME, dialer)
+                .timeout(timeout, Mono.error(() -> PeerLink.connectTimedOut(timeout)), timers());
+        return admission.then(attempt);
+    }
+
+    /** The cluster has answered, so this client need not wait in the {@link StartQueue} any more. */
+    void onStarted() {
+        started.tryEmitValue(true);
     }
 
     Scheduler timers() {
@@ -176,6 +194,11 @@ final class ClusterLinks {
                             open.answered();
                             return report(payload);
                         }))
+                .doOnNext(report -> {
+                    if (member.equals(report.address())) {
+                        onStarted();
+                    }
+                })
                 .onErrorMap(failure -> requests.failure(member, failure));
     }
 
@@ -210,11 +233,11 @@ final class ClusterLinks {
     private PeerLink newLink(Endpoint endpoint) {
         return new PeerLink(
                 endpoint.toString(),
-                connector.connect(endpoint, ClientRequest.SETUP_MIME, dialer),
+                connect(endpoint),
                 loops.first(),
-                settings.connectTimeout(),
+                LONGEST_CONNECT,
                 settings.backoff(),
-                endpoint.hashCode());
+                ThreadLocalRandom.current().nextLong());
     }
 
     Mono<Void> close() {
@@ -225,6 +248,7 @@ final class ClusterLinks {
                 dialer.watch().close();
             }
             links.values().forEach(PeerLink::close);
+            started.tryEmitEmpty();
             return channels.close().then(loops.disposeLater()).onErrorComplete();
         });
     }

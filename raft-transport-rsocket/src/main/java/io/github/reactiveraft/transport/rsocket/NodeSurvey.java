@@ -104,7 +104,7 @@ final class NodeSurvey implements ClusterBinding.Nodes {
 
     private Mono<NodeReport> once(Endpoint node) {
         return Mono.usingWhen(
-                links.connectOnce(node), socket -> ask(node, socket), socket -> Mono.fromRunnable(socket::dispose));
+                links.connect(node), socket -> ask(node, socket), socket -> Mono.fromRunnable(socket::dispose));
     }
 
     private Mono<NodeReport> ask(Endpoint node, RSocket socket) {
@@ -118,7 +118,8 @@ final class NodeSurvey implements ClusterBinding.Nodes {
                                         ClientRequest.of(Operation.LEADERS).payload(prefix))
                                 .map(ClusterLinks::report)
                                 .next()
-                                .map(told -> NodeReport.ofLeader(node.toString(), told.change())));
+                                .map(told -> NodeReport.ofLeader(node.toString(), told.change())))
+                .timeout(ANSWER_TIMEOUT, links.timers());
     }
 
     static String text(Payload payload) {
@@ -136,6 +137,11 @@ final class NodeSurvey implements ClusterBinding.Nodes {
 
     private static List<Endpoint> endpoints(Stream<NodeReport> reports) {
         return reports.map(report -> Endpoint.toReach(report.address())).toList();
+    }
+
+    @Override
+    public void onReached() {
+        links.onStarted();
     }
 
     @Override

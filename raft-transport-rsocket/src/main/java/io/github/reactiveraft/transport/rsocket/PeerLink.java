@@ -158,7 +158,7 @@ final class PeerLink {
     }
 
     private void open(Connecting attempt) {
-        attempt.work.add(schedule(connectTimeout, () -> fail(attempt, connectTimedOut())));
+        attempt.work.add(schedule(connectTimeout, () -> fail(attempt, connectTimedOut(connectTimeout))));
         attempt.work.add(connect.subscribe(socket -> opened(attempt, socket), error -> fail(attempt, error)));
     }
 
@@ -254,8 +254,8 @@ final class PeerLink {
         return last;
     }
 
-    private TimeoutException connectTimedOut() {
-        return new TimeoutException("no connection within " + connectTimeout.toMillis() + " ms");
+    static TimeoutException connectTimedOut(Duration timeout) {
+        return new TimeoutException("no connection within " + timeout.toMillis() + " ms");
     }
 
     private PeerException unreachable(@Nullable Throwable cause) {
