@@ -16,12 +16,19 @@ import java.util.stream.Stream;
 final class Roles {
 
     private static final String OTHERS = "*";
+    private static final String ALL_NAMES = "";
 
-    /** In quotes, a comment, a plain word, or a quote that is left open. */
-    private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"(?![^\\s,;])|(#.*)|([^\\s,;]+)");
+    /** In quotes, a comment, or anything else up to the next separator. */
+    private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"(?![^\\s,])|(#(?:\\s.*|$))|([^\\s,]+)");
 
-    /** What other formats would write. Taken as a part of a name, it would silently match nothing. */
-    private static final Pattern FOREIGN = Pattern.compile(".*[\"'“”„‘’`*].*|\\[.*|.*]");
+    /**
+     * What needs no quotes. This leaves out the comments, wildcards, negations and variables of other formats: read as
+     * prefixes, they would allow other names than the line seems to say.
+     */
+    private static final Pattern PLAIN = Pattern.compile("(?!//)[\\p{L}\\p{N}_./][\\p{L}\\p{M}\\p{N}_./:@+=~-]*");
+
+    /** As prefixes, these would be allowed, together with the words that follow them. */
+    private static final Pattern KEYWORD = Pattern.compile("(?i)none|read|write|admin|except|not|deny");
 
     private final Map<String, List<Grant>> byClient;
     private final List<Grant> others;
@@ -42,7 +49,7 @@ final class Roles {
 
     /** Without a file, everybody who is let in may write. */
     static Roles ofWriters() {
-        return new Roles(Map.of(), List.of(new Grant(Role.WRITE, "")));
+        return new Roles(Map.of(), List.of(new Grant(Role.WRITE, ALL_NAMES)));
     }
 
     /**
@@ -74,21 +81,40 @@ final class Roles {
             throw new IllegalArgumentException("there is an unreadable character: save the file in UTF-8");
         }
         List<String> words = new ArrayList<>();
+        if (line.strip().startsWith("#")) {
+            return words;
+        }
+        if (line.strip().startsWith(",") && !line.matches("[\\s,]*")) {
+            throw new IllegalArgumentException("the client is missing: write CLIENT ROLE [PREFIX...]");
+        }
         for (Matcher word = WORD.matcher(line); word.find() && word.group(2) == null; ) {
-            String plain = word.group(3);
-            boolean isClient = words.isEmpty();
-            if (plain != null && !plain.equals(OTHERS) && FOREIGN.matcher(plain).matches()) {
-                throw new IllegalArgumentException(
-                        "word " + (words.size() + 1) + " has a wildcard, a bracket or a stray"
-                                + " quote: a prefix needs no *, and unusual names go in straight double quotes");
+            String quoted = word.group(1);
+            if (quoted != null && quoted.isBlank()) {
+                throw new IllegalArgumentException("word " + (words.size() + 1) + " is empty: for all names, write *");
             }
-            if (plain != null && isClient && (plain.endsWith(":") || plain.endsWith("=") || plain.equals("-"))) {
-                throw new IllegalArgumentException("write CLIENT ROLE [PREFIX...], with only spaces between them");
-            }
-            // A star in the place of a prefix stands for all names.
-            words.add(plain == null ? word.group(1) : (!isClient && plain.equals(OTHERS) ? "" : plain));
+            words.add(quoted != null ? quoted : plain(word.group(3), words.size()));
         }
         return words;
+    }
+
+    /** @param position 0 for the client, 1 for the role, and from then on a prefix */
+    private static String plain(String word, int position) {
+        if (word.equals(OTHERS)) {
+            return position == 0 ? OTHERS : ALL_NAMES;
+        }
+        if (!PLAIN.matcher(word).matches()) {
+            throw new IllegalArgumentException("word " + (position + 1) + " is no plain name: separate words by spaces,"
+                    + " begin a comment with # and a space, and put unusual names in straight double quotes. There are"
+                    + " no wildcards and no exceptions");
+        }
+        if (position == 0 && (word.endsWith(":") || word.endsWith("="))) {
+            throw new IllegalArgumentException("write CLIENT ROLE [PREFIX...], with only spaces between them");
+        }
+        if (position > 1 && KEYWORD.matcher(word).matches()) {
+            throw new IllegalArgumentException("a line takes one client and one role, which includes the lower ones,"
+                    + " and no exceptions. If word " + (position + 1) + " is a prefix, put it in double quotes");
+        }
+        return word;
     }
 
     private static void add(List<String> words, boolean hasNames, Map<String, List<Grant>> byClient) {
@@ -100,16 +126,15 @@ final class Roles {
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "write CLIENT ROLE [PREFIX...], where the role is none, read, write or admin"));
-        List<String> prefixes = words.size() == 2 ? List.of("") : words.subList(2, words.size());
-        if (!prefixes.equals(List.of("")) && (!hasNames || role == Role.NONE)) {
+        List<String> prefixes = words.size() == 2 ? List.of(ALL_NAMES) : words.subList(2, words.size());
+        if (!prefixes.equals(List.of(ALL_NAMES)) && (!hasNames || role == Role.NONE)) {
             throw new IllegalArgumentException(
                     hasNames
                             ? "the role none takes no prefix"
                             : "this service has no names, so a role takes no prefix");
         }
-        if (prefixes.stream().anyMatch(prefix -> prefix.matches("(?i)read|write|admin"))) {
-            throw new IllegalArgumentException(
-                    "a line takes one role, which includes the lower ones. If the second is a prefix, end it with a separator");
+        if (prefixes.size() > 1 && prefixes.contains(ALL_NAMES)) {
+            throw new IllegalArgumentException("a * allows all names: remove it, or the prefixes beside it");
         }
         List<Grant> grants = byClient.computeIfAbsent(words.get(0), client -> new ArrayList<>());
         if (grants.stream().anyMatch(grant -> (grant.role() == Role.NONE) != (role == Role.NONE))) {
@@ -121,7 +146,7 @@ final class Roles {
     /** With these clients as administrators, unless the file names them. */
     Roles withAdmins(List<String> admins) {
         Map<String, List<Grant>> all = new TreeMap<>(byClient);
-        admins.forEach(admin -> all.putIfAbsent(admin, List.of(new Grant(Role.ADMIN, ""))));
+        admins.forEach(admin -> all.putIfAbsent(admin, List.of(new Grant(Role.ADMIN, ALL_NAMES))));
         return new Roles(all, others);
     }
 

@@ -84,12 +84,15 @@ public final class TokenFiles {
 
     private static void add(Path file, Directory found) {
         String name = String.valueOf(file.getFileName());
-        if (!name.endsWith(SUFFIX) || name.equals(SUFFIX)) {
-            // Kubernetes and editors keep hidden files here.
+        if (!name.endsWith(SUFFIX) || name.equals(SUFFIX) || name.startsWith("._") || name.startsWith(".#")) {
+            // Kubernetes, macOS and editors keep hidden files here.
             if (!name.startsWith(".")) {
                 found.warnings().add(file + " is ignored, because it is not called NAME" + SUFFIX);
             }
             return;
+        }
+        if (name.startsWith(".")) {
+            found.warnings().add(file + " is hidden, but its token is accepted: delete it to shut the client out");
         }
         try {
             String token = read(file, found.warnings()::add);

@@ -125,6 +125,24 @@ class AccessFilesTest {
                 "bob write 'a'",
                 "\"bob write",
                 "bob none a/",
+                "; bob admin",
+                ";bob admin",
+                ",bob,admin",
+                "bob write a/ ; only these",
+                "bob write a/ // only these",
+                "bob write a/ -- only these",
+                "bob write a/ (only these)",
+                "bob write a/# only these",
+                "bob write #general",
+                "bob write a/ #general",
+                "bob write \"\"",
+                "bob write \" \"",
+                "bob write a/ *",
+                "bob write ${PREFIX}",
+                "bob write a/ !a/secret",
+                "bob write a/ -a/secret",
+                "bob write a/ except a/secret",
+                "bob read a/, thief none",
                 "* none",
                 "bob write \uFFFD",
                 "bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb bob"
@@ -147,6 +165,31 @@ class AccessFilesTest {
                 .isInstanceOf(StartFailure.class)
                 .hasMessageContaining("bob.token")
                 .hasMessageNotContainingAny("secret", ALICE);
+    }
+
+    @Test
+    void quotesAllowAnyPrefix() throws IOException {
+        write("roles", "#Teams\nbob@example.com write \"#general\" \"admin\" /jobs/a-1 app:x_ # on call");
+
+        AccessFiles files = open();
+
+        assertThat(List.of("#general", "admin/1", "/jobs/a-1", "app:x_1"))
+                .allMatch(name -> mayWrite(files, "bob@example.com", name));
+        assertThat(mayWrite(files, "bob@example.com", "on call")).isFalse();
+    }
+
+    @Test
+    void filesThatMacOsAndEmacsPutBesideATokenAreNoTokens() throws IOException {
+        Files.write(directory.resolve("tokens/._bob.token"), new byte[] {0, 5, 22, 7, 0, 2, 0, 0});
+        Files.createSymbolicLink(directory.resolve("tokens/.#bob.token"), Path.of("root@host.4711"));
+
+        assertThat(open().authenticate(BOB)).contains("bob");
+    }
+
+    @Test
+    void emptyFileNameIsNamedAsTheCause() {
+        assertThatThrownBy(() -> new AccessFiles(null, Path.of(""), List.of(), null))
+                .hasMessageContaining("name is empty");
     }
 
     @Test

@@ -24,6 +24,9 @@ public final class TextFiles {
      * @throws IOException with a message that begins with the file's name
      */
     public static byte[] read(Path file) throws IOException {
+        if (file.toString().isEmpty()) {
+            throw new IOException("A file's name is empty: check the variable that it comes from");
+        }
         byte[] content;
         try (InputStream in = Files.newInputStream(file)) {
             content = in.readNBytes(MAX_BYTES + 1);
