@@ -46,12 +46,12 @@ final class ConnectionOptions {
     private String group = "";
 
     @Option(
-            names = "--patience",
+            names = {"--timeout", "--patience"},
             paramLabel = "DURATION",
             defaultValue = "10s",
             converter = DurationConverter.OrSeconds.class,
             description = "How long to look for a member that answers (default: ${DEFAULT-VALUE}).")
-    private Duration patience = Duration.ZERO;
+    private Duration timeout = Duration.ZERO;
 
     @Mixin
     private TlsOptions tls = new TlsOptions();
@@ -73,7 +73,7 @@ final class ConnectionOptions {
                         // People copy them from the --peers of a node, or write them as URLs.
                         .map(seed -> seed.replaceFirst("^([^=:]+=)?(tcp://)?", ""))
                         .toArray(String[]::new))
-                .patience(patience);
+                .patience(timeout);
         RSocketRaftClient<C, Q, R> pinned = given(clusterId, "RAFT_CLUSTER_ID", app)
                 .map(id -> any.clusterId(ClusterId.parse(id.strip())))
                 .orElse(any);

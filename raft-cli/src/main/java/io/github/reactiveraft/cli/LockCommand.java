@@ -8,12 +8,19 @@ import io.github.reactiveraft.recipes.Lease;
 import io.github.reactiveraft.recipes.Recipes;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Stack;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterConsumer;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 
@@ -49,8 +56,8 @@ final class LockCommand extends RecipeCommand {
             index = "1..*",
             arity = "1..*",
             paramLabel = "COMMAND",
-            converter = Exact.class,
-            description = "The command and its arguments, after --.")
+            parameterConsumer = AllTheRest.class,
+            description = "The command and its arguments; the options of raft go before it.")
     private List<String> command = List.of();
 
     @Option(
@@ -71,6 +78,24 @@ final class LockCommand extends RecipeCommand {
             description = "How long the lock outlasts this process if that dies (default: ${DEFAULT-VALUE}). A command"
                     + " that has lost the lock has a fifth of this time between SIGTERM and SIGKILL.")
     private Duration sessionTimeout = Duration.ZERO;
+
+    /** Otherwise the parser would take those of the command's options that it knows, such as the -h of du. */
+    static final class AllTheRest implements IParameterConsumer {
+        @Override
+        @SuppressWarnings("JdkObsolete") // The parser passes a Stack.
+        public void consumeParameters(Stack<String> rest, ArgSpec parameter, CommandSpec spec) {
+            List<String> words = new ArrayList<>();
+            try {
+                while (!rest.isEmpty()) {
+                    words.add(new Exact().convert(rest.pop()));
+                }
+            } catch (TypeConversionException unreadable) {
+                throw new ParameterException(
+                        spec.commandLine(), "Invalid COMMAND: " + unreadable.getMessage(), unreadable);
+            }
+            parameter.setValue(words);
+        }
+    }
 
     @Override
     boolean isOutputData() {
@@ -124,8 +149,8 @@ final class LockCommand extends RecipeCommand {
         child.stop(sessionTimeout.dividedBy(GRACES_IN_A_TIMEOUT));
         forwarding.dispose();
         if (exitCode == null || !wasHeld) {
-            tell("The lock " + Shown.name(name) + " was revoked, or its session has ended: the command is stopped, and"
-                    + " may be half done");
+            tell("The lock " + Shown.name(name) + " was revoked, or could not be renewed for an outage or a lack of"
+                    + " permission: the command is stopped, and may be half done");
             return LOST;
         }
         return exitCode;

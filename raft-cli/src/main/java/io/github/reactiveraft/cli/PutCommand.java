@@ -84,7 +84,8 @@ final class PutCommand extends RecipeCommand {
         if (!isHex) {
             return given;
         }
-        String digits = new String(given, StandardCharsets.UTF_8).strip().replaceFirst("^0x", "");
+        String digits =
+                new String(given, StandardCharsets.UTF_8).replaceAll("\\s", "").replaceFirst("^0x", "");
         try {
             return HexFormat.of().parseHex(digits);
         } catch (IllegalArgumentException malformed) {
@@ -94,8 +95,8 @@ final class PutCommand extends RecipeCommand {
     }
 
     private byte[] input() {
-        // In hex, a byte takes two characters, and there may be a prefix and a line end.
-        int limit = isHex ? 2 * MAX_VALUE_BYTES + 4 : MAX_VALUE_BYTES;
+        // In hex, a byte takes two characters, and tools add spaces and line ends.
+        int limit = isHex ? 4 * MAX_VALUE_BYTES : MAX_VALUE_BYTES;
         try {
             byte[] input = app().in().readNBytes(limit + 1);
             if (input.length > limit) {

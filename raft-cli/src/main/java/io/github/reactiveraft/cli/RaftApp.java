@@ -4,6 +4,7 @@ import io.github.reactiveraft.cli.log.LogCommand;
 import io.github.reactiveraft.cli.option.Version;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -54,7 +55,7 @@ import picocli.CommandLine.ScopeType;
             "1:refused, or something is wrong with the cluster or the data",
             "2:wrong options, or a file cannot be used",
             "3:no answer; a change may go on",
-            "4:certificate or token is not accepted, or lacks the right"
+            "4:certificate or token is not accepted, or lacks the permission"
         })
 public final class RaftApp {
 
@@ -81,7 +82,7 @@ public final class RaftApp {
 
     private final Map<String, String> environment;
     private final InputStream in;
-    private final OutputStream out;
+    private final StandardOutput out;
 
     private RaftApp() {
         // Not System.out: it hides that a pipe was closed.
@@ -91,7 +92,7 @@ public final class RaftApp {
     RaftApp(Map<String, String> environment, InputStream in, OutputStream out) {
         this.environment = environment;
         this.in = in;
-        this.out = out;
+        this.out = new StandardOutput(out);
     }
 
     /** Runs the command line and ends the process with its exit code. */
@@ -105,12 +106,18 @@ public final class RaftApp {
         // Otherwise a name, a value or an argument for another program that begins with @ would be read as a file.
         CommandLine named = arguments.length == 0 ? null : line.getSubcommands().get(arguments[0]);
         Object command = named == null ? null : named.getCommand();
-        line.setExpandAtFiles(!(command instanceof RecipeCommand || command instanceof WatchCommand));
+        line.setExpandAtFiles(!(command instanceof RecipeCommand));
         // JSON is UTF-8 in every locale.
-        return line.setOut(new PrintWriter(out, true, StandardCharsets.UTF_8))
+        int exitCode = line.setOut(new PrintWriter(out, true, StandardCharsets.UTF_8))
                 .setErr(err)
                 .setParameterExceptionHandler((wrong, all) -> usual.handleParseException(withoutToken(wrong, all), all))
                 .execute(arguments);
+        Optional<IOException> loss = out.loss();
+        if (exitCode != DONE || loss.isEmpty()) {
+            return exitCode;
+        }
+        err.println("Cannot write the output: " + loss.get().getMessage());
+        return WRONG_USE;
     }
 
     /** The parser repeats what it does not know, which would be the token of somebody who guesses at the option. */

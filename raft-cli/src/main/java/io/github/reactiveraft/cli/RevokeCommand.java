@@ -13,8 +13,8 @@ import reactor.core.publisher.Mono;
 @Command(
         name = "revoke",
         sortOptions = false,
-        description = "Takes a lock from its holders, or all leases from a session. They pass on once the holder has"
-                + " given them up, or can no longer believe that it has them.",
+        description = "Takes a lock from its holders, or all leases from a session. They pass on when the time"
+                + " that the session had left is over, so that the cancelled work can stop.",
         footer = "Exit code 1: there is nothing to revoke.")
 final class RevokeCommand extends RecipeCommand {
 

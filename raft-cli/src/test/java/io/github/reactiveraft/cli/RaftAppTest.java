@@ -234,7 +234,7 @@ class RaftAppTest {
         Stream.of("TLS", "TOKEN_FILE", "CLUSTER_ID", "CERT", "KEY", "CACERT")
                 .forEach(name -> environment.put("RAFT_" + name, ""));
 
-        assertThat(Run.of(environment, new byte[0], "members", "--patience", "1m")
+        assertThat(Run.of(environment, new byte[0], "members", "--timeout", "1m")
                         .done())
                 .contains("n1");
 

@@ -15,8 +15,10 @@ import io.github.reactiveraft.recipes.Recipes;
 import io.github.reactiveraft.recipes.ReplicatedMap;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import java.io.ByteArrayOutputStream;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +35,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -165,7 +169,7 @@ class RecipeCommandsTest {
         byte[] bytes = {0, -1, '\n'};
 
         Run.of(ENVIRONMENT, bytes, "put", "files", "a", "-").done();
-        raft("put files b 0x00ff0a --hex").done();
+        raft("put files b --hex", "0x00ff\n0a").done();
 
         assertThat(raft("get files b -n").output().toByteArray()).isEqualTo(bytes);
         assertThat(raft("get files a --hex").done()).isEqualTo("00ff0a\n");
@@ -212,6 +216,72 @@ class RecipeCommandsTest {
         assertThat(raft("lock job --wait 0 -- " + directory.resolve("missing")).failed(127))
                 .contains("missing");
         assertThat(application.lock("job").tryAcquire().blockOptional(LIMIT)).isPresent();
+    }
+
+    @Test
+    void optionsAfterTheCommandAreItsOwn() {
+        raft(
+                        "lock own sh -c",
+                        "test \"$0 $*\" = '-h --wait 5 -- --json' && exit 42",
+                        "-h",
+                        "--wait",
+                        "5",
+                        "--",
+                        "--json")
+                .failed(42);
+        assertThat(raft("lock own --wait 0").failed(2)).contains("COMMAND");
+        assertThat(raft("lock own --wiat 0 -- true").failed(2)).contains("--wiat");
+        assertThat(raft("lock own -- echo gr\uFFFDn").failed(2)).contains("LC_ALL");
+    }
+
+    @Test
+    void revokedLockPassesOnOnlyWhenTheCommandHasEnded() throws IOException {
+        Path state = directory.resolve("state");
+        String script = "trap 'touch $0.stopping' TERM; touch $0.started; until [ -e $0.end ]; do sleep 0.02; done";
+        Mono<Run> running = inBackground("lock slow --session-timeout 5m -- sh -c", script, state.toString());
+        try {
+            until(() -> Files.exists(Path.of(state + ".started")));
+
+            raft("revoke slow").done();
+
+            until(() -> Files.exists(Path.of(state + ".stopping")));
+            assertThat(raft("holders slow").done()).contains("revoked");
+        } finally {
+            Files.createFile(Path.of(state + ".end"));
+        }
+        await(running).failed(125);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void fullDiskUnderTheOutputIsAFailureAndAClosedPipeIsNot() throws IOException {
+        raft("put export a 1").done();
+        Process reader = new ProcessBuilder("sh", "-c", "exec <&-; echo; exec sleep 600").start();
+        try (OutputStream full = new FileOutputStream("/dev/full")) {
+            assertThat(reader.getInputStream().read()).isEqualTo('\n');
+
+            for (String line : List.of("ls export", "get export a", "get export a --json", "watch export", "status")) {
+                StringWriter err = new StringWriter();
+                assertThat(writingTo(full, err, line)).as(line).isEqualTo(2);
+                assertThat(err.toString()).startsWith("Cannot write").hasLineCount(1);
+            }
+            assertThat(writingTo(reader.getOutputStream(), new StringWriter(), "watch export"))
+                    .isZero();
+        } finally {
+            reader.destroyForcibly();
+        }
+    }
+
+    private static int writingTo(OutputStream out, StringWriter err, String line) {
+        return new RaftApp(ENVIRONMENT, InputStream.nullInputStream(), out)
+                .execute(new PrintWriter(err, true), line.split(" "));
+    }
+
+    @Test
+    void watchTakesOptionsFromAFileAsInRelease02() throws IOException {
+        Path options = Files.writeString(directory.resolve("options"), "--count 0");
+
+        assertThat(raft("watch --seeds nonsense:x @" + options).failed(2)).contains("--count takes 1 or more");
     }
 
     @Test

@@ -19,7 +19,7 @@ final class TimingOptions {
             names = "--election-timeout",
             paramLabel = "DURATION",
             converter = DurationConverter.class,
-            description = "The shortest time without a leader before a follower stands for election (default: 500ms, or"
+            description = "The shortest time without a leader before a follower starts an election (default: 500ms, or"
                     + " five heartbeats if that is longer). Raise it on all nodes for a slow network.")
     private @Nullable Duration shortest;
 
