@@ -80,6 +80,8 @@ class PemFilesTest extends SecuredFixture {
             cat n1/cert.pem >> admin/cert.pem ! cert.pem has the certificate 'CN=n1', which is not in the chain
             openssl base64 < ca1.key > admin/key.pem ! key.pem is encoded in Base64 once more
             openssl pkey -in ca1.key -aes128 -passout pass:secret > admin/key.pem ! has a password
+            openssl pkcs12 -export -in ca1.pem -inkey ca1.key -passout pass: > admin/key.pem ! key.pem is a key store
+            openssl x509 -in ca1.pem -addreject serverAuth > admin/ca.pem ! has trust settings
             cp admin/cert.pem admin/key.pem ! key.pem must have a private key
             openssl genpkey -algorithm ed25519 > admin/key.pem ! key.pem has a key that is damaged, or does not belong
             """)

@@ -7,6 +7,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -28,6 +29,9 @@ final class PemFile {
     /** The tag with which certificates and keys begin. */
     private static final int DER_SEQUENCE = 0x30;
 
+    /** How JKS and PKCS #12 begin, in hex: a magic number, or a sequence with the version 3 (RFC 7292 §4). */
+    private static final Pattern KEY_STORE = Pattern.compile("feedfeed|30(80|81..|82....|83......)020103");
+
     private final Path file;
     private final List<X509Certificate> certificates = new ArrayList<>();
     private final List<byte[]> keys = new ArrayList<>();
@@ -41,6 +45,12 @@ final class PemFile {
         String text = COMMENT.matcher(TextFiles.decode(content)).replaceAll("");
         if (text.strip().startsWith(ENCODED_TWICE)) {
             throw parsed.unusable("is encoded in Base64 once more: decode it with 'base64 -d'");
+        }
+        if (KEY_STORE
+                .matcher(HexFormat.of().formatHex(content, 0, Math.min(8, content.length)))
+                .lookingAt()) {
+            throw parsed.unusable("is a key store in PKCS #12 or JKS: export it as PEM, for example with"
+                    + " 'openssl pkcs12 -noenc', or use Tls.keyStores");
         }
         if (content.length > 0 && content[0] == DER_SEQUENCE && !text.contains("-----")) {
             parsed.readDer(content);
@@ -130,7 +140,7 @@ final class PemFile {
         }
         switch (label) {
             case "CERTIFICATE", "X509 CERTIFICATE", "X.509 CERTIFICATE", "TRUSTED CERTIFICATE", "PKCS7" ->
-                readCertificates(base64(body));
+                readCertificates(label, base64(body));
             case "PRIVATE KEY", "RSA PRIVATE KEY", "EC PRIVATE KEY" -> keys.add(base64(body));
             // Tools write these beside a key, which does not need them.
             case "EC PARAMETERS", "DH PARAMETERS", "PUBLIC KEY" -> {}
@@ -140,10 +150,15 @@ final class PemFile {
         }
     }
 
-    private void readCertificates(byte[] der) {
+    private void readCertificates(String label, byte[] der) {
         try {
             certificates.addAll(KeyFiles.derCertificates(der));
         } catch (CertificateException malformed) {
+            if (label.equals("TRUSTED CERTIFICATE")) {
+                // They may forbid a use, so they must not be dropped silently.
+                throw new IllegalArgumentException(
+                        "has trust settings of OpenSSL, or is damaged: convert it with 'openssl x509'", malformed);
+            }
             throw new IllegalArgumentException(
                     "is damaged, or no plain X.509 certificate (" + malformed.getMessage() + "): copy it again",
                     malformed);
