@@ -100,10 +100,13 @@ tests:
         values: 5x40
       - series: raft_backups_total{raft_cluster="c",node="n1",outcome="failed"}
         values: 0x20 1x20
+      - series: raft_access_reload_failed{raft_cluster="c",node="n1"}
+        values: 0x20 1x20
     alert_rule_test:
+      - {alertname: RaftAccessFilesUnusable, eval_time: 20m, exp_alerts: []}
       - {alertname: RaftRecipesQuotaNearlyUsed, eval_time: 20m, exp_alerts: []}
       - {alertname: RaftBackupFails, eval_time: 20m, exp_alerts: []}
     promql_expr_test:
       - expr: count(ALERTS{alertstate="firing"})
         eval_time: 35m
-        exp_samples: [{labels: "{}", value: 2}]
+        exp_samples: [{labels: "{}", value: 3}]

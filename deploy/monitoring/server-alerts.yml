@@ -14,3 +14,9 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.node }} cannot save its backups: its log says why"
+      - alert: RaftAccessFilesUnusable
+        expr: raft_access_reload_failed == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} cannot use its changed tokens or roles, and would not start with them: its log says why"
