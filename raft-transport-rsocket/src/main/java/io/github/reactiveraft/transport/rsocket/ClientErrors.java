@@ -18,6 +18,8 @@ final class ClientErrors {
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
 
+    private static final Pattern KNOWN_ROUTES = Pattern.compile("Unknown route; there are raft/v1/([^/]+)/([^/]+)/\\[");
+
     /** Follows {@code REJECTED}, so that clients which do not know it still see that nothing was done. */
     private static final String DENIED = "DENIED ";
 
@@ -95,6 +97,21 @@ final class ClientErrors {
     static boolean isUnknownRoute(Throwable failure, String prefix) {
         return failure instanceof RaftException.Rejected
                 && String.valueOf(failure.getMessage()).contains(prefix + "[");
+    }
+
+    /** Explains the refusal of a node whose cluster or group has another name; returns any other failure as it is. */
+    static RaftException withOtherName(RaftException failure, String node, String prefix) {
+        if (!(failure instanceof RaftException.Rejected) || isUnknownRoute(failure, prefix)) {
+            return failure;
+        }
+        Matcher known = KNOWN_ROUTES.matcher(String.valueOf(failure.getMessage()));
+        return known.find()
+                ? new RaftException.Rejected(
+                        node + " belongs to the cluster named " + known.group(1) + ", group " + known.group(2)
+                                + ": correct the client's cluster name, group or seeds. It said: "
+                                + failure.getMessage(),
+                        failure)
+                : failure;
     }
 
     private static RaftException rejected(String node, String text, @Nullable Throwable error) {

@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.session.ClusterBinding;
 import io.github.reactiveraft.api.session.ClusterTie;
 import io.github.reactiveraft.transport.rsocket.LeaderTracker.LeaderReport;
+import io.netty.channel.ChannelOption;
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import java.net.InetAddress;
@@ -20,12 +21,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
+import reactor.netty.tcp.TcpClient;
 
 /** A client's connections to the members of a cluster, and what they report about the leader. */
 final class ClusterLinks {
@@ -38,6 +41,9 @@ final class ClusterLinks {
 
     /** For opening a connection, with the wait in the {@link StartQueue}. */
     private static final Duration LONGEST_CONNECT = Duration.ofMinutes(10);
+
+    /** The first TLS handshake of a JVM takes seconds on a busy machine. */
+    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
 
     private final ClientSettings settings;
     private final EventLoops loops = EventLoops.shared();
@@ -63,11 +69,18 @@ final class ClusterLinks {
             ClientSettings settings, @Nullable TlsDialer dialer, Function<String, Mono<List<InetAddress>>> lookup) {
         this.dialer = dialer;
         this.settings = settings;
-        this.connector = new Connector(loops, channels, settings.tcp(), PAYLOAD_BYTES, FRAGMENT_BYTES);
+        UnaryOperator<TcpClient> tcp = dialer == null ? settings.tcp() : this::withTcpTimeout;
+        this.connector = new Connector(loops, channels, tcp, PAYLOAD_BYTES, FRAGMENT_BYTES);
         this.admission = StartQueue.SHARED.admission(settings.seeds(), started.asMono(), timers());
         this.binding = new ClusterBinding(new NodeSurvey(this, settings, lookup), settings.clusterId(), timers());
         this.tracker = new LeaderTracker(settings.seeds(), this::reportsOfOwnCluster, timers());
         this.subscription = Flux.merge(listen(), surveyWithoutLeader()).subscribe();
+    }
+
+    /** A host that is down is noticed as soon as without TLS. */
+    private TcpClient withTcpTimeout(TcpClient tcp) {
+        int millis = Math.toIntExact(settings.connectTimeout().toMillis());
+        return settings.tcp().apply(tcp.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, millis));
     }
 
     private Mono<Void> listen() {
@@ -106,7 +119,7 @@ final class ClusterLinks {
 
     /** A new connection, which the subscriber must close. */
     Mono<RSocket> connect(Endpoint node) {
-        Duration timeout = settings.connectTimeout();
+        Duration timeout = settings.connectTimeout().plus(dialer == null ? Duration.ZERO : HANDSHAKE_TIMEOUT);
         Mono<RSocket> attempt = connector
                 .connect(node, ClientRequest.SETUP_MIME, dialer)
                 .timeout(timeout, Mono.error(() -> PeerLink.connectTimedOut(timeout)), timers());

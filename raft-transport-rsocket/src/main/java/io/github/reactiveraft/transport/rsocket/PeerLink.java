@@ -182,7 +182,10 @@ final class PeerLink {
         } else {
             int failures = open.failures + 1;
             Throwable denied = DeniedConnection.in(error);
-            Throwable cause = denied == null ? new ProtocolException("closed before anything was answered") : denied;
+            Throwable cause = denied == null
+                    ? new ProtocolException(
+                            "closed before anything was answered: check that this is the Raft port of a node, and whether it needs TLS")
+                    : denied;
             backOff(open, failures, cause, pause(failures));
         }
     }

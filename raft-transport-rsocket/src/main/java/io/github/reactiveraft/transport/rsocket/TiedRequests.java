@@ -73,7 +73,7 @@ final class TiedRequests {
         if (isOtherCluster(known)) {
             binding.check();
         }
-        return known;
+        return ClientErrors.withOtherName(known, target.toString(), prefix);
     }
 
     private static boolean isOtherCluster(RaftException failure) {

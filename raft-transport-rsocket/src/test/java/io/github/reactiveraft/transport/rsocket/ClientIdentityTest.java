@@ -303,4 +303,15 @@ class ClientIdentityTest {
         node.stop().block(Peers.SOON);
         peers.start(RSocketRaftTransport.listening(node.address()), Peers.node("n1"), next);
     }
+
+    @Test
+    void aClientWithAnotherClusterNameIsToldTheRightOne() {
+        String seed = peers.start("n1", member(OWN, 1, "n1")).address();
+        RaftClient<String, String, String> client =
+                clients.connect(RSocketRaftClient.of(TextClients.TEXT, "tally").seeds(seed));
+
+        assertThatThrownBy(() -> client.submit("a").block(Peers.SOON))
+                .isInstanceOf(RaftException.Rejected.class)
+                .hasMessageStartingWith(seed + " belongs to the cluster named orders, group main: correct");
+    }
 }
