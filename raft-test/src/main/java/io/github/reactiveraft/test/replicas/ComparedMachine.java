@@ -1,6 +1,7 @@
 package io.github.reactiveraft.test.replicas;
 
 import io.github.reactiveraft.api.ApplyContext;
+import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.Wakeup;
@@ -225,6 +226,11 @@ public final class ComparedMachine<C, Q, R> implements StateMachine<C, Q, R> {
         @Override
         public int commandVersion() {
             return context.commandVersion();
+        }
+
+        @Override
+        public Optional<ClusterId> clusterId() {
+            return context.clusterId();
         }
 
         @Override

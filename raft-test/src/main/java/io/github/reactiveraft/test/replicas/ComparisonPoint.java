@@ -1,8 +1,13 @@
 package io.github.reactiveraft.test.replicas;
 
+import io.github.reactiveraft.api.ApplyContext;
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryBatch;
+import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.core.replicated.Applied;
 import io.github.reactiveraft.core.replicated.Replica;
@@ -10,6 +15,7 @@ import io.github.reactiveraft.core.replicated.VersionEntry;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,10 +24,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class ComparisonPoint {
 
+    /** A state machine cannot see the members. */
+    private static final Membership ANY_MEMBERS = new Membership(new TreeSet<>(List.of(NodeId.of("n1"))));
+
     private final long index;
     private final long term;
     private final long timestamp;
     private final int version;
+    private final @Nullable ClusterId cluster;
     private final Codec<?> codec;
     private final Bytes command;
     private @Nullable Seen seen;
@@ -42,11 +52,13 @@ final class ComparisonPoint {
         }
     }
 
-    ComparisonPoint(long index, long term, long timestamp, int version, Codec<?> codec, Bytes command) {
-        this.index = index;
-        this.term = term;
-        this.timestamp = timestamp;
-        this.version = version;
+    /** @param context null for the place before all commands */
+    ComparisonPoint(@Nullable ApplyContext<?> context, Codec<?> codec, Bytes command) {
+        this.index = context == null ? 0 : context.index();
+        this.term = context == null ? 0 : context.term();
+        this.timestamp = context == null ? 0 : context.timestamp().toEpochMilli();
+        this.version = context == null ? 1 : context.commandVersion();
+        this.cluster = context == null ? null : context.clusterId().orElse(null);
         this.codec = codec;
         this.command = command;
     }
@@ -55,10 +67,13 @@ final class ComparisonPoint {
         return index;
     }
 
-    /** Applies the command, with the version that was in force. */
+    /** Applies the command, with the version and the cluster id that were in force. */
     <R> Applied<R> applyTo(Replica<?, R> replica) {
         if (version > replica.commandVersion()) {
             replica.apply(entry(VersionEntry.of(version)), index);
+        }
+        if (cluster != null) {
+            replica.apply(entry(Proposal.membership(ANY_MEMBERS, ClusterIdentity.of(cluster))), index);
         }
         return replica.apply(entry(Proposal.command(command)), index);
     }

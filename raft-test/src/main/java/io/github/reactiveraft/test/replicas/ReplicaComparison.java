@@ -62,7 +62,7 @@ public final class ReplicaComparison<C, Q, R> {
         this.machines = machines;
         this.failures = failures;
         this.rerun = new Rerun<>(machines, points);
-        ComparisonPoint start = new ComparisonPoint(0, 0, 0, 1, Codec.bytes(), Bytes.empty());
+        ComparisonPoint start = new ComparisonPoint(null, Codec.bytes(), Bytes.empty());
         start.open(List.of(), new Source("", 0));
         points.add(start);
     }
@@ -86,14 +86,7 @@ public final class ReplicaComparison<C, Q, R> {
             return pointUpTo(context.index());
         }
         Codec<C> codec = standing.get(0).commandCodec();
-        long timestamp = context.timestamp().toEpochMilli();
-        ComparisonPoint next = new ComparisonPoint(
-                context.index(),
-                context.term(),
-                timestamp,
-                context.commandVersion(),
-                codec,
-                Bytes.of(codec.encode(command)));
+        ComparisonPoint next = new ComparisonPoint(context, codec, Bytes.of(codec.encode(command)));
         points.add(next);
         return next;
     }
