@@ -15,10 +15,22 @@ import reactor.core.publisher.Mono;
 /** Runs the recipes, and reports what each command did. */
 final class AuditedMachine implements StateMachine<RecipeMessage, RecipeMessage, RecipeMessage> {
 
-    private final RecipeMachine machine = new RecipeMachine();
+    private final RecipeMachine machine;
     private final Consumer<LogAudit.Entry> log;
+    private final boolean seesClusterId;
 
-    AuditedMachine(Consumer<LogAudit.Entry> log) {
+    AuditedMachine(RecipeMachine machine, Consumer<LogAudit.Entry> log) {
+        this(machine, log, true);
+    }
+
+    /** As beside members of release 0.2: their cluster has no id, but a simulated one gets it from today's runtime. */
+    static AuditedMachine withoutClusterId(RecipeMachine machine) {
+        return new AuditedMachine(machine, entry -> {}, false);
+    }
+
+    private AuditedMachine(RecipeMachine machine, Consumer<LogAudit.Entry> log, boolean seesClusterId) {
+        this.seesClusterId = seesClusterId;
+        this.machine = machine;
         this.log = log;
     }
 
@@ -29,7 +41,7 @@ final class AuditedMachine implements StateMachine<RecipeMessage, RecipeMessage,
                 context.term(),
                 context.timestamp(),
                 new ArrayList<>(),
-                context.clusterId(),
+                context.clusterId().filter(id -> seesClusterId),
                 context.commandVersion());
         RecipeMessage result = machine.apply(command, seen);
         seen.changes().forEach(context::emit);
@@ -50,6 +62,16 @@ final class AuditedMachine implements StateMachine<RecipeMessage, RecipeMessage,
     @Override
     public int commandVersion() {
         return machine.commandVersion();
+    }
+
+    @Override
+    public int commandVersionAt(int featureLevel) {
+        return machine.commandVersionAt(featureLevel);
+    }
+
+    @Override
+    public long digest() {
+        return machine.digest();
     }
 
     @Override

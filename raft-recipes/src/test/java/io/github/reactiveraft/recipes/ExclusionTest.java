@@ -28,7 +28,7 @@ import reactor.test.StepVerifier;
 
 /**
  * Applications compete while members crash, pause and are cut off, messages get lost, and the applications themselves
- * stand still or are cut off for longer than their sessions last.
+ * pause or are cut off for longer than their sessions last.
  */
 class ExclusionTest {
 
@@ -48,7 +48,7 @@ class ExclusionTest {
     void holdersNeverOverlap(RaftClusters clusters) {
         LogAudit audit = new LogAudit(TIMEOUT);
         RaftCluster<RecipeMessage, RecipeMessage, RecipeMessage> cluster = clusters.simulated(
-                () -> new AuditedMachine(audit::add),
+                () -> new AuditedMachine(new RecipeMachine(), audit::add),
                 spec -> spec.snapshots(new SnapshotPolicy(100, Long.MAX_VALUE, 10)));
         RandomGenerator random = new SplittableRandom(cluster.seed());
         cluster.network(cluster.seed() % 3 == 0 ? NetworkModel.unreliable() : NetworkModel.reliable());
@@ -119,15 +119,21 @@ class ExclusionTest {
     /** An operator takes names and sessions from their holders, and makes the semaphore smaller and larger. */
     private Mono<Void> intervene(Application application, RandomGenerator random) {
         RecipeAdmin admin = application.recipes.admin();
+        RecipeName shared = RecipeName.of("lock", "shared");
         List<Mono<?>> orders = List.of(
                 admin.revoke(RecipeName.of("lock", "lock")),
-                admin.revoke(RecipeName.of("lock", "shared")),
+                admin.revoke(shared),
+                admin.claims(shared)
+                        .flatMapIterable(Claims::holders)
+                        .next()
+                        .flatMap(holder -> admin.revoke(shared, holder.token())),
                 admin.revoke(RecipeName.of("semaphore", "two")),
                 admin.revoke(RecipeName.of("latch", "latch")),
                 admin.revoke(RecipeName.of("queue", "queue")),
                 admin.sessions().next().flatMap(session -> admin.revokeSession(session.id())),
                 application.recipes.semaphore("two", 2).resize(1),
-                application.recipes.semaphore("two", 2).resize(2));
+                application.recipes.semaphore("two", 2).resize(2),
+                application.recipes.semaphore("two", 2).resetSize().onErrorComplete(RaftException.Rejected.class));
         return Mono.defer(() -> Mono.delay(Duration.ofMillis(random.nextInt(12_000)), application.threads))
                 .flatMap(waited -> orders.get(random.nextInt(orders.size())))
                 .onErrorComplete(
@@ -136,7 +142,7 @@ class ExclusionTest {
                 .then();
     }
 
-    /** Nobody else believes to hold; and nobody else's work runs on, unless its process stands still. */
+    /** Nobody else believes to hold; and nobody else's work runs on, unless its process is paused. */
     private Flux<Hold> work(Hold hold, Mono<Long> aWhile) {
         holds.add(hold);
         working.add(hold);

@@ -1,23 +1,19 @@
 package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.Codec;
-import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.SnapshotPolicy;
-import io.github.reactiveraft.recipes.Messages.Numeric;
 import io.github.reactiveraft.test.RaftCluster;
 import io.github.reactiveraft.test.RaftClusters;
 import io.github.reactiveraft.test.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -42,7 +38,7 @@ class LinearizableRecipesTest {
     private long lastNumber;
 
     /** A few calls; the number is unique. */
-    private interface Round extends BiFunction<Recipes, Long, Mono<?>> {}
+    interface Round extends BiFunction<Recipes, Long, Mono<?>> {}
 
     @BeforeEach
     void start(RaftClusters clusters) {
@@ -53,6 +49,7 @@ class LinearizableRecipesTest {
 
     @Seeds(2)
     void everyRecipeIsLinearizable() {
+        OperatorRounds operator = new OperatorRounds(cluster, random);
         List<Round> rounds = List.of(
                 permits("lock", 1, List.of(1), (recipes, count) -> recipes.lock("a")),
                 permits(
@@ -74,7 +71,10 @@ class LinearizableRecipesTest {
                 delayedItems(),
                 resizedSemaphore(),
                 severalLocks(),
-                revocation());
+                operator.revokedLocks(history("revoked locks", Map.of())),
+                operator.revokedSessions(history("revoked sessions", Map.of())),
+                operator.deadLetters(history("dead letters", 0L), aWhile()),
+                operator.quota(history("quota", QuotaRules.DEFAULT_BYTES)));
         Mono<Long> calm = Mono.delay(Duration.ofSeconds(4), cluster.scheduler());
         Flux<Void> all = Flux.just("a", "b", "c")
                 .map(name -> new Application(cluster, name, Duration.ofMinutes(2)))
@@ -231,22 +231,25 @@ class LinearizableRecipesTest {
         };
     }
 
-    /** Too slow to gain a permit during the test. */
+    /** Two rates, both too slow to gain a permit during the test. The state is the number of permits used. */
     private Round rateLimiter() {
-        RecipeHistory<Long> history = history("rate limiter", 80L);
+        RecipeHistory<Long> history = history("rate limiter", 0L);
         return (recipes, id) -> {
             long count = 1 + id % 3;
-            RateLimiter limiter = recipes.rateLimiter("k", 80, Limits.LONGEST_TIME);
-            UnaryOperator<Long> taken = left -> left >= count ? left - count : left;
+            long capacity = random.nextBoolean() ? 50 : 80;
+            RateLimiter limiter = recipes.rateLimiter("k", capacity, Limits.LONGEST_TIME);
+            UnaryOperator<Long> left = used -> Math.max(0, capacity - used);
+            Predicate<Long> fits = used -> left.apply(used) >= count;
+            UnaryOperator<Long> taken = used -> fits.test(used) ? used + count : used;
             return switch (random.nextInt(3)) {
-                case 0 -> history.write("take " + count, limiter.tryAcquire(count), left -> left >= count, taken);
+                case 0 -> history.write("take " + count, limiter.tryAcquire(count), fits::test, taken);
                 case 1 ->
                     history.write(
                             "attempt " + count,
                             limiter.attempt(count).map(told -> List.of(told.isAllowed(), told.remaining())),
-                            left -> List.of(left >= count, taken.apply(left)),
+                            used -> List.of(fits.test(used), left.apply(taken.apply(used))),
                             taken);
-                default -> history.read(limiter.remaining(), left -> left);
+                default -> history.read(limiter.remaining(), left);
             };
         };
     }
@@ -290,9 +293,13 @@ class LinearizableRecipesTest {
                     .tryGuard(Duration.ZERO, lease -> Mono.empty())
                     .thenReturn(true)
                     .onErrorReturn(RaftException.Rejected.class, false);
-            return random.nextBoolean()
-                    ? history.write("resize " + count, semaphore.resize(count), size -> NOTHING, size -> count)
-                    : history.read(fits, size -> count <= size);
+            return switch (random.nextInt(5)) {
+                case 0 ->
+                    history.write("reset", semaphore.resetSize(), size -> NOTHING, size -> 9)
+                            .onErrorComplete(RaftException.Rejected.class);
+                case 1, 2 -> history.write("resize " + count, semaphore.resize(count), size -> NOTHING, size -> count);
+                default -> history.read(fits, size -> count <= size);
+            };
         };
     }
 
@@ -303,50 +310,9 @@ class LinearizableRecipesTest {
         Mono<?> work = history.write("enter", Mono.just(true), isInside -> !isInside, isInside -> true)
                 .then(aWhile())
                 .then(history.write("leave", Mono.just(true), isInside -> isInside, isInside -> false));
-        return (recipes, id) ->
-                recipes.locks(sets.get(random.nextInt(sets.size()))).guard(work);
-    }
-
-    /** Each lock is free (0), held (1) or revoked (2). A revoked lock outlasts the test. */
-    private Round revocation() {
-        RecipeHistory<Map<Long, Integer>> history = history("revocation", Map.of());
-        RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> plainClient = cluster.backgroundClient("holder");
-        SessionRules.Open forLong = new SessionRules.Open(Limits.LONGEST_SESSION.toMillis());
-        SessionRules.Id holder = (SessionRules.Id)
-                cluster.submit(new SessionRules.OpenAs(forLong, "")).block();
         return (recipes, id) -> {
-            long number = id / 150;
-            RecipeName name = RecipeName.of("lock", "q" + number);
-            Function<Map<Long, Integer>, Integer> stage = all -> all.getOrDefault(number, 0);
-            Function<Integer, UnaryOperator<Map<Long, Integer>>> advance = from -> all -> {
-                Map<Long, Integer> next = new HashMap<>(all);
-                next.put(number, stage.apply(all).equals(from) ? from + 1 : stage.apply(all));
-                return next;
-            };
-            // Sent as a plain claim, because a client would give up one that is revoked before it has the answer.
-            Mono<Boolean> hold = history.write(
-                    "hold " + number,
-                    plainClient
-                            .submit(new ClaimRules.Acquire(
-                                    holder, id, PermitRules.Permits.of(name.stored(), 1, 1, ""), false))
-                            .map(token -> !token.equals(Numeric.NONE)),
-                    all -> stage.apply(all) == 0,
-                    advance.apply(0));
-            return switch (random.nextInt(3)) {
-                case 0 -> hold;
-                case 1 ->
-                    history.write(
-                            "revoke " + number,
-                            recipes.admin().revoke(name).hasElement(),
-                            all -> stage.apply(all) > 0,
-                            advance.apply(1));
-                default ->
-                    history.read(
-                            recipes.admin().claims(name).map(claims -> claims.holders().stream()
-                                    .mapToInt(claim -> claim.isRevoked() ? 2 : 1)
-                                    .sum()),
-                            stage);
-            };
+            FencedLocks locks = recipes.locks(sets.get(random.nextInt(sets.size())));
+            return random.nextBoolean() ? locks.guard(work) : locks.tryGuard(Duration.ofSeconds(1), leases -> work);
         };
     }
 

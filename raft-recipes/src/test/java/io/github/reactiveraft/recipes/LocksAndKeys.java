@@ -1,5 +1,7 @@
 package io.github.reactiveraft.recipes;
 
+import static java.util.Objects.requireNonNull;
+
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.RaftClient;
@@ -12,16 +14,18 @@ import io.github.reactiveraft.test.chaos.mistakes.Workload;
 import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
 /**
  * Applications that compete for one lock and set expiring keys while clusters come and go. Two clusters can each grant
- * the lock, but within one, holders never overlap and tokens grow.
+ * the lock, but within one, holders never overlap and tokens grow. Meanwhile they revoke it, and use the other recipes.
  */
 final class LocksAndKeys implements Workload<RecipeMessage, RecipeMessage, RecipeMessage> {
 
@@ -48,7 +52,7 @@ final class LocksAndKeys implements Workload<RecipeMessage, RecipeMessage, Recip
 
     @Override
     public StateMachine<RecipeMessage, RecipeMessage, RecipeMessage> machine(int commandVersion, Replica replica) {
-        return new AuditedMachine(this::onApplied);
+        return new AuditedMachine(RecipeMachine.withCommandVersion(commandVersion), this::onApplied);
     }
 
     @Override
@@ -72,14 +76,45 @@ final class LocksAndKeys implements Workload<RecipeMessage, RecipeMessage, Recip
     @Override
     public Mono<Void> use(RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client) {
         Recipes recipes = recipesOver(client);
-        Flux<Long> holds = aWhile().then(recipes.lock("lock").guard(this::hold))
+        Mono<Long> alone = recipes.lock("lock").guard(this::hold);
+        Mono<Long> withAnother = recipes.locks("lock", "another").guard(all -> hold(requireNonNull(all.get("lock"))));
+        Flux<Long> holds = aWhile().flatMap(waited -> random.nextBoolean() ? alone : withAnother)
                 .onErrorComplete(failure -> failure instanceof LeaseLostException || failure instanceof RaftException)
                 .repeat();
         Flux<Void> keys = client.clusterIds()
                 .switchMap(id -> aWhile().then(expire(recipes, histories.numberOf(Optional.of(id))))
                         .onErrorComplete(RaftException.class)
                         .repeat());
-        return Mono.when(holds, keys);
+        List<Publisher<?>> calls = otherCalls(client, recipes);
+        Flux<?> others = aWhile().flatMapMany(waited -> calls.get(random.nextInt(calls.size())))
+                .onErrorComplete(failure -> failure instanceof LeaseLostException || failure instanceof RaftException)
+                .repeat();
+        return Mono.when(holds, keys, others);
+    }
+
+    /** The calls of command version 2. They must not stop a member, or make the lock have two holders. */
+    private List<Publisher<?>> otherCalls(
+            RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client, Recipes recipes) {
+        RecipeAdmin admin = recipes.admin();
+        RecipeName lock = RecipeName.of("lock", "lock");
+        DelayedQueue<String> queue = recipes.queue("queue", Codec.utf8());
+        DelayedQueue<String> dead = recipes.queue("dead", Codec.utf8());
+        FencedSemaphore semaphore = recipes.semaphore("semaphore", 2);
+        RateLimiter limiter = recipes.rateLimiter("rate", 1 + random.nextInt(3), TIME_TO_LIVE);
+        return List.of(
+                admin.claims(lock)
+                        .flatMapIterable(Claims::holders)
+                        .concatMap(holder -> admin.revoke(lock, holder.token())),
+                admin.sessions().next().flatMap(session -> admin.revokeSession(session.id())),
+                admin.names("").then(admin.usage()),
+                client.submit(new QuotaRules.Announce(new QuotaRules.Share("n1", 64 << 20), List.of("n1"))),
+                queue.offer("", POLL).delayUntil(id -> aWhile()).flatMap(queue::cancel),
+                queue.offer("")
+                        .thenMany(queue.withDeliveryLimit(1, dead).consume(POLL, item -> Mono.never()))
+                        .take(POLL, timers),
+                dead.size().then(dead.clear()),
+                semaphore.resize(3).then(semaphore.guard(aWhile())).then(semaphore.resetSize()),
+                limiter.attempt(1).then(limiter.remaining()));
     }
 
     private Mono<Long> hold(Lease lease) {

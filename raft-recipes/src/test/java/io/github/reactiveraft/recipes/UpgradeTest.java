@@ -58,12 +58,12 @@ class UpgradeTest {
         Lease held = await(recipes.lock("new").acquire());
         Object oldHeld = await(old("lock", "acquire", "old"));
 
-        restart(RecipeMachine::new, 1, 2);
+        restart(today(2), 1, 2);
         StepVerifier.create(cluster.drive(recipes.queue("q", Codec.utf8()).clear()))
                 .verifyError(RaftException.NewerVersion.class);
-        restart(() -> RecipeMachine.withCommandVersion(1), 3);
+        restart(today(1), 3);
         restart(released::machine, 1, 2, 3);
-        restart(RecipeMachine::new, 1, 2, 3);
+        restart(today(2), 1, 2, 3);
 
         assertThat(await(recipes.queue("q", Codec.utf8()).clear())).isEqualTo(roundCount);
         assertThat(await(recipes.rateLimiter("r", 100, Limits.LONGEST_TIME).remaining()))
@@ -92,6 +92,10 @@ class UpgradeTest {
                 .failsWithin(Duration.ZERO)
                 .withThrowableThat()
                 .withCauseInstanceOf(RaftException.NewerVersion.class);
+    }
+
+    private static Supplier<StateMachine<RecipeMessage, RecipeMessage, RecipeMessage>> today(int commandVersion) {
+        return () -> AuditedMachine.withoutClusterId(RecipeMachine.withCommandVersion(commandVersion));
     }
 
     private void restart(Supplier<StateMachine<RecipeMessage, RecipeMessage, RecipeMessage>> next, int... members)
