@@ -24,6 +24,9 @@ public final class DelayedQueue<T> {
 
     private static final Logger LOG = LoggerFactory.getLogger(DelayedQueue.class);
 
+    /** An item whose move was refused is not handled, so nothing else would slow its consumer down. */
+    private static final long LEAST_MILLIS_BETWEEN_MOVES = 5_000;
+
     private final RecipeClient client;
     private final Leases leases;
     private final String name;
@@ -166,8 +169,10 @@ public final class DelayedQueue<T> {
         lease.end();
         Session session = lease.session();
         boolean isDone = outcome.done().isPresent();
-        Mono<Numeric> settled = session.insist(new QueueRules.Settle(session.id(), lease.claim(), isDone, retryDelay));
-        return (isDone || outcome.item().attempts() < deliveryLimit ? settled : giveUp(lease, outcome.item(), settled))
+        boolean isGivenUp = !isDone && outcome.item().attempts() >= deliveryLimit;
+        long delay = isGivenUp ? Math.max(retryDelay, LEAST_MILLIS_BETWEEN_MOVES) : retryDelay;
+        Mono<Numeric> settled = session.insist(new QueueRules.Settle(session.id(), lease.claim(), isDone, delay));
+        return (isGivenUp ? giveUp(lease, outcome.item(), settled) : settled)
                 .map(item -> item.value() > 0)
                 .doFinally(signal -> lease.session().forget(lease.claim()))
                 .cache();

@@ -62,7 +62,7 @@ public final class FencedLock {
      * {@code cache()} after the guard.
      *
      * @return the work's outcome, after the release; or {@link LeaseLostException} if the lease is lost first. The work
-     *     is then cancelled before anybody else can hold, unless this process stands still
+     *     is then cancelled before anybody else can hold, unless this process is paused
      */
     public <T> Mono<T> guard(Mono<T> work) {
         return guard(lease -> work);

@@ -23,7 +23,7 @@ public final class FencedSemaphore {
     /**
      * So many permits, which are taken and given back together, as a lock that is not reentrant.
      *
-     * @param count from 1 to all
+     * @param count from 1 to the number of permits that this client has named, also after a {@link #resize}
      */
     public FencedLock permits(int count) {
         return new FencedLock(leases, PermitRules.Permits.of(name, capacity, count, ""), false);

@@ -19,8 +19,8 @@ public final class LeaderLatch {
     }
 
     /**
-     * Stands for election, and runs the work while this candidate leads. If the lease is lost or revoked, the work is
-     * cancelled, and the candidate stands again. It steps down for good when the work ends, the lease is released or
+     * Joins the election, and runs the work while this candidate leads. If the lease is lost or revoked, the work is
+     * cancelled, and the candidate joins it again. It steps down for good when the work ends, the lease is released or
      * the subscriber cancels.
      *
      * @param candidate what {@link #leader} tells others, such as an address; up to 4 KiB

@@ -115,12 +115,16 @@ final class PermitRules {
         /** A revoked hold lets nobody in, or its owner could escape the revocation. */
         private Optional<Holder> ownHold(Store store, ClaimRules.Claim claim) {
             String own = ownerOf(claim);
-            return own.isEmpty()
-                    ? Optional.empty()
-                    : store.table(Holder.class).between(Key.of(name, own), Key.of(name, own + '\0')).stream()
-                            .filter(holder ->
-                                    !RevocationRules.isEvicted(store, Key.of(claim.session(), holder.claim())))
-                            .findFirst();
+            if (own.isEmpty()) {
+                return Optional.empty();
+            }
+            // No stream, because that would first count all holds of the owner.
+            for (Holder holder : store.table(Holder.class).between(Key.of(name, own), Key.of(name, own + '\0'))) {
+                if (!RevocationRules.isEvicted(store, Key.of(claim.session(), holder.claim()))) {
+                    return Optional.of(holder);
+                }
+            }
+            return Optional.empty();
         }
 
         private Optional<Integer> ownWish(Store store, ClaimRules.Claim claim) {

@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.recipes.Messages.Command;
@@ -124,6 +125,26 @@ final class RecipeClient {
 
     Flux<Change<RecipeMessage>> watchAfter(String topic, long index) {
         return client.watch(topic, index + 1);
+    }
+
+    /**
+     * Fails once the node under these recipes has got no entries for so long; never completes. A remote client's watch
+     * moves to another member or ends by itself, but a node's own would only be quiet.
+     */
+    Mono<Void> outageOfOwnNode(Duration longest) {
+        if (!(client instanceof RaftNode<?, ?, ?> node)) {
+            return Mono.never();
+        }
+        Mono<Void> outage = Mono.delay(longest, timers)
+                .then(Mono.error(() -> new RaftException.Unavailable(node.id()
+                        + " has no leader or cannot write its log, so it gets no more changes: watch again")));
+        return node.statuses()
+                // The watch ends by itself when the node does.
+                .onErrorComplete()
+                .map(status -> status.leader().isPresent() && status.storage().isWritable())
+                .distinctUntilChanged()
+                .switchMap(getsEntries -> getsEntries ? Mono.empty() : outage)
+                .then(Mono.never());
     }
 
     /**

@@ -82,13 +82,13 @@ public final class RecipeMachine implements StateMachine<RecipeMessage, RecipeMe
 
     @Override
     public RecipeMessage apply(RecipeMessage command, ApplyContext<RecipeMessage> context) {
-        boolean isNewLeader = context.term() != store.position().term();
+        Store.Position last = store.position();
         store.moveTo(
                 new Store.Position(
                         context.index(), context.term(), context.timestamp().toEpochMilli()),
                 context.clusterId().orElse(null),
                 context.commandVersion());
-        SessionRules.expire(store, isNewLeader);
+        SessionRules.expire(store, last);
         store.expire();
         try {
             return ((Command<?>) command).apply(store);

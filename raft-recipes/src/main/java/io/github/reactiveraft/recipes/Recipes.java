@@ -31,10 +31,12 @@ public final class Recipes {
 
     private final RecipeClient client;
     private final Leases leases;
+    private final Duration longestOutage;
 
     private Recipes(RecipeClient client, Duration sessionTimeout, String description) {
         this.client = client;
         this.leases = new Leases(client, sessionTimeout, description);
+        this.longestOutage = sessionTimeout.dividedBy(2);
     }
 
     /** The settings of {@link Recipes}. For one thread. */
@@ -97,7 +99,7 @@ public final class Recipes {
      * With another session timeout.
      *
      * @param sessionTimeout how long the leases of a dead process last, 500 ms to 1 day; a new leader of the cluster
-     *     waits at least three quarters of it again. A live process keeps its leases through an outage or a pause of
+     *     may wait up to three quarters of it again. A live process keeps its leases through an outage or a pause of
      *     less than half of it
      */
     public static Recipes over(
@@ -154,7 +156,7 @@ public final class Recipes {
 
     /** One value, absent at first. */
     public <T> AtomicValue<T> atomicValue(String name, Codec<T> codec) {
-        return new AtomicValue<>(new ReplicatedMap<>(client, named("value/", name), codec));
+        return new AtomicValue<>(new ReplicatedMap<>(client, named("value/", name), codec, longestOutage));
     }
 
     /** A counter, 0 at first. */
@@ -169,7 +171,7 @@ public final class Recipes {
 
     /** A sorted map with versions, expiry and watches. */
     public <V> ReplicatedMap<V> map(String name, Codec<V> codec) {
-        return new ReplicatedMap<>(client, named("map/", name), codec);
+        return new ReplicatedMap<>(client, named("map/", name), codec, longestOutage);
     }
 
     /** A queue that delivers each item at least once, and not before its time. */

@@ -30,11 +30,13 @@ public final class ReplicatedMap<V> {
     private final RecipeClient client;
     private final String name;
     private final Codec<V> codec;
+    private final Duration longestOutage;
 
-    ReplicatedMap(RecipeClient client, String name, Codec<V> codec) {
+    ReplicatedMap(RecipeClient client, String name, Codec<V> codec, Duration longestOutage) {
         this.client = client;
         this.name = name;
         this.codec = codec;
+        this.longestOutage = longestOutage;
     }
 
     /** Empty if the key has no value. */
@@ -128,6 +130,7 @@ public final class ReplicatedMap<V> {
                     .concatMap(UserCode.calling(stored -> change(stored, stored.version())));
             // The watch begins at once: a member keeps the position only of a watcher that it knows.
             return client.watchAfter(name, start)
+                    .takeUntilOther(client.outageOfOwnNode(longestOutage))
                     .publish(
                             later -> UserCode.around(Flux.defer(() -> present.apply(entries)))
                                     .concatWith(later.filter(change -> isNews(change, readAt))

@@ -80,6 +80,9 @@ final class RevocationRules {
                     .count();
             revoke(store, session);
             if (isImmediate) {
+                // An expiry in this very entry may have granted it a lease, and its successor gets the same token.
+                store.withdraw(event ->
+                        event instanceof ClaimRules.Granted grant && grant.session() == session && grant.token() > 0);
                 live.get().end(store);
             }
             return new Revoked(count, isImmediate ? 0 : live.get().expiresAt() - store.now());
@@ -155,9 +158,9 @@ final class RevocationRules {
     }
 
     /** A new leader's time may have jumped, see {@link SessionRules#expire}. */
-    static void prolong(Store store) {
+    static void prolong(Store store, long lastTime) {
         for (Eviction old : List.copyOf(store.table(Eviction.class).all())) {
-            long least = store.now() + SessionRules.grace(old.timeout());
+            long least = store.now() + Math.min(SessionRules.grace(old.timeout()), old.expiresAt() - lastTime);
             store.put(new Eviction(old.session(), old.claim(), old.timeout(), Math.max(old.expiresAt(), least)));
         }
     }

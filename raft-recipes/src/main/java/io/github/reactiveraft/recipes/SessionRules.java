@@ -25,7 +25,7 @@ final class SessionRules {
         return timeout * 2 / 3;
     }
 
-    /** What a new leader leaves each session at least. More than a client trusts, because clocks differ in speed. */
+    /** The most that a new leader adds to a session. More than a client trusts, because clocks differ in speed. */
     static long grace(long timeout) {
         return timeout * 3 / 4;
     }
@@ -73,16 +73,30 @@ final class SessionRules {
 
     /**
      * Ends all sessions whose time has come. The log's time may jump ahead with a new leader, for example one that was
-     * started with a wrong clock. So a session ends only by time that a single leader has measured.
+     * started with a wrong clock. So a session ends only by time that has passed within terms.
+     *
+     * @param last the position of the command before the present one
      */
-    static void expire(Store store, boolean isNewLeader) {
+    static void expire(Store store, Store.Position last) {
         Table<Live> sessions = store.table(Live.class);
-        if (isNewLeader) {
+        if (last.term() != store.position().term()) {
             List.copyOf(sessions.all())
-                    .forEach(session -> sessions.put(session.until(store.now() + grace(session.timeout()))));
-            RevocationRules.prolong(store);
+                    .forEach(session -> sessions.put(session.until(store.now() + owed(store, session, last.time()))));
+            RevocationRules.prolong(store, last.time());
         }
         sessions.expire(store, Integer.MAX_VALUE);
+    }
+
+    /**
+     * What a new leader leaves a session at least. What it had left is enough, and lets it end also while leaders keep
+     * changing. That is not so in a restored state, which lacks the latest renewals.
+     */
+    private static long owed(Store store, Live session, long lastTime) {
+        Id id = new Id(session.id(), session.term());
+        boolean hasAllRenewals = id.isUnique()
+                && store.clusterId().filter(own -> !id.isOfOtherCluster(own)).isPresent();
+        long grace = grace(session.timeout());
+        return store.version() > 1 && hasAllRenewals ? Math.min(grace, session.expiresAt() - lastTime) : grace;
     }
 
     /** Empty also for a session that the present command is about to end. */

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The whole replicated state: tables of rows, and the log's position and time. Commands and queries work on it. */
@@ -67,6 +68,11 @@ final class Store {
 
     void emit(Event event) {
         events.add(event);
+    }
+
+    /** Takes back events that the present command has emitted. */
+    void withdraw(Predicate<Event> which) {
+        events.removeIf(which);
     }
 
     long index() {

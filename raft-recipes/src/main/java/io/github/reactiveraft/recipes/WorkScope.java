@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import reactor.core.Exceptions;
 import reactor.core.scheduler.Schedulers;
 import reactor.util.context.ContextView;
 
 /**
  * The guarded work that a thread is running, also after a hop to one of Reactor's schedulers (ADR 0042). It finds the
- * work that an {@link Error} has ended, and work that would block on its own lock. It never grants anything: a task
- * that work has started need not be part of that work.
+ * work that a fatal error has ended, and work that would block on its own lock. It never grants anything: a task that
+ * work has started need not be part of that work.
  */
 final class WorkScope {
     private static final ThreadLocal<@Nullable WorkScope> CURRENT = new ThreadLocal<>();
@@ -95,9 +96,9 @@ final class WorkScope {
         return () -> {
             try {
                 run(scope, task);
-            } catch (Error thrown) {
+            } catch (Error | RuntimeException thrown) {
                 Consumer<Throwable> work = scope.failure();
-                if (work != null) {
+                if (work != null && (thrown instanceof Error || Exceptions.isFatal(thrown))) {
                     work.accept(thrown);
                 }
                 // The scheduler still ends the task, and reports it.

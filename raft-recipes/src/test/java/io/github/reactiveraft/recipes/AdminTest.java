@@ -7,6 +7,8 @@ import io.github.reactiveraft.api.Codec;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -171,5 +173,27 @@ class AdminTest extends RecipesFixture {
         run(third.recipes.admin().unsafeEndSession(held.session().id().index()));
 
         assertThat(await(second.recipes.lock("x").tryAcquire()).token()).isGreaterThan(held.token());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLockPassesOnThoughTheClusterKeepsChangingItsLeader(boolean isRevoked) {
+        run(first.recipes.lock("x").acquire());
+        List<Lease> next = inBackground(second.recipes.lock("x").acquire());
+        if (isRevoked) {
+            run(third.recipes.admin().revoke(LOCK));
+        } else {
+            first.threads.pause();
+        }
+
+        for (int round = 0; round < 4; round++) {
+            run(cluster.leader()
+                    .raft()
+                    .orElseThrow()
+                    .transferLeadership(cluster.followers().get(0).id()));
+            cluster.advance(TIMEOUT.dividedBy(2));
+        }
+
+        assertThat(next).singleElement().matches(Lease::isHeld);
     }
 }

@@ -1,10 +1,12 @@
 package io.github.reactiveraft.recipes;
 
+import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.recipes.Messages.Command;
 import io.github.reactiveraft.recipes.Messages.Query;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A state machine whose log the test writes. */
 final class HandFedMachine {
@@ -12,6 +14,7 @@ final class HandFedMachine {
     final List<RecipeMessage> changes = new ArrayList<>();
     Instant time = Instant.parse("2026-01-01T00:00:00Z");
     long term = 1;
+    Optional<ClusterId> cluster = Optional.empty();
 
     private long index;
 
@@ -22,7 +25,7 @@ final class HandFedMachine {
 
     RecipeMessage applyOrRefuse(Command<?> command) {
         changes.clear();
-        return machine.apply(command, new LogEntryContext(++index, term, time, changes));
+        return machine.apply(command, new LogEntryContext(++index, term, time, changes, cluster, 2));
     }
 
     @SuppressWarnings("unchecked")

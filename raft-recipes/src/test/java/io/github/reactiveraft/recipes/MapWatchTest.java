@@ -3,7 +3,9 @@ package io.github.reactiveraft.recipes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
+import io.github.reactiveraft.test.ClusterNode;
 import io.github.reactiveraft.test.RaftCluster;
 import io.github.reactiveraft.test.RaftClusterExtension;
 import io.github.reactiveraft.test.RaftClusters;
@@ -65,5 +67,28 @@ class MapWatchTest {
 
     private void run(Publisher<?> call) {
         cluster.drive(Flux.from(call)).blockLast();
+    }
+
+    @Test
+    void aWatchInTheProcessOfAMemberOutlastsAnElectionButEndsWhenTheMemberIsCutOff() {
+        ClusterNode<RecipeMessage, RecipeMessage, RecipeMessage> member =
+                cluster.followers().get(0);
+        ClusterNode<RecipeMessage, RecipeMessage, RecipeMessage> leader = cluster.leader();
+        List<Throwable> ends = new ArrayList<>();
+        Recipes.over(member.raft().orElseThrow(), Duration.ofSeconds(10), cluster.scheduler())
+                .map("quiet", Codec.bytes())
+                .watch()
+                .subscribe(change -> seen.add(change.key()), ends::add);
+        cluster.advance(Duration.ofSeconds(1));
+
+        cluster.crash(leader);
+        run(map.put("new", new byte[1]));
+        cluster.advance(Duration.ofSeconds(10));
+        assertThat(ends).isEmpty();
+        cluster.isolate(member);
+        cluster.advance(Duration.ofSeconds(7));
+
+        assertThat(seen).containsExactly("a", "b", "new");
+        assertThat(ends).singleElement().isInstanceOf(RaftException.Unavailable.class);
     }
 }

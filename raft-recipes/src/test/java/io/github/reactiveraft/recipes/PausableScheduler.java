@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import reactor.core.Disposable;
 import reactor.core.scheduler.Scheduler;
 
-/** The threads of a simulated process: they can stand still, while its clock goes on. */
+/** The threads of a simulated process: they can pause, while its clock goes on. */
 final class PausableScheduler implements Scheduler {
 
     private final Scheduler time;

@@ -64,4 +64,20 @@ class QueueTest extends RecipesFixture {
         assertThat(await(queue("dead").size()).readyCount()).isOne();
         assertThatIllegalArgumentException().isThrownBy(() -> queue("q").withDeliveryLimit(1, queue("q")));
     }
+
+    @Test
+    void anItemThatCannotMoveDoesNotKeepItsConsumerBusy() {
+        run(first.recipes.queue("q", Codec.bytes()).offer(new byte[1 << 20]));
+        run(cluster.submit(new QuotaRules.Announce(new QuotaRules.Share("n1", 1 << 20), List.of("n1"))));
+        long before = cluster.leader().raft().orElseThrow().status().lastIndex();
+
+        inBackground(queue("q")
+                .withDeliveryLimit(1, queue("dead"))
+                .consume(Duration.ZERO, item -> Mono.error(new IllegalStateException("As planned"))));
+        cluster.advance(SECOND.multipliedBy(2));
+
+        assertThat(cluster.leader().raft().orElseThrow().status().lastIndex() - before)
+                .isLessThan(30);
+        assertThat(await(queue("q").size()).totalCount()).isOne();
+    }
 }

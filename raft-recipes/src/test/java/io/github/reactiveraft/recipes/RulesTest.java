@@ -3,14 +3,20 @@ package io.github.reactiveraft.recipes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.recipes.Messages.Command;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules of command version 2 that depend on the exact time or size. */
 class RulesTest {
@@ -32,6 +38,55 @@ class RulesTest {
         assertThat(state.apply(new SessionRules.Renew(waiter)).held()).isEmpty();
         state.pass(750);
         assertThat(state.apply(new SessionRules.Renew(waiter)).held()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 100", "true, 750"})
+    void aNewLeaderLeavesASessionWhatItHadLeftUnlessItWasRestored(boolean isRestored, long leftMillis) {
+        state.cluster = Optional.of(ClusterId.of(1 << 20, 1));
+        open();
+        state.pass(900);
+        state.apply(new Messages.Tick());
+
+        state.term++;
+        state.pass(DAY);
+        state.cluster = isRestored ? Optional.of(ClusterId.of(2 << 20, 2)) : state.cluster;
+        state.apply(new Messages.Tick());
+
+        assertThat(state.ask(new InspectionRules.ListSessions(0)).sessions())
+                .extracting(InspectionRules.SessionView::leftMillis)
+                .containsExactly(leftMillis);
+    }
+
+    /** It would take many minutes if each claim counted the holds before it. */
+    @Test
+    @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void anOwnerCanHoldALockAsOftenAsItsSessionHasLeases() {
+        SessionRules.Id holder = open();
+
+        assertThat(IntStream.rangeClosed(1, Limits.CLAIMS_PER_SESSION)
+                        .mapToObj(id -> state.apply(new ClaimRules.Acquire(holder, id, LOCK.ownedBy("job"), false)))
+                        .distinct())
+                .containsExactly(new Messages.Numeric(2));
+    }
+
+    @Test
+    void theSuccessorOfAnEndedSessionSharesNoTokenWithIt() {
+        SessionRules.Id expiring = open();
+        state.pass(500);
+        SessionRules.Id ended = open();
+        SessionRules.Id next = open();
+        Stream.of(expiring, ended, next)
+                .forEach(session -> state.apply(new ClaimRules.Acquire(session, 1, LOCK, true)));
+        state.pass(500);
+
+        state.apply(new RevocationRules.RevokeSession(ended.index(), true));
+
+        assertThat(state.changes)
+                .map(ClaimRules.Granted.class::cast)
+                .filteredOn(grant -> grant.token() > 0)
+                .extracting(ClaimRules.Granted::session)
+                .containsExactly(next.index());
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -75,5 +76,22 @@ class SeveralLocksTest extends RecipesFixture {
         assertThat(await(pool.permits(2).tryAcquire()).isHeld()).isTrue();
         inBackground(pool.permits(2).acquire());
         verify(pool.resize(1)).verifyError(RaftException.Rejected.class);
+    }
+
+    @Test
+    void theMostLocksAreTakenLostAndGivenBack() {
+        List<String> names = IntStream.range(0, FencedLocks.MOST_LOCKS)
+                .mapToObj(n -> "n" + n)
+                .toList();
+        List<Throwable> failures = inBackground(
+                first.recipes.locks(names).guard(Mono.<Throwable>never()).onErrorResume(Mono::just));
+        cluster.advance(TIMEOUT);
+
+        run(third.recipes.admin().revoke(RecipeName.of("lock", "n0")));
+
+        verify(second.recipes.locks(names).guard(leases -> Mono.just(leases.size())))
+                .expectNext(names.size())
+                .verifyComplete();
+        assertThat(failures).singleElement().isInstanceOf(LeaseLostException.class);
     }
 }
