@@ -10,6 +10,7 @@ import org.reactivestreams.Subscriber;
 import reactor.core.CorePublisher;
 import reactor.core.CoreSubscriber;
 import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Operators;
 
@@ -23,10 +24,12 @@ final class BlockingCalls {
     private static final String ADAPTERS = "io.github.reactiveraft.recipes.internal.Blocking";
 
     private final ClusterRun run;
+    private final UndrivenWork undriven;
     private final Consumer<BooleanSupplier> runUntil;
 
-    BlockingCalls(ClusterRun run, Consumer<BooleanSupplier> runUntil) {
+    BlockingCalls(ClusterRun run, UndrivenWork undriven, Consumer<BooleanSupplier> runUntil) {
         this.run = run;
+        this.undriven = undriven;
         this.runUntil = runUntil;
     }
 
@@ -69,16 +72,22 @@ final class BlockingCalls {
 
         @Override
         public void subscribe(CoreSubscriber<? super Object> last) {
-            long scheduledBefore = run.simulation().scheduledCount();
-            if (chain instanceof CorePublisher<Object> core) {
+            BooleanSupplier isDone = wakeUpOf(last);
+            if (isDone != null) {
+                subscribeAndAwait(last, isDone);
+            } else if (chain instanceof CorePublisher<Object> core) {
                 // The other overload would call the hook again.
                 core.subscribe(last);
             } else {
                 chain.subscribe(last);
             }
-            // A chain that has given the simulation nothing to do waits for something real.
-            BooleanSupplier isDone = run.simulation().scheduledCount() == scheduledBefore ? null : wakeUpOf(last);
-            if (isDone != null && !isDone.getAsBoolean()) {
+        }
+
+        private void subscribeAndAwait(CoreSubscriber<? super Object> last, BooleanSupplier isDone) {
+            long countBefore = undriven.count();
+            undriven.include(() -> Flux.from(chain).onErrorMap(run.trueCauses()).subscribe(last));
+            // A chain that has left the simulation nothing to do waits for something real.
+            if (undriven.count() != countBefore && !isDone.getAsBoolean()) {
                 await(isDone, last);
             }
         }

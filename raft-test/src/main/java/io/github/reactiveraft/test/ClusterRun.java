@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -51,7 +52,6 @@ final class ClusterRun {
     /** Throws if the run has failed or replicas differ. */
     void check() {
         cluster.compareReplicas();
-        simulation().foreignCall().ifPresent(simulation()::fail);
         simulation().failure().ifPresent(failure -> {
             throw failure;
         });
@@ -59,6 +59,18 @@ final class ClusterRun {
 
     Simulation simulation() {
         return cluster.simulation();
+    }
+
+    /**
+     * For the errors of a call that begins now. A client takes the refusal of another thread for a lost connection, so
+     * this gives the refusal instead, if there was one meanwhile.
+     */
+    UnaryOperator<Throwable> trueCauses() {
+        Optional<IllegalStateException> before = simulation().foreignCall();
+        return error -> {
+            Optional<IllegalStateException> last = simulation().foreignCall();
+            return error instanceof RaftException && !last.equals(before) ? last.orElseThrow() : error;
+        };
     }
 
     boolean isOwner() {

@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
@@ -46,6 +47,7 @@ final class Driver {
 
     private final ClusterRun run;
     private final Duration limit;
+    private final UndrivenWork undriven;
     /** Whose demand is not met, in the order they came; empty but during a drive. */
     private final Set<Ride<?>> waiting = new LinkedHashSet<>();
 
@@ -66,6 +68,7 @@ final class Driver {
     Driver(ClusterRun run, Duration limit) {
         this.run = run;
         this.limit = limit;
+        this.undriven = new UndrivenWork(run);
     }
 
     /** The same, moving time for its subscribers. */
@@ -86,7 +89,7 @@ final class Driver {
         }
         mode = Mode.ADVANCING;
         try {
-            run.advance(duration);
+            undriven.leaveOut(() -> run.advance(duration));
         } finally {
             mode = Mode.STANDING;
         }
@@ -94,7 +97,7 @@ final class Driver {
 
     /** See {@link RaftCluster#driveBlockingCalls}. */
     Disposable driveBlockingCalls() {
-        return new BlockingCalls(run, this::runUntil).install();
+        return new BlockingCalls(run, undriven, this::runUntil).install();
     }
 
     /** Moves time for the test's thread, which is about to block, also inside of a driven subscription. */
@@ -123,6 +126,10 @@ final class Driver {
     /** Does something that may make somebody wait, and moves time until nobody does. */
     private void drive(Runnable action) {
         run.requireOwner();
+        undriven.leaveOut(() -> runAndMoveTime(action));
+    }
+
+    private void runAndMoveTime(Runnable action) {
         if (mode != Mode.STANDING) {
             action.run();
             return;
@@ -178,6 +185,7 @@ final class Driver {
     private final class Ride<T> implements CoreSubscriber<T>, Subscription {
         private final CoreSubscriber<? super T> subscriber;
         private final boolean isSingle;
+        private final UnaryOperator<Throwable> trueCauses = run.trueCauses();
         private Subscription upstream = Operators.emptySubscription();
         private long requestedCount;
         private long arrivedCount;
@@ -214,7 +222,7 @@ final class Driver {
         public void cancel() {
             run.requireOwner();
             end();
-            upstream.cancel();
+            undriven.leaveOut(upstream::cancel);
         }
 
         @Override
@@ -223,25 +231,19 @@ final class Driver {
             if (arrivedCount == requestedCount) {
                 waiting.remove(this);
             }
-            subscriber.onNext(value);
+            undriven.include(() -> subscriber.onNext(value));
         }
 
         @Override
         public void onError(Throwable error) {
             end();
-            subscriber.onError(
-                    run.isOwner()
-                            ? error
-                            : run.simulation()
-                                    .foreignCall()
-                                    .<Throwable>map(cause -> cause)
-                                    .orElse(error));
+            undriven.include(() -> subscriber.onError(trueCauses.apply(error)));
         }
 
         @Override
         public void onComplete() {
             end();
-            subscriber.onComplete();
+            undriven.include(subscriber::onComplete);
         }
 
         /** Another one's end may have ended this one already. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.reactiveraft.api.RaftClient;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
@@ -65,5 +66,48 @@ class ThreadsOfTheTestTest {
                 client.submit(1L).publishOn(Schedulers.boundedElastic()).then(client.submit(2L));
 
         assertThatThrownBy(() -> cluster.drive(chain).block()).hasMessageContainingAll("thread", "publishOn");
+    }
+
+    @RepeatedTest(5)
+    void publishOnIsNamedToWhoBlocks() {
+        Mono<Long> chain =
+                client.submit(1L).publishOn(Schedulers.boundedElastic()).then(client.submit(2L));
+
+        assertThatThrownBy(chain::block).hasMessageContainingAll("thread", "publishOn");
+    }
+
+    @Test
+    void realWorkAfterADrivenCallMovesNoTime() {
+        AtomicReference<Duration> answeredAt = new AtomicReference<>();
+
+        Mono<Long> chain = cluster.drive(client.submit(1L))
+                .doOnNext(sum -> answeredAt.set(cluster.elapsed()))
+                .delayElement(Duration.ofMillis(50));
+
+        assertThat(chain.block()).isOne();
+        assertThat(answeredAt).hasValue(cluster.elapsed());
+    }
+
+    @Test
+    void drivenAndOtherCallsCanBeMixed() {
+        assertThat(cluster.submit(1L).then(client.submit(1L)).block()).isEqualTo(2);
+        assertThat(cluster.submit(1L).flatMap(sum -> client.submit(1L)).block()).isEqualTo(4);
+        assertThat(Mono.zip(client.submit(1L), cluster.awaitLeader()).block()).isNotNull();
+    }
+
+    @Test
+    void refusedCallOfAnotherThreadFailsNothingElse() {
+        assertThatThrownBy(() -> CompletableFuture.runAsync(
+                                () -> cluster.scheduler().schedule(() -> {}))
+                        .join())
+                .hasMessageContaining("reaches into the simulation");
+
+        assertThat(cluster.submit(1L).block()).isOne();
+        assertThat(client.submit(1L).block()).isEqualTo(2);
+        assertThatThrownBy(() ->
+                        cluster.drive(Mono.error(new ArithmeticException())).block())
+                .isInstanceOf(ArithmeticException.class);
+        cluster.check();
+        assertThat(cluster.lastLogLines()).contains("reaches into the simulation");
     }
 }

@@ -147,7 +147,7 @@ public final class Simulation {
             failure = new AssertionError(
                     "Seed " + seed + " at " + elapsed() + ": " + cause.getMessage() + "; to repeat: " + reproduction
                             + (cause instanceof ReplicasDiffer ? "" : trace.recent())
-                            + logs.told(),
+                            + lastLogLines(),
                     cause);
         }
     }
@@ -163,9 +163,12 @@ public final class Simulation {
                 running.name().replaceFirst("#.*", ""), elapsed().toString());
     }
 
-    /** The last log lines of each node, which are in no other log. Starts with a line break unless empty. */
+    /**
+     * The last log lines of each node, which are in no other log, and the last {@link #foreignCall}. Starts with a line
+     * break unless empty.
+     */
     public String lastLogLines() {
-        return logs.told();
+        return foreignCall().map(refusal -> "\n" + refusal.getMessage()).orElse("") + logs.told();
     }
 
     /** Why the run has failed; empty if it has not. */
@@ -173,7 +176,7 @@ public final class Simulation {
         return Optional.ofNullable(failure);
     }
 
-    /** What another thread was told when it called the simulation, which fails the run. Any thread may ask. */
+    /** What the last other thread that called the simulation was told. The run goes on. Any thread may ask. */
     public Optional<IllegalStateException> foreignCall() {
         return Optional.ofNullable(foreignCall);
     }
@@ -247,7 +250,6 @@ public final class Simulation {
     }
 
     private void rethrow() {
-        foreignCall().ifPresent(this::fail);
         if (failure != null) {
             throw failure;
         }
