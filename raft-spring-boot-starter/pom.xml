@@ -135,6 +135,24 @@
                     </execution>
                 </executions>
             </plugin>
+            <!-- For raft-release-checks, which compiles the last release against these libraries. -->
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-dependency-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>class-path</id>
+                        <goals>
+                            <goal>build-classpath</goal>
+                        </goals>
+                        <phase>${test.class.path.phase}</phase>
+                        <configuration>
+                            <includeScope>compile</includeScope>
+                            <outputFile>${project.build.directory}/class-path</outputFile>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
             <plugin>
                 <groupId>de.thetaphi</groupId>
                 <artifactId>forbiddenapis</artifactId>
@@ -143,10 +161,11 @@
                         <id>main</id>
                         <configuration>
                             <excludes>
-                                <!-- Spring makes beans on a thread that may block, and a probe waits in real time. -->
+                                <!-- Spring makes beans on a thread that may block, and probes and watches wait in real time. -->
                                 <exclude>io/github/reactiveraft/spring/StartChecks.class</exclude>
                                 <exclude>io/github/reactiveraft/spring/SliceConfiguration.class</exclude>
                                 <exclude>io/github/reactiveraft/spring/HealthChecks.class</exclude>
+                                <exclude>io/github/reactiveraft/spring/OpenWatches.class</exclude>
                             </excludes>
                         </configuration>
                     </execution>

@@ -8,6 +8,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
@@ -20,12 +21,17 @@ import reactor.core.publisher.Sinks;
  */
 final class OpenWatches {
 
-    /** The topics behind the watches of the recipes. Their other topics serve locks, which work until the end. */
-    private static final List<String> RECIPE_TOPICS = List.of("map/", "value/", "service/", "latch/");
+    /** The kinds of recipes that have watches. Other topics serve locks and queues, which work until the end. */
+    static final List<String> WATCHED_KINDS = List.of("map", "value", "service", "latch");
+
+    /** Without it, {@code retry()} would keep the thread that shuts the application down for ever. */
+    private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final Sinks.Empty<Void> ended = Sinks.empty();
+    private volatile boolean hasEnded;
 
     void end() {
+        hasEnded = true;
         // It fails only if the watches have ended already.
         var unused = ended.tryEmitEmpty();
     }
@@ -39,7 +45,8 @@ final class OpenWatches {
 
     /** Not {@code takeUntilOther} with an error, which would leave the watch subscribed. */
     private <T> Flux<T> untilEnd(Flux<T> watch) {
-        return watch.takeUntilOther(ended.asMono())
+        return Flux.defer(
+                        () -> hasEnded ? Mono.delay(PAUSE).then(Mono.<T>empty()) : watch.takeUntilOther(ended.asMono()))
                 .concatWith(Mono.error(
                         () -> new RaftException.Closed("The application shuts down: watch on another instance")));
     }
@@ -74,7 +81,7 @@ final class OpenWatches {
                 return false;
             }
             return !(runsRecipes && method.getParameterCount() > 0 && arguments[0] instanceof String topic)
-                    || RECIPE_TOPICS.stream().anyMatch(topic::startsWith);
+                    || WATCHED_KINDS.stream().anyMatch(kind -> topic.startsWith(kind + '/'));
         }
     }
 }

@@ -12,6 +12,7 @@ import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
@@ -21,7 +22,7 @@ import org.springframework.core.env.Environment;
  * Starts a node if {@code raft.node} is set, and else a remote client.
  *
  * <p>The dependencies of the beans order the shutdown. Spring stops the web server before it destroys any bean,
- * destroys a bean after those that use it, and waits for the {@code Mono} of each {@code close()}. {@link Shutdown}
+ * destroys a bean after those that use it, and waits for the {@code Mono} of each {@code close()}. {@link SessionsLast}
  * adds the dependencies that Spring cannot see.
  */
 @AutoConfiguration(
@@ -60,6 +61,11 @@ public final class RaftAutoConfiguration {
             boolean isNode = !NodeCondition.isBuilding() && NodeCondition.isNode(environment);
             new MachineBean(beans).parameterize(CLIENT, isNode ? RaftNode.class : RaftClient.class);
         };
+    }
+
+    @Bean
+    static SessionsLast raftSessionsLast(ConfigurableApplicationContext context) {
+        return new SessionsLast(context);
     }
 
     @Bean

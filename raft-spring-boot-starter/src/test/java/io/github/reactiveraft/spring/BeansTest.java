@@ -2,6 +2,7 @@ package io.github.reactiveraft.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.Codecs;
@@ -73,6 +74,24 @@ class BeansTest extends ApplicationFixture {
                         each.getBean(Recipes.class).counter("visits").add(1).block(LIMIT))
                 .containsExactly(1L, 2L, 3L);
         assertThat(totalOf(applications.get(2)).submit(9L).block(LIMIT)).isEqualTo(9);
+    }
+
+    @Test
+    void featureLevelZeroHoldsTheCommandsOfTheRecipesBack() {
+        var held = start(node(1, 1) + " raft.max-feature-level=0");
+        assertThat(held.getBean(Recipes.class).lock("job").acquire().block(LIMIT))
+                .isNotNull();
+        assertThat(nodeOf(held).commandVersions().block(LIMIT)).hasToString("1 n1=1");
+        held.close();
+
+        RaftNode<?, ?, ?> free = nodeOf(start(node(1, 1) + " raft.max-feature-level=1"));
+
+        await().atMost(LIMIT)
+                .until(() -> free.commandVersions()
+                                .blockOptional(LIMIT)
+                                .orElseThrow()
+                                .inForce()
+                        > 1);
     }
 
     @Test

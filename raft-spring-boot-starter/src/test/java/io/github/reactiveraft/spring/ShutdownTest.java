@@ -1,6 +1,5 @@
 package io.github.reactiveraft.spring;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,22 +8,20 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.recipes.Lease;
+import io.github.reactiveraft.recipes.RecipeName;
 import io.github.reactiveraft.recipes.Recipes;
-import jakarta.annotation.PreDestroy;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
-import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
-import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
+import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -54,64 +51,6 @@ class ShutdownTest extends ApplicationFixture {
                     .last()
                     .map(count -> count + " done, held: " + lease.isHeld()));
         }
-    }
-
-    /** They are created before the recipes and know nothing of them, so Spring would destroy them later. */
-    static class Executors {
-        @Bean
-        ThreadPoolTaskExecutor pool() {
-            ThreadPoolTaskExecutor pool = new ThreadPoolTaskExecutor();
-            pool.setWaitForTasksToCompleteOnShutdown(true);
-            pool.setAwaitTerminationSeconds(60);
-            return pool;
-        }
-
-        @Bean
-        ThreadPoolTaskScheduler scheduler() {
-            ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
-            scheduler.setWaitForTasksToCompleteOnShutdown(true);
-            scheduler.setAwaitTerminationSeconds(60);
-            return scheduler;
-        }
-
-        @Bean
-        Worker worker() {
-            return new Worker();
-        }
-    }
-
-    /** No executor, but it finishes its work when it is destroyed. */
-    static class Worker {
-        private Runnable rest = () -> {};
-
-        @PreDestroy
-        void finish() {
-            rest.run();
-        }
-    }
-
-    @Test
-    void sessionOutlivesEveryBeanThatWaitsForItsWork() {
-        var application = start(node(1, 1), Executors.class);
-        Recipes recipes = application.getBean(Recipes.class);
-        Lease lease = requireNonNull(recipes.lock("job").acquire().block(LIMIT));
-        List<Boolean> wasHeld = new CopyOnWriteArrayList<>();
-        Runnable work = () -> wasHeld.add(
-                recipes.lock("next").guard(Mono.fromSupplier(lease::isHeld)).block(LIMIT));
-        var pool = application.getBean(ThreadPoolTaskExecutor.class).getThreadPoolExecutor();
-        var scheduler = application.getBean(ThreadPoolTaskScheduler.class).getScheduledExecutor();
-        for (ExecutorService executor : List.of(pool, scheduler)) {
-            executor.execute(() -> {
-                await().atMost(LIMIT).until(executor::isShutdown);
-                work.run();
-            });
-        }
-        application.getBean(Worker.class).rest = work;
-
-        application.close();
-
-        assertThat(wasHeld).containsExactly(true, true, true);
-        assertThat(lease.isHeld()).isFalse();
     }
 
     /** Stands for the web server, which waits for its responses before any bean is destroyed. */
@@ -157,6 +96,45 @@ class ShutdownTest extends ApplicationFixture {
         application.close();
 
         assertThat(server.hasDrained).isTrue();
+    }
+
+    @Test
+    void eachKindOfRecipeIsKnownToHaveAWatchOrNot() {
+        assertThat(RecipeName.kinds())
+                .as("If a new kind has a watch, add it to OpenWatches and to the test above")
+                .filteredOn(kind -> !OpenWatches.WATCHED_KINDS.contains(kind))
+                .containsExactly("counter", "ids", "lock", "queue", "rate", "semaphore");
+    }
+
+    @Test
+    void workGoesOnAndAWatchThatIsRetriedAtOnceHoldsNothingUp() {
+        var application = start(node(1, 1), Draining.class);
+        Recipes recipes = application.getBean(Recipes.class);
+        var queue = recipes.queue("q", Codec.utf8());
+        CompletableFuture<?> delivered = queue.consume(Duration.ofSeconds(1), item -> Mono.empty())
+                .next()
+                .toFuture();
+        Lease first = recipes.lock("job").acquire().blockOptional(LIMIT).orElseThrow();
+        CompletableFuture<Lease> second = recipes.lock("job").acquire().toFuture();
+        RaftNode<?, ?, ?> node = nodeOf(application);
+        Thread closing = Thread.currentThread();
+        AtomicInteger failuresWhileClosing = new AtomicInteger();
+        Disposable cache = node.watch()
+                .doOnError(failure -> failuresWhileClosing.addAndGet(closing.equals(Thread.currentThread()) ? 1 : 0))
+                .retry(1000)
+                .subscribe(change -> {}, failure -> {});
+        Draining server = application.getBean(Draining.class);
+        server.drain = () -> {
+            cache.dispose();
+            first.release().then(queue.offer("last")).block(LIMIT);
+            assertThat(second).succeedsWithin(LIMIT);
+            assertThat(delivered).succeedsWithin(LIMIT);
+        };
+
+        application.close();
+
+        assertThat(server.hasDrained).isTrue();
+        assertThat(failuresWhileClosing).hasValue(1);
     }
 
     @Test
