@@ -38,12 +38,11 @@
             <version>${project.version}</version>
             <scope>test</scope>
         </dependency>
-        <!-- Only so that it is in the release folder before the tests run. -->
+        <!-- Without Spring Boot, which would change the logging of the processes that tests start. -->
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
             <artifactId>raft-spring-boot-starter</artifactId>
             <version>${project.version}</version>
-            <type>pom</type>
             <scope>test</scope>
             <exclusions>
                 <exclusion>
@@ -75,6 +74,55 @@
                 </exclusion>
             </exclusions>
         </dependency>
+        <!-- What the adapters of the last release were compiled against. -->
+        <dependency>
+            <groupId>org.springframework.integration</groupId>
+            <artifactId>spring-integration-core</artifactId>
+            <version>7.0.8</version>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework</groupId>
+            <artifactId>spring-tx</artifactId>
+            <version>7.0.11</version>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>net.javacrumbs.shedlock</groupId>
+            <artifactId>shedlock-core</artifactId>
+            <version>7.10.1</version>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>com.bucket4j</groupId>
+            <artifactId>bucket4j_jdk17-core</artifactId>
+            <version>8.19.0</version>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
         <!-- Generated from the schema of Kubernetes. -->
         <dependency>
             <groupId>io.kubernetes</groupId>
@@ -97,10 +145,12 @@
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <version>3.6.1</version>
                 <configuration>
-                    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+                    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms256m -XX:MetaspaceSize=128m</argLine>
                     <groups>${test.groups}</groups>
                     <excludedGroups>${test.excluded.groups}</excludedGroups>
                     <forkCount>2</forkCount>
+                    <!-- That puts the two longest first. -->
+                    <runOrder>alphabetical</runOrder>
                     <systemPropertyVariables>
                         <maven.home>${maven.home}</maven.home>
                         <release.version>${project.version}</release.version>

@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javassist.CtClass;
+import javassist.CtConstructor;
 import javassist.CtField;
 import javassist.Modifier;
 import javassist.bytecode.AttributeInfo;
@@ -65,7 +66,10 @@ final class ApiChanges {
         }
         add(name, type.getSuperclass());
         type.getInterfaces().forEach(each -> add(name, each));
-        type.getConstructors().forEach(each -> add(name, each));
+        type.getConstructors().stream()
+                .filter(each ->
+                        each.getOldConstructor().filter(ApiChanges::isOfPackage).isEmpty())
+                .forEach(each -> add(name, each));
         type.getMethods().stream()
                 .filter(each -> !isNewWithBody(each))
                 .forEach(each -> add(name + "#" + each.getName(), each));
@@ -76,6 +80,11 @@ final class ApiChanges {
                     .filter(each -> !known.contains(each))
                     .forEach(each -> lines.add(name + " has the new " + each));
         }
+    }
+
+    /** japicmp may report such a constructor, which no program can call. */
+    private static boolean isOfPackage(CtConstructor constructor) {
+        return Modifier.isPackage(constructor.getModifiers());
     }
 
     /** japicmp takes a default method for an abstract one if it overrides another default. */

@@ -31,7 +31,9 @@ record Release(String commit, List<String> modules) {
                     "raft-test",
                     "raft-examples",
                     "raft-cli",
-                    "raft-micrometer"));
+                    "raft-micrometer",
+                    "raft-recipes",
+                    "raft-spring-boot-starter"));
 
     /** That of the present code. */
     static final String CLASS_PATH = System.getProperty("java.class.path");
@@ -70,8 +72,9 @@ record Release(String commit, List<String> modules) {
     /** Compiles all sources in a directory, and returns the jar. */
     static Path compile(Path sources) throws IOException {
         String classes = sources.resolve("classes").toString();
+        String path = libraries() + File.pathSeparator + librariesOfTheStarter();
         List<String> arguments = new ArrayList<>(
-                List.of("-proc:none", "--release", "17", "-encoding", "UTF-8", "-cp", libraries(), "-d", classes));
+                List.of("-proc:none", "--release", "17", "-encoding", "UTF-8", "-cp", path, "-d", classes));
         try (Stream<Path> files = Files.walk(sources)) {
             files.map(Path::toString).filter(file -> file.endsWith(".java")).forEach(arguments::add);
         }
@@ -83,6 +86,13 @@ record Release(String commit, List<String> modules) {
 
     private static String libraries() {
         return entries().filter(entry -> !isOurs(entry)).collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private static String librariesOfTheStarter() throws IOException {
+        String path = Files.readString(Path.of("../raft-spring-boot-starter/target/class-path"));
+        return Stream.of(path.split(File.pathSeparator, -1))
+                .filter(entry -> !isOurs(entry))
+                .collect(Collectors.joining(File.pathSeparator));
     }
 
     private static Stream<String> entries() {

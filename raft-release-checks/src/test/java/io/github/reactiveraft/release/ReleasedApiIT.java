@@ -7,6 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javassist.ClassPool;
+import javassist.CtClass;
+import javassist.Modifier;
+import javassist.NotFoundException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,14 +23,17 @@ class ReleasedApiIT {
 
     /** The packages that release 0.2 calls internal, or its own laboratory. */
     private static final Pattern EXEMPT = Pattern.compile(
-            "(core\\.(protocol|replicated|rehearsal)|core\\.(runtime|storage|backup)\\.[a-z]+|test\\.(chaos|lab|cli|wire))\\..*");
+            "(core\\.(protocol|replicated|rehearsal)|core\\.(runtime|storage|backup)\\.[a-z]+|recipes\\.internal|test\\.(chaos|lab|cli|wire))\\..*");
 
     @TempDir
     Path directory;
 
     @Test
-    void apiOfTheLastReleaseHasNoChanges() throws IOException {
-        assertThat(ApiChanges.between(List.of(Release.V0_2.build(directory)), Release.presentJars()))
+    void apiOfTheLastReleaseHasNoChanges() throws IOException, NotFoundException {
+        List<Path> released = List.of(Release.V0_2.build(directory));
+
+        assertThat(propertiesIn(Release.presentJars())).containsAll(propertiesIn(released));
+        assertThat(ApiChanges.between(released, Release.presentJars()))
                 .as("Add, never remove or change")
                 .filteredOn(change -> !EXEMPT.matcher(change).matches())
                 .isEmpty();
@@ -46,10 +54,14 @@ class ReleasedApiIT {
 
     @Test
     void eachKindOfBreakIsFound() throws IOException {
-        Path before = sample("before", "void gone(); enum E {X} record R(int x) implements S {} sealed interface S {}");
+        Path before = sample("before", """
+                void gone(); enum E {X} record R(int x) implements S {} sealed interface S {}
+                final class Open { public Open(int x) {} } final class Shut { Shut(int x) {} }
+                """);
         Path after = sample("after", """
                 void added(); default void harmless() {} enum E {X, Y} sealed interface S {} record T() implements S {}
                 record R(int x, int y) implements S { public R(int x) { this(x, 0); } }
+                final class Open { public Open(long x) {} } final class Shut { Shut(long x) {} }
                 """);
 
         assertThat(ApiChanges.between(List.of(before), List.of(after)))
@@ -57,8 +69,23 @@ class ReleasedApiIT {
                         "A#added METHOD_ADDED_TO_INTERFACE",
                         "A#gone METHOD_REMOVED",
                         "A$E has the new constant Y",
+                        "A$Open CONSTRUCTOR_REMOVED",
                         "A$R has the new component y",
                         "A$S has the new subtype T");
+    }
+
+    /** The starter's properties {@code raft.*} are the components of records that are not public. */
+    private static List<String> propertiesIn(List<Path> jars) throws NotFoundException {
+        ClassPool classes = new ClassPool();
+        for (Path jar : jars) {
+            classes.appendClassPath(jar.toString());
+        }
+        CtClass root = classes.get("io.github.reactiveraft.spring.RaftProperties");
+        return Stream.concat(Stream.of(root), Stream.of(root.getNestedClasses()))
+                .flatMap(type -> Stream.of(type.getDeclaredFields()))
+                .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                .map(field -> field.getDeclaringClass().getSimpleName() + "." + field.getName())
+                .toList();
     }
 
     private Path sample(String name, String members) throws IOException {
