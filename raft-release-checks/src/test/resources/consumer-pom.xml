@@ -8,7 +8,7 @@
     <properties>
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-        <argLine>-XX:TieredStopAtLevel=1</argLine>
+        <argLine>${env.MAVEN_OPTS}</argLine>
     </properties>
 
     <!-- README -->

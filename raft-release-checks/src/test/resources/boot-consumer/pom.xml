@@ -12,7 +12,7 @@
     <version>1</version>
 
     <properties>
-        <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+        <argLine>${env.MAVEN_OPTS}</argLine>
         <spring-boot.aot.jvmArguments>${argLine}</spring-boot.aot.jvmArguments>
         <!-- The versions that our own build has fetched. -->
         <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>

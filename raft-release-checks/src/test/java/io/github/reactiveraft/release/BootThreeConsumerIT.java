@@ -53,7 +53,7 @@ class BootThreeConsumerIT {
                 "-cp",
                 project.path(jars),
                 "shop.Shop",
-                "--spring.main.web-application-type=none",
+                "--spring.main.lazy-initialization=true",
                 "--raft.node=n1",
                 "--raft.directory=" + directory.resolve("data"))) {
             assertThat(application.exitCode()).isOne();

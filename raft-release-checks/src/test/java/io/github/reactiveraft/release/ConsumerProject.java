@@ -19,6 +19,10 @@ import java.util.stream.Stream;
 /** A Maven project outside the checkout, which gets the library from the release folder. */
 final class ConsumerProject {
 
+    /** For JVMs that live for seconds: they would spend much of that on optimizing, and on growing their memory. */
+    private static final List<String> QUICK =
+            List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xms256m", "-XX:MetaspaceSize=128m");
+
     private final Path directory;
     private final Path repository;
     private final String port = "RAFT_TEST_PORT=" + FreePorts.find(1).get(0);
@@ -54,7 +58,7 @@ final class ConsumerProject {
         List<String> command = new ArrayList<>(List.of(
                 "env",
                 port,
-                "MAVEN_OPTS=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC",
+                "MAVEN_OPTS=" + String.join(" ", QUICK),
                 System.getProperty("maven.home") + "/bin/mvn",
                 "-B",
                 "-ntp",
@@ -106,7 +110,7 @@ final class ConsumerProject {
 
     /** Starts a JVM, with a directory of this name for its output. */
     ChildProcess java(String name, String... arguments) {
-        List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        List<String> options = new ArrayList<>(QUICK);
         options.addAll(List.of(arguments));
         List<String> command = new ArrayList<>(List.of("env", port));
         command.addAll(ChildProcess.java("256m", options));
