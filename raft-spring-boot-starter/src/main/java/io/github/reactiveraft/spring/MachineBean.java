@@ -37,11 +37,7 @@ final class MachineBean {
         return name == null ? new RecipeMachine() : beans.getBean(name, Codecs.class);
     }
 
-    /** @param maxFeatureLevel 0 also keeps the recipes at the commands of release 0.2 */
-    StateMachine<?, ?, ?> machine(@Nullable Integer maxFeatureLevel) {
-        if (name == null && Integer.valueOf(0).equals(maxFeatureLevel)) {
-            return RecipeMachine.withCommandVersion(1);
-        }
+    StateMachine<?, ?, ?> machine() {
         if (codecs() instanceof StateMachine<?, ?, ?> machine) {
             return machine;
         }

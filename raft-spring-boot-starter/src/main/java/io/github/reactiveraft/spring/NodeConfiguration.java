@@ -74,7 +74,7 @@ final class NodeConfiguration {
                 properties.recipes().quota() == null || machine.runsRecipes(),
                 "raft.recipes.quota is set, but this node runs your state machine",
                 "Set the quota on the members that run the recipes");
-        this.replica = machine.machine(properties.maxFeatureLevel());
+        this.replica = machine.machine();
         Place configured = configuredPlace(environment);
         this.place = inTest.flatMap(test -> test.substituteFor(configured.directory, configured.listen))
                 .map(this::alone)

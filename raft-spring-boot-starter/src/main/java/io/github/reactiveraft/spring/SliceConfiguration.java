@@ -48,7 +48,7 @@ final class SliceConfiguration {
         MachineBean bean = new MachineBean(beans);
         RaftCluster<?, ?, ?> cluster = RaftClusterExtension.clustersOf(test)
                 .simulated(
-                        () -> (StateMachine<Object, Object, Object>) bean.machine(null),
+                        () -> (StateMachine<Object, Object, Object>) bean.machine(),
                         spec -> spec.nodes(slice.nodes()).settings(settings -> {
                             properties.tune(settings);
                             customizers.forEach(customizer -> customizer.settings(settings));

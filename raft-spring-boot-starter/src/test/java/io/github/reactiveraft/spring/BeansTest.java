@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -84,14 +85,22 @@ class BeansTest extends ApplicationFixture {
         assertThat(nodeOf(held).commandVersions().block(LIMIT)).hasToString("1 n1=1");
         held.close();
 
-        RaftNode<?, ?, ?> free = nodeOf(start(node(1, 1) + " raft.max-feature-level=1"));
+        var free = start(node(1, 1) + " raft.max-feature-level=1");
+        await().atMost(LIMIT).until(() -> versionInForce(free) > 1);
+        free.close();
 
-        await().atMost(LIMIT)
-                .until(() -> free.commandVersions()
-                                .blockOptional(LIMIT)
-                                .orElseThrow()
-                                .inForce()
-                        > 1);
+        assertThat(versionInForce(start(node(1, 1) + " raft.max-feature-level=0")))
+                .as("It does no harm after the switch")
+                .isGreaterThan(1);
+    }
+
+    private static int versionInForce(ApplicationContext application) {
+        application.getBean(Recipes.class).counter("c").add(1).block(LIMIT);
+        return nodeOf(application)
+                .commandVersions()
+                .blockOptional(LIMIT)
+                .orElseThrow()
+                .inForce();
     }
 
     @Test
