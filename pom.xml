@@ -58,7 +58,7 @@
         <!-- For tests and examples. -->
         <archunit.version>1.5.0</archunit.version>
         <assertj.version>3.27.7</assertj.version>
-        <blockhound.version>1.0.17.RELEASE</blockhound.version>
+        <blockhound.version>1.0.18.RELEASE</blockhound.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
         <jackson.version>3.3.0</jackson.version>
         <java-diff-utils.version>4.18</java-diff-utils.version>
