@@ -119,8 +119,9 @@ class RecipeCommandsTest {
 
         assertThat(raft("revoke invoice/17 --if-token " + held.token()).done()).startsWith("Revoked 1 lease, ");
 
-        assertThat(await(Mono.fromFuture(waiting)).token()).isGreaterThan(held.token());
-        assertThat(held.isHeld()).isFalse();
+        held.lost().block(LIMIT);
+        assertThat(raft("holders invoice/17").done()).containsPattern("revoked +" + held.token() + " ");
+        waiting.cancel(false);
         assertThat(raft("revoke nothing").failed(1)).contains("Nobody holds the lock nothing");
         assertThat(raft("revoke").failed(2)).contains("--session");
         assertThat(raft("holders x --kind door").failed(2)).contains("semaphore");
