@@ -37,7 +37,7 @@ class AdminTest extends RecipesFixture {
         assertThat(names.subList(450, names.size()))
                 .extracting(info -> info.name().toString(), NameInfo::entryCount)
                 .containsExactly(tuple("lock/app/l", 1L), tuple("map/app/m", 2L), tuple("queue/app/q", 1L));
-        assertThat(names.get(451).byteCount()).isEqualTo(2 * (256 + 2 * "map/app/ma".length() + 5));
+        assertThat(names.get(451).byteCount()).isEqualTo(2L * (256 + 2 * "map/app/ma".length() + 5));
         verify(third.recipes.admin().names("mop", ""))
                 .verifyErrorMessage("'mop' is no kind of recipe: use one of " + String.join(", ", RecipeName.kinds()));
     }
