@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -250,7 +249,8 @@ final class ClusterLinks {
                 loops.first(),
                 LONGEST_CONNECT,
                 settings.backoff(),
-                ThreadLocalRandom.current().nextLong());
+                // Clients that have lost a node together must not come back in step.
+                MonotonicClock.nanos());
     }
 
     Mono<Void> close() {
