@@ -102,9 +102,10 @@ final class BucketRules {
 
     /** @param millis until the permits may be used, or until they could be taken */
     record Decided(boolean isAllowed, long remaining, long millis) implements RecipeMessage, RateDecision {
+        /** The log's time may run slower than a client's by 1 part in 200, and is rounded to milliseconds. */
         @Override
         public Duration retryAfter() {
-            return isAllowed ? Duration.ZERO : Duration.ofMillis(millis);
+            return isAllowed ? Duration.ZERO : Duration.ofMillis(millis).plusMillis(millis / 199 + 2);
         }
     }
 

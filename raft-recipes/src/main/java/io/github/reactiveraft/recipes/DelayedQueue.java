@@ -143,6 +143,7 @@ public final class DelayedQueue<T> {
         if (item.attempts() > deliveryLimit) {
             return Mono.just(new Outcome<>(item, Optional.empty(), Optional.empty()));
         }
+        lease.markHandled();
         return UserCode.work(lease, () -> {
                     Delivery<T> delivery = new Delivery<>(
                             item.id(), codec.decode(item.value().buffer()), item.attempts(), lease.token());

@@ -26,6 +26,7 @@ public final class Lease {
     private final AtomicLong token = new AtomicLong();
     private final AtomicBoolean hasEnded = new AtomicBoolean();
     private volatile boolean isRevoked;
+    private volatile boolean isHandled;
     private final Sinks.Empty<Void> granted = Sinks.empty();
     private final Sinks.Empty<Void> ended = Sinks.empty();
 
@@ -36,7 +37,7 @@ public final class Lease {
         this.resource = resource;
         this.signals = signals;
         this.release =
-                Mono.defer(() -> end() ? session.release(claim) : Mono.empty()).cache();
+                Mono.defer(() -> end() ? releaseInCluster() : Mono.empty()).cache();
     }
 
     /**
@@ -83,6 +84,15 @@ public final class Lease {
                 .concatWith(Mono.defer(() -> isHeld()
                         ? Mono.empty()
                         : Mono.<T>fromRunnable(this::requireHeld).publishOn(signals)));
+    }
+
+    private Mono<Void> releaseInCluster() {
+        return resource instanceof QueueRules.NextItem && !isHandled ? session.withdraw(claim) : session.release(claim);
+    }
+
+    /** The handler of its item begins, so the attempt counts however it ends. */
+    void markHandled() {
+        isHandled = true;
     }
 
     private void requireHeld() {

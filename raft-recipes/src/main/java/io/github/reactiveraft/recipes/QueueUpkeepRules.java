@@ -85,6 +85,26 @@ final class QueueUpkeepRules {
         }
     }
 
+    /** Ends a claim whose handler has not begun. If it has got an item meanwhile, that was no attempt. */
+    record Withdraw(SessionRules.Id session, long claim) implements Messages.SecondVersion<Numeric> {
+        @Override
+        public Numeric apply(Store store) {
+            QueueRules.find(store, session, claim)
+                    .filter(taken -> !RevocationRules.isEvicted(store, taken.key()))
+                    .ifPresent(taken -> store.put(new QueueRules.Taken(taken.session(), claim, untried(taken.item()))));
+            return new ClaimRules.Release(session, claim).apply(store);
+        }
+
+        private static QueueRules.Item untried(QueueRules.Item item) {
+            return new QueueRules.Item(item.queue(), item.due(), item.id(), item.attempts() - 1, item.value());
+        }
+
+        @Override
+        public List<String> touched() {
+            return List.of();
+        }
+    }
+
     record Count(String queue) implements Query<Counted> {
         @Override
         public Counted answer(Store store) {

@@ -10,6 +10,9 @@ public interface RateDecision {
     /** The whole permits that the bucket has after this call. */
     long remaining();
 
-    /** How long until the bucket has the permits that were refused, if nobody takes any; zero if they were taken. */
+    /**
+     * How long until the bucket has the permits that were refused, if nobody takes any; zero if they were taken. It
+     * includes half a percent for the difference between the log's time and the caller's.
+     */
     Duration retryAfter();
 }

@@ -77,6 +77,7 @@ final class Schema {
             Map.entry(122, QueueUpkeepRules.Move.class),
             Map.entry(123, QueueUpkeepRules.Count.class),
             Map.entry(124, QueueUpkeepRules.Counted.class),
+            Map.entry(125, QueueUpkeepRules.Withdraw.class),
             Map.entry(130, NameRules.ListNames.class),
             Map.entry(131, NameRules.Names.class),
             Map.entry(132, NameRules.Named.class),

@@ -284,6 +284,13 @@ final class Session {
         return orByExpiry(insist(new ClaimRules.Release(id, claim)));
     }
 
+    /** Likewise, for a consumer that has not begun to handle an item. */
+    Mono<Void> withdraw(long claim) {
+        forget(claim);
+        return orByExpiry(client.newerOrElse(
+                insist(new QueueUpkeepRules.Withdraw(id, claim)), insist(new ClaimRules.Release(id, claim))));
+    }
+
     /** Sends a command that may run twice until it is answered; empty if the session is lost first. */
     Mono<Numeric> insist(Command<Numeric> command) {
         return Mono.defer(() -> isLive() ? client.submit(() -> command) : Mono.empty())

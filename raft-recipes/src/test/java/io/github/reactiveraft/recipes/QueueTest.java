@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -48,6 +49,22 @@ class QueueTest extends RecipesFixture {
         assertThat(attempts).containsExactly(1L, 2L, 3L);
         assertThat(dead).isEqualTo(new Delivery<>(id, "poison", 1, dead.token()));
         assertThat(await(queue("q").size()).totalCount()).isZero();
+    }
+
+    @Test
+    void stoppingManyConsumersCostsOnlyTheAttemptThatHadBegun() {
+        run(queue("q").offer("healthy"));
+        Disposable consumers = Flux.range(0, 8)
+                .flatMap(n -> queue("q").consume(SECOND, item -> Mono.never()))
+                .subscribe();
+        cluster.advance(SECOND);
+
+        consumers.dispose();
+        cluster.advance(SECOND);
+
+        assertThat(await(queue("q").consume(SECOND, item -> Mono.empty()).next())
+                        .attempt())
+                .isEqualTo(2);
     }
 
     @Test

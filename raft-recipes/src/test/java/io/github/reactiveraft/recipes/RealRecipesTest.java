@@ -3,6 +3,7 @@ package io.github.reactiveraft.recipes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
@@ -68,6 +69,32 @@ class RealRecipesTest {
 
         StepVerifier.create(receipt.repeat(1)).expectNext("paid 17", "paid 17").verifyComplete();
         assertThat(tokens).hasSize(2).isSorted().doesNotHaveDuplicates();
+    }
+
+    @Test
+    void anItemIsHandledAndARateIsKept() {
+        // snippet: queue
+        DelayedQueue<String> mails = recipes.queue("mails", Codec.utf8());
+        Mono<Long> id = mails.offer("welcome");
+        Flux<Delivery<String>> sent = mails.withDeliveryLimit(5, recipes.queue("undeliverable", Codec.utf8()))
+                .consume(Duration.ofSeconds(30), delivery -> send(delivery.value()));
+
+        Mono<Duration> wait = recipes.rateLimiter("api", 100, Duration.ofHours(1))
+                .attempt(60)
+                .filter(decision -> !decision.isAllowed())
+                .map(RateDecision::retryAfter);
+        // end
+
+        StepVerifier.create(id.then(sent.next()).map(Delivery::value))
+                .expectNext("welcome")
+                .verifyComplete();
+        StepVerifier.create(wait.repeat(1))
+                .assertNext(time -> assertThat(time).isBetween(Duration.ofMinutes(10), Duration.ofMinutes(13)))
+                .verifyComplete();
+    }
+
+    private static Mono<String> send(String mail) {
+        return Mono.just("sent " + mail);
     }
 
     @Test
