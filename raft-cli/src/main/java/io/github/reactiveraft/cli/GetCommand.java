@@ -12,7 +12,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "get", description = "Prints the value of a key in a map.", footer = "Exit code 1: it has none.")
+@Command(
+        name = "get",
+        description = "Prints the value of a key in a map.",
+        footer = "Exit code 1: the key has no value.")
 final class GetCommand extends RecipeCommand {
 
     @Parameters(index = "0", paramLabel = "MAP", converter = Exact.class, description = "The map's name.")

@@ -137,7 +137,11 @@ final class LockCommand extends RecipeCommand {
     private int runHolding(Lease lease, Signals signals) {
         Child child;
         try {
-            child = new Child(command, Map.of("RAFT_LOCK_NAME", name, "RAFT_LOCK_TOKEN", Long.toString(lease.token())));
+            child = new Child(
+                    command,
+                    Map.of("RAFT_LOCK_NAME", name, "RAFT_LOCK_TOKEN", Long.toString(lease.token())),
+                    sessionTimeout.dividedBy(GRACES_IN_A_TIMEOUT),
+                    this::tell);
         } catch (IOException unstartable) {
             tell(String.valueOf(unstartable.getMessage()));
             return CANNOT_RUN;
@@ -146,7 +150,7 @@ final class LockCommand extends RecipeCommand {
         Integer exitCode = child.exit().takeUntilOther(lease.lost()).block();
         boolean wasHeld = lease.isHeld();
         // Also after its end: a signal may have ended a script, but not the program that this was running.
-        child.stop(sessionTimeout.dividedBy(GRACES_IN_A_TIMEOUT));
+        child.stop();
         forwarding.dispose();
         if (exitCode == null || !wasHeld) {
             tell("The lock " + Shown.name(name) + " was revoked, or could not be renewed for an outage or a lack of"

@@ -343,4 +343,35 @@ class RecipeCommandsTest {
                     .isPresent();
         }
     }
+
+    @Test
+    void theCommandDoesNotOutliveAKilledHolder() {
+        List<String> arguments = List.of(
+                "-cp",
+                System.getProperty("java.class.path"),
+                RaftApp.class.getName(),
+                "lock",
+                "--cluster=recipes",
+                "--seeds=" + ADDRESS,
+                "killed",
+                "sh",
+                "-c",
+                "trap 'echo stopped; exit' TERM; echo started $PPID; while :; do sleep 0.05; done");
+        try (ChildProcess raft = ChildProcess.start(directory, ChildProcess.java("128m", arguments))) {
+            ProcessHandle holder = ProcessHandle.of(
+                            Long.parseLong(raft.awaitLine("started ").substring("started ".length())))
+                    .orElseThrow();
+            Flux<Long> ticks =
+                    Flux.interval(Duration.ofMillis(20), Schedulers.single()).onBackpressureDrop();
+            // The watchdog starts a moment after the command.
+            ticks.takeUntil(tick -> holder.children().count() == 2).blockLast(LIMIT);
+
+            holder.destroyForcibly();
+
+            assertThat(ticks.map(tick -> raft.outLines())
+                            .takeUntil(lines -> lines.contains("stopped"))
+                            .blockLast(LIMIT))
+                    .contains("stopped");
+        }
+    }
 }

@@ -72,9 +72,8 @@ final class NodeCommand extends RunCommand<NodeCommand.Service> {
 
     @Override
     public Mono<Service> start() {
-        // Release 0.2 could read neither the later commands nor a snapshot with what they store.
-        RecipeMachine machine =
-                options.isHeldAtFirstLevel() ? RecipeMachine.withCommandVersion(1) : new RecipeMachine();
+
+        RecipeMachine machine = new RecipeMachine();
         var starting = options.start(() -> machine);
         RecipeQuota quota = quota(Runtime.getRuntime().maxMemory());
         if (backups != null) {

@@ -28,6 +28,7 @@ import reactor.core.scheduler.Schedulers;
 public final class AccessFiles implements Authenticator, Authorizer {
 
     private static final Logger LOG = LoggerFactory.getLogger(AccessFiles.class);
+    private static final String WITHOUT_PREFIX = " without a prefix";
     private static final long INTERVAL_SECONDS = 2;
 
     private final @Nullable Path tokenDirectory;
@@ -164,8 +165,10 @@ public final class AccessFiles implements Authenticator, Authorizer {
         Roles now = roles;
         for (Need need : needs == null ? List.of(Need.of(request)) : needs.apply(request)) {
             if (!now.allows(caller.name(), need)) {
-                return Optional.of("'" + caller + "' has no " + need.role().name() + " access" + scope(need)
-                        + ": use other credentials, or give it the role " + need.role() + " on all members");
+                String scope = scope(need);
+                String advice = scope.equals(WITHOUT_PREFIX) ? "ask only for a prefix that it has, use" : "use";
+                return Optional.of("'" + caller + "' has no " + need.role().name() + " access" + scope + ": " + advice
+                        + " other credentials, or give it the role " + need.role() + " on all members");
             }
         }
         return Optional.empty();
@@ -176,6 +179,6 @@ public final class AccessFiles implements Authenticator, Authorizer {
         if (name == null || needs == null || rolesFile == null) {
             return "";
         }
-        return name.isEmpty() ? " without a prefix" : " to '" + Printable.of(name) + "'";
+        return name.isEmpty() ? WITHOUT_PREFIX : " to '" + Printable.of(name) + "'";
     }
 }

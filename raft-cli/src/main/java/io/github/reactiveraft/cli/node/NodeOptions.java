@@ -180,11 +180,6 @@ public final class NodeOptions {
         return cluster.value();
     }
 
-    /** Whether the operator wants to be able to go back to release 0.2. */
-    public boolean isHeldAtFirstLevel() {
-        return maxFeatureLevel != null && maxFeatureLevel == 0;
-    }
-
     /** Empty without TLS, and until the member is made. */
     public Optional<AccessFiles> access() {
         return Optional.ofNullable(access);

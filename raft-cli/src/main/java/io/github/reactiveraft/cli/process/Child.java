@@ -11,6 +11,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /** A command that shares the standard streams of this process, and the processes that it starts. For any thread. */
@@ -19,15 +21,33 @@ public final class Child {
     private static final Path LINUX_STATUS = Path.of("/proc/self/stat");
 
     private final Process process;
+    private final Duration grace;
+    private final @Nullable Watchdog watchdog;
 
     /** Noted before each signal, because the system forgets where they belong when their parent ends. */
     private final Set<ProcessHandle> noted = ConcurrentHashMap.newKeySet();
 
-    /** Starts it, with these variables added to the environment. */
-    public Child(List<String> command, Map<String, String> variables) throws IOException {
+    /**
+     * Starts it, with these variables added to the environment.
+     *
+     * @param grace between SIGTERM and SIGKILL, when it is stopped or this process dies
+     */
+    public Child(List<String> command, Map<String, String> variables, Duration grace, Consumer<String> warnings)
+            throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         builder.environment().putAll(variables);
         this.process = builder.start();
+        this.grace = grace;
+        this.watchdog = watchdog(process, grace, warnings);
+    }
+
+    private static @Nullable Watchdog watchdog(Process process, Duration grace, Consumer<String> warnings) {
+        try {
+            return new Watchdog(process, grace);
+        } catch (IOException noShell) {
+            warnings.accept("The command would go on if this process were killed: " + noShell.getMessage());
+            return null;
+        }
     }
 
     /** Emits its exit code, which is 128 and the number of the signal if one has ended it. */
@@ -66,7 +86,7 @@ public final class Child {
     }
 
     /** Ends the command and all that it has started: by SIGTERM, and by SIGKILL after the grace. Blocks until then. */
-    public void stop(Duration grace) {
+    public void stop() {
         note();
         // The command first, so that it starts no other process when one of its own ends.
         process.destroy();
@@ -77,6 +97,9 @@ public final class Child {
         note();
         process.destroyForcibly();
         noted.forEach(ProcessHandle::destroyForcibly);
+        if (watchdog != null) {
+            watchdog.dismiss();
+        }
         process.onExit().join();
     }
 

@@ -61,7 +61,8 @@ public record BackupHead(
         if (in.readLong() != MAGIC) {
             throw new StorageException(
                     StorageException.Reason.IDENTITY,
-                    file + " does not begin like a backup: name a file that was saved as one",
+                    file
+                            + " does not begin like a backup: name a file that was saved as one, and unpack it if it is compressed",
                     null);
         }
         int version = in.readInt();
