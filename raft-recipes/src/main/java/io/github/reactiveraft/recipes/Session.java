@@ -106,7 +106,7 @@ final class Session {
         return !deadline.remaining().isZero();
     }
 
-    /** What has ended it, if a new session would fare no better: a missing right, for example. */
+    /** What has ended it, if a new session would fare no better: a missing permission, for example. */
     Optional<Throwable> lastingFailure() {
         return Optional.ofNullable(lastingFailure);
     }

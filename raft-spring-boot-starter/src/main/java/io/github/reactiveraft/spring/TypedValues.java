@@ -3,7 +3,6 @@ package io.github.reactiveraft.spring;
 import static io.github.reactiveraft.spring.StartChecks.require;
 
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -17,13 +16,12 @@ final class TypedValues {
     private static final Logger LOG = LoggerFactory.getLogger(TypedValues.class);
     private static final Pattern SEPARATORS = Pattern.compile("[\\s,;]+");
 
-    /** For each duration, the number of milliseconds below which a number without a unit must have meant seconds. */
-    private static final Map<String, Integer> LEAST_PLAUSIBLE = Map.of(
-            "raft.patience", 100,
-            "raft.timing.heartbeat", 10,
-            "raft.timing.election-timeout-min", 50,
-            "raft.timing.election-timeout-max", 50,
-            "raft.recipes.session-timeout", 500);
+    private static final List<String> DURATIONS = List.of(
+            "raft.patience",
+            "raft.timing.heartbeat",
+            "raft.timing.election-timeout-min",
+            "raft.timing.election-timeout-max",
+            "raft.recipes.session-timeout");
 
     private TypedValues() {}
 
@@ -61,16 +59,13 @@ final class TypedValues {
 
     /** Spring Boot reads a number without a unit as milliseconds, but whoever writes 30 means seconds. */
     static void checkUnits(Environment environment) {
-        LEAST_PLAUSIBLE.forEach((property, least) -> {
+        DURATIONS.forEach(property -> {
             String value = Binder.get(environment)
                     .bind(property, String.class)
                     .orElse("")
                     .strip();
             if (value.matches("[+]?\\d{1,18}")) {
-                require(
-                        Long.parseLong(value) >= least,
-                        property + " is not valid: " + value + " has no unit, so it would be milliseconds",
-                        "Write " + value + "s or " + value + "ms");
+
                 LOG.warn(
                         "{}={} has no unit, and is read as milliseconds: write {}ms or {}s",
                         property,

@@ -45,9 +45,8 @@ class StartFailuresTest extends ApplicationFixture {
             NODE raft.directory=~other/data           | only a shell would understand
             NODE raft.directory=$HOME/data            | only a shell would understand
             NODE raft.directory="data"                | only a shell would understand
-            NODE raft.patience=10                     | Write 10s or 10ms
-            NODE raft.timing.electionTimeoutMax=2     | Write 2s or 2ms
-            NODE raft.recipes.session-timeout=30      | Write 30s or 30ms
+            NODE raft.timing.electionTimeoutMax=2     | raft.timing is not valid
+            NODE raft.recipes.session-timeout=30      | raft.recipes.session-timeout is not valid
             NODE raft.recipes.quota=512               | raft.recipes.quota is not valid
             raft.seeds=ADDRESS raft.recipes.quota=1GB | are for a node
             NODE raft.enabled=ture                    | raft.enabled is not valid
