@@ -64,6 +64,13 @@ class StartFailuresTest extends ApplicationFixture {
     }
 
     @Test
+    void aDurationWithoutAUnitGetsAWarningAndStarts(CapturedOutput output) {
+        start(node(1, 1) + " raft.patience=10");
+
+        assertThat(output.getAll()).contains("raft.patience=10 has no unit, and is read as milliseconds");
+    }
+
+    @Test
     void wrongBeansAreNamed(CapturedOutput output) {
         assertThat(report(output, node(1, 1), Total.class, BeansTest.Factory.class))
                 .contains("[total, machine]");
