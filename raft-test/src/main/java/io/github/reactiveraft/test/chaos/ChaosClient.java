@@ -9,6 +9,7 @@ import io.github.reactiveraft.test.sim.SimCluster;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,8 @@ final class ChaosClient {
     private final ReadToken token = ReadToken.start();
 
     private @Nullable RaftClient<RegisterWrite, Integer, RegisterAnswer> outside;
-    private int sequence;
+    private IntPredicate isUsable = member -> true;
+private int sequence;
     private int favourite;
 
     ChaosClient(
@@ -81,8 +83,13 @@ final class ChaosClient {
         return Mono.delay(Duration.ofNanos(pause), world);
     }
 
-    /** One write and one read that succeed, however often it has to try: which is once, in a healthy cluster. */
-    Mono<Void> mustSucceed() {
+    /**
+     * One write and one read that succeed, however often it has to try: which is once, in a healthy cluster.
+     *
+     * @param healed the members to ask; one that was given up would only let the client wait
+     */
+    Mono<Void> mustSucceed(IntPredicate healed) {
+        isUsable = healed;
         int key = random.nextInt(plan.keyCount());
         return untilDone(() -> write(key)).then(untilDone(() -> read(key)));
     }
@@ -178,7 +185,7 @@ final class ChaosClient {
         if (outside != null) {
             return Optional.of(outside);
         }
-        return cluster.checks().isOutside(cluster.id(member))
+        return cluster.checks().isOutside(cluster.id(member)) || !isUsable.test(member)
                 ? Optional.empty()
                 : cluster.node(member).map(node -> node);
     }
