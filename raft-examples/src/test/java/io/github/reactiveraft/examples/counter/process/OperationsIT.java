@@ -9,6 +9,7 @@ import io.github.reactiveraft.examples.process.CounterJar;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +17,13 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import reactor.core.publisher.Flux;
+import reactor.core.scheduler.Schedulers;
 
 /** Runs the commands of docs/operations.md as they stand there, in other directories and on other ports. */
 @Tag("process")
@@ -52,11 +56,22 @@ class OperationsIT {
         }
 
         assertThat(told).contains("n2 votes now", "n3 votes now", "n4 votes now", "n3 was removed", "n4 was removed");
-        assertThat(changed(List.of("members", "--http", "127.0.0.1:" + ports.get("8085"))))
+        assertThat(members(ports.get("8085")))
                 .filteredOn(line -> line.contains("  voter  "))
                 .satisfiesExactly(
                         n1 -> assertThat(n1).startsWith("n1 "),
                         n2 -> assertThat(n2).startsWith("n2 ").endsWith(":" + ports.get("7005")));
+    }
+
+    /** A node tells who votes once it has a leader again; the one that was removed last may have led. */
+    private List<String> members(@Nullable Integer port) {
+        return Flux.interval(Duration.ZERO, Duration.ofMillis(100), Schedulers.boundedElastic())
+                .onBackpressureDrop()
+                .map(tick -> changed(List.of("members", "--http", "127.0.0.1:" + port)))
+                .filter(lines -> lines.stream().anyMatch(line -> line.contains("  voter  ")))
+                .next()
+                .blockOptional(Duration.ofMinutes(1))
+                .orElseThrow();
     }
 
     private List<List<String>> commands() throws IOException {
