@@ -357,7 +357,8 @@ class RecipeCommandsTest {
                 "sh",
                 "-c",
                 "trap 'echo stopped; exit' TERM; echo started $PPID; while :; do sleep 0.05; done");
-try (ChildProcess raft = ChildProcess.start(directory.resolve("killed"), ChildProcess.java("128m", arguments))) {
+        try (ChildProcess raft =
+                ChildProcess.start(directory.resolve("killed"), ChildProcess.java("128m", arguments))) {
             ProcessHandle holder = ProcessHandle.of(
                             Long.parseLong(raft.awaitLine("started ").substring("started ".length())))
                     .orElseThrow();

@@ -40,7 +40,7 @@ final class ChaosClient {
 
     private @Nullable RaftClient<RegisterWrite, Integer, RegisterAnswer> outside;
     private IntPredicate isUsable = member -> true;
-private int sequence;
+    private int sequence;
     private int favourite;
 
     ChaosClient(

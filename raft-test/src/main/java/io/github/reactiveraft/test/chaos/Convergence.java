@@ -91,7 +91,8 @@ final class Convergence {
 
     private void operate() {
         boolean[] isOver = new boolean[1];
-        client.mustSucceed(machines.trusted()::contains).subscribe(none -> {}, cluster.simulation()::fail, () -> isOver[0] = true);
+        client.mustSucceed(machines.trusted()::contains)
+                .subscribe(none -> {}, cluster.simulation()::fail, () -> isOver[0] = true);
         await(OPERATION_LIMIT, "the end of an operation", () -> isOver[0]);
     }
 
