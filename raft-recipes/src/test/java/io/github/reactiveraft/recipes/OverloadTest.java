@@ -29,7 +29,9 @@ import reactor.test.StepVerifier;
 class OverloadTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+    @SuppressWarnings("NullAway.Init") // Each test that needs it sets it first.
     private RaftCluster<RecipeMessage, RecipeMessage, RecipeMessage> cluster;
+
     private Duration busyUntil = Duration.ZERO;
 
     @Test

@@ -99,7 +99,7 @@ class RealRecipesTest {
 
     @Test
     void clientOfAClusterThatIsBootstrappedAgainSharesNothingWithNewClients() {
-        Lease old = recipes.lock("x").acquire().block();
+        Lease old = recipes.lock("x").acquire().blockOptional().orElseThrow();
         String address = transport.address();
         node.close().block();
 
@@ -109,10 +109,11 @@ class RealRecipesTest {
                 .transport(RSocketRaftTransport.listening(address))
                 .storage(new MemoryStorage())
                 .start()
-                .block();
+                .blockOptional()
+                .orElseThrow();
         Recipes embedded = Recipes.over(node);
-        Lease fresh = embedded.lock("x").acquire().block();
-        ClusterId id = node.clusterIds().blockFirst();
+        Lease fresh = embedded.lock("x").acquire().blockOptional().orElseThrow();
+        ClusterId id = node.clusterIds().next().blockOptional().orElseThrow();
         remote.clusterIds().filter(id::equals).next().and(old.ended()).block();
 
         assertThat(List.of(old.isHeld(), fresh.isHeld())).containsExactly(false, true);

@@ -25,6 +25,7 @@ import reactor.test.StepVerifier;
 /**
  * Members and clients of release 0.2 beside today's. The simulation compares the results and digests of all members.
  */
+@SuppressWarnings("NullAway.Init") // Each test sets the fields first.
 class UpgradeTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

@@ -20,6 +20,8 @@ import reactor.test.StepVerifier;
 /** Errors that Reactor throws instead of signalling them, and work that blocks. Both need real threads. */
 class UserCodeTest {
     private static final Duration LONG = Duration.ofSeconds(60);
+
+    @SuppressWarnings("StaticAssignmentOfThrowable") // Tests check that this very error arrives.
     private static final Error FATAL = new NoClassDefFoundError("As planned");
 
     private final RealNode node = new RealNode();
@@ -32,13 +34,14 @@ class UserCodeTest {
         node.close();
     }
 
+    @SuppressWarnings("TypeParameterUnusedInFormals") // It never returns.
     private static <T> T fail() {
         throw FATAL;
     }
 
     @Test
     void anErrorInWorkOrInItsSubscriberReleasesOnlyThatLock() {
-        Lease bystander = recipes.lock("other").acquire().block(LONG);
+        Lease bystander = recipes.lock("other").acquire().blockOptional(LONG).orElseThrow();
         Mono<Long> add = recipes.counter("c").add(1);
         Mono<Object> elsewhere = Mono.fromCallable(UserCodeTest::fail).subscribeOn(Schedulers.boundedElastic());
         List<Publisher<?>> calls = List.of(
@@ -56,7 +59,7 @@ class UserCodeTest {
 
         for (Publisher<?> call : calls) {
             // As a waiter, so that the grant comes through the session.
-            Lease before = other.lock("x").acquire().block(LONG);
+            Lease before = other.lock("x").acquire().blockOptional(LONG).orElseThrow();
             StepVerifier.create(call)
                     .then(() -> recipes.admin()
                             .claims(RecipeName.of("lock", "x"))
@@ -109,8 +112,8 @@ class UserCodeTest {
         other.semaphore("p", 1).guard(Mono.empty()).block(LONG);
         assertThat(other.queue("q", Codec.utf8())
                         .consume(LONG, item -> Mono.empty())
-                        .blockFirst(LONG)
-                        .attempt())
+                        .map(Delivery::attempt)
+                        .blockFirst(LONG))
                 .isEqualTo(3);
     }
 
@@ -121,7 +124,7 @@ class UserCodeTest {
                 .onErrorComplete()
                 .subscribe();
         begun.join();
-        Lease later = recipes.lock("y").acquire().block(LONG);
+        Lease later = recipes.lock("y").acquire().blockOptional(LONG).orElseThrow();
 
         recipes.close().block(LONG);
 
