@@ -27,9 +27,9 @@ record Overlay(String name, Path classes) {
     /** Compiles the recipes and their tests, without the adapters. */
     static void compileRecipes(Path classes) throws IOException {
         SortedMap<String, String> sources = new TreeMap<>();
-        for (String kind : List.of("test", "main")) {
-            try (Stream<Path> files =
-                    Files.list(RECIPES.resolve("src/" + kind + "/java/io/github/reactiveraft/recipes"))) {
+        String recipes = "/java/io/github/reactiveraft/recipes";
+        for (String folder : List.of("src/test" + recipes, "src/main" + recipes + "/internal", "src/main" + recipes)) {
+            try (Stream<Path> files = Files.list(RECIPES.resolve(folder))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     sources.put("src/main/java/" + file.getFileName(), Files.readString(file));
                 }
