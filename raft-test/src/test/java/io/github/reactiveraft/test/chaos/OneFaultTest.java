@@ -7,12 +7,14 @@ import io.github.reactiveraft.test.sim.Fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every kind of fault happens in a plan that has no other, is counted, and is survived. */
 @ExtendWith(Quiet.class)
+@Tag("sweep")
 class OneFaultTest {
 
     private static final long SEED = 3;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The key-value lab: every scenario with a seed of its own, those that are over soon with more. {@code -Dlab.kv.seeds}
  * says how many each.
  */
+@Tag("sweep")
 class LabKvTest {
 
     private static final List<String> SHORT = List.of("kvUnreliableOneKey", "kvOnePartition", "kvSnapshotRpc");

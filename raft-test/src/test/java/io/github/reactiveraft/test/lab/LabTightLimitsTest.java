@@ -2,6 +2,7 @@ package io.github.reactiveraft.test.lab;
 
 import io.github.reactiveraft.api.RaftLimits;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * takes a whole batch, the window is mostly full, and most of the log has left the memory when a peer asks for it.
  * Without the scenario that holds most replies back for a second: six entries a second are too few for its bound.
  */
+@Tag("sweep")
 class LabTightLimitsTest {
 
     private static final RaftLimits TIGHT = RaftLimits.defaults()
