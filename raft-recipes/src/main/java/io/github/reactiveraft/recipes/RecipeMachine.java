@@ -41,19 +41,9 @@ public final class RecipeMachine implements StateMachine<RecipeMessage, RecipeMe
         this(NEWEST_VERSION);
     }
 
-    private RecipeMachine(int commandVersion) {
+    /** With version 1, it behaves like a member of release 0.2. */
+    RecipeMachine(int commandVersion) {
         this.commandVersion = commandVersion;
-    }
-
-    /**
-     * An empty state that keeps its cluster at an older command version. Use 1 for as long as a member may go back to
-     * release 0.2; calls of later releases fail with {@link RaftException.NewerVersion} meanwhile.
-     *
-     * @param version 1 for release 0.2, or 2 for this release
-     */
-    public static RecipeMachine withCommandVersion(int version) {
-        Limits.check("The command version of the recipes", version, 1, NEWEST_VERSION);
-        return new RecipeMachine(version);
     }
 
     /** How full the state of this member is, for a meter. For any thread; never blocks. */

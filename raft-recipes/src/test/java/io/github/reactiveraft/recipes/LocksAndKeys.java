@@ -52,7 +52,7 @@ final class LocksAndKeys implements Workload<RecipeMessage, RecipeMessage, Recip
 
     @Override
     public StateMachine<RecipeMessage, RecipeMessage, RecipeMessage> machine(int commandVersion, Replica replica) {
-        return new AuditedMachine(RecipeMachine.withCommandVersion(commandVersion), this::onApplied);
+        return new AuditedMachine(new RecipeMachine(commandVersion), this::onApplied);
     }
 
     @Override

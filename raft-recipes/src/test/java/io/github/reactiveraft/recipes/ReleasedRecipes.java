@@ -75,7 +75,7 @@ final class ReleasedRecipes extends URLClassLoader {
     @SuppressWarnings("unchecked")
     StateMachine<RecipeMessage, RecipeMessage, RecipeMessage> machine() {
         StateMachine<Object, Object, Object> old = oldMachine();
-        RecipeMachine today = RecipeMachine.withCommandVersion(1);
+        RecipeMachine today = new RecipeMachine(1);
         return proxy(StateMachine.class, (proxy, method, arguments) -> switch (method.getName()) {
             case "apply" ->
                 toNew(old.resultCodec(), old.apply(toOld(old.commandCodec(), arguments[0]), context(old, (ApplyContext<

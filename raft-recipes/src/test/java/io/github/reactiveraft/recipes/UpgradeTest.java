@@ -96,7 +96,7 @@ class UpgradeTest {
     }
 
     private static Supplier<StateMachine<RecipeMessage, RecipeMessage, RecipeMessage>> today(int commandVersion) {
-        return () -> AuditedMachine.withoutClusterId(RecipeMachine.withCommandVersion(commandVersion));
+        return () -> AuditedMachine.withoutClusterId(new RecipeMachine(commandVersion));
     }
 
     private void restart(Supplier<StateMachine<RecipeMessage, RecipeMessage, RecipeMessage>> next, int... members)
