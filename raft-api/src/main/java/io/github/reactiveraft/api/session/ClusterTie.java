@@ -73,8 +73,8 @@ public final class ClusterTie {
     /** Like {@link #call} for a stream, which fails with {@link RaftException.Unavailable} when the tie ends. */
     public <T> Flux<T> stream(Flux<T> request) {
         return admitted()
-                .thenMany(request.takeUntilOther(
-                        ended().flatMap(why -> Mono.error(new RaftException.Unavailable(why.message())))));
+                .thenMany(TakeUntil.other(
+                        request, ended().flatMap(why -> Mono.error(new RaftException.Unavailable(why.message())))));
     }
 
     private Mono<Void> admitted() {

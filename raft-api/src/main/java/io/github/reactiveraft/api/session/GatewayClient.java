@@ -363,7 +363,7 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     }
 
     private <T> Flux<T> untilClosed(Flux<T> signals) {
-        return signals.takeUntilOther(closing.asMono().then(Mono.error(GatewayClient::closedError)));
+        return TakeUntil.other(signals, closing.asMono().then(Mono.error(GatewayClient::closedError)));
     }
 
     private static RaftException closedError() {

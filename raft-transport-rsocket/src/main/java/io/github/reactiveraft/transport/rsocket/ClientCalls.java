@@ -17,6 +17,7 @@ import io.github.reactiveraft.api.TraceContext;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
+import io.github.reactiveraft.api.session.TakeUntil;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.PeerException;
 import io.github.reactiveraft.api.spi.TopicEvent;
@@ -238,11 +239,10 @@ final class ClientCalls implements ClientGateway {
             ClientRequest request = ClientRequest.of(Operation.MEMBERS, encoded(wanted));
             CallRoute.Target asked = leaderRoute.target();
             Endpoint target = asked.endpoint();
-            return links.connection(target)
-                    .flatMapMany(open -> open.socket()
-                            .requestStream(requests.payload(request))
-                            .mapNotNull(ClientCalls::step))
-                    .takeUntilOther(asked.replaced().then(Mono.error(() -> replaced(target))))
+            Flux<MemberStep> steps = links.connection(target).flatMapMany(open -> open.socket()
+                    .requestStream(requests.payload(request))
+                    .mapNotNull(ClientCalls::step));
+            return TakeUntil.other(steps, asked.replaced().then(Mono.error(() -> replaced(target))))
                     .onErrorMap(failure -> questionFailure(request, requests.failure(target, failure)))
                     // A refusal is about the members, not a failure of the one that answers.
                     .doOnError(RaftException.Unavailable.class, failure -> leaderRoute.reportFailure(target));

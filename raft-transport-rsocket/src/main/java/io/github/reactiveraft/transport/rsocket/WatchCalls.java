@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.session.TakeUntil;
 import io.github.reactiveraft.api.spi.TopicEvent;
 import io.rsocket.Payload;
 import java.util.function.BiFunction;
@@ -69,9 +70,9 @@ final class WatchCalls {
     }
 
     private <T> Flux<T> watch(Endpoint target, Supplier<Payload> request, BiFunction<Bytes, Bytes, T> decoder) {
-        return links.connection(target)
-                .flatMapMany(open -> open.socket().requestStream(request.get()).map(payload -> read(payload, decoder)))
-                .takeUntilOther(links.tracker().members().left(target).then(Mono.error(() -> removed(target))))
+        Flux<T> events = links.connection(target)
+                .flatMapMany(open -> open.socket().requestStream(request.get()).map(payload -> read(payload, decoder)));
+        return TakeUntil.other(events, links.tracker().members().left(target).then(Mono.error(() -> removed(target))))
                 .limitRate(WATCH_DEMAND)
                 .onErrorMap(failure -> ended(target, failure));
     }

@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.runtime.client;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.RaftTiming;
+import io.github.reactiveraft.api.session.TakeUntil;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import java.time.Duration;
@@ -10,9 +11,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Ends the watches of clients in other processes when this member no longer gets the log, because it has no leader or
- * cannot write. The client cannot tell that from a quiet cluster, and another member may have the changes. From any
- * thread.
+ * Ends watches when this member no longer gets the log, because it has no leader or cannot write. A watcher cannot tell
+ * that from a quiet cluster, and another member may have the changes. From any thread.
  */
 public final class StaleWatchGuard {
 
@@ -64,8 +64,10 @@ public final class StaleWatchGuard {
 
     /** Fails the watch with {@link RaftException.Unavailable} once it may be stale. */
     public <T> Flux<T> guard(Flux<T> watch) {
-        return watch.takeUntilOther(isStale.filter(Boolean::booleanValue)
-                .next()
-                .flatMap(stale -> Mono.error(new RaftException.Unavailable(reason(publisher.status())))));
+        return TakeUntil.other(
+                watch,
+                isStale.filter(Boolean::booleanValue)
+                        .next()
+                        .flatMap(stale -> Mono.error(new RaftException.Unavailable(reason(publisher.status())))));
     }
 }

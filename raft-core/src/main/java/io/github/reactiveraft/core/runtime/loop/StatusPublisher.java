@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.RoleChange;
 import io.github.reactiveraft.api.StorageHealth;
+import io.github.reactiveraft.api.session.TakeUntil;
 import io.github.reactiveraft.core.protocol.Binding;
 import io.github.reactiveraft.core.protocol.RaftView;
 import java.util.List;
@@ -242,6 +243,6 @@ public final class StatusPublisher {
         Mono<T> ended = Mono.error(() -> ended(status().problem().orElseThrow()));
         return Flux.defer(() -> status().hasEnded()
                 ? ended
-                : work.takeUntilOther(leaders().onErrorComplete().then(ended)));
+                : TakeUntil.other(work, leaders().onErrorComplete().then(ended)));
     }
 }
