@@ -82,6 +82,17 @@ public interface RaftNode<C, Q, R> extends RaftClient<C, Q, R> {
     @Override
     Flux<Change<R>> watch(long fromIndex);
 
+    /**
+     * Ends a watch of this node with {@link RaftException.Unavailable} when it may be missing changes: within two
+     * election timeouts after the node is cut off from its leader, or cannot write its log. Without this, the watch is
+     * quiet until the node has caught up. Use it as {@code node.watch(index).transform(node::failWhenStale)}.
+     *
+     * <p>This default, for implementations other than the framework's own, changes nothing.
+     */
+    default <T> Flux<T> failWhenStale(Flux<T> watch) {
+        return watch;
+    }
+
     /** The node's present status; its parts belong to the same moment. */
     RaftStatus status();
 

@@ -127,24 +127,9 @@ final class RecipeClient {
         return client.watch(topic, index + 1);
     }
 
-    /**
-     * Fails once the node under these recipes has got no entries for so long; never completes. A remote client's watch
-     * moves to another member or ends by itself, but a node's own would only be quiet.
-     */
-    Mono<Void> outageOfOwnNode(Duration longest) {
-        if (!(client instanceof RaftNode<?, ?, ?> node)) {
-            return Mono.never();
-        }
-        Mono<Void> outage = Mono.delay(longest, timers)
-                .then(Mono.error(() -> new RaftException.Unavailable(node.id()
-                        + " has no leader or cannot write its log, so it gets no more changes: watch again")));
-        return node.statuses()
-                // The watch ends by itself when the node does.
-                .onErrorComplete()
-                .map(status -> status.leader().isPresent() && status.storage().isWritable())
-                .distinctUntilChanged()
-                .switchMap(getsEntries -> getsEntries ? Mono.empty() : outage)
-                .then(Mono.never());
+    /** A remote client's watch moves to another member or ends by itself, but a node's own would only be quiet. */
+    <T> Flux<T> failWhenStale(Flux<T> watch) {
+        return client instanceof RaftNode<?, ?, ?> node ? node.failWhenStale(watch) : watch;
     }
 
     /**

@@ -31,12 +31,10 @@ public final class Recipes {
 
     private final RecipeClient client;
     private final Leases leases;
-    private final Duration longestOutage;
 
     private Recipes(RecipeClient client, Duration sessionTimeout, String description) {
         this.client = client;
         this.leases = new Leases(client, sessionTimeout, description);
-        this.longestOutage = sessionTimeout.dividedBy(2);
     }
 
     /** The settings of {@link Recipes}. For one thread. */
@@ -156,7 +154,7 @@ public final class Recipes {
 
     /** One value, absent at first. */
     public <T> AtomicValue<T> atomicValue(String name, Codec<T> codec) {
-        return new AtomicValue<>(new ReplicatedMap<>(client, named("value/", name), codec, longestOutage));
+        return new AtomicValue<>(new ReplicatedMap<>(client, named("value/", name), codec));
     }
 
     /** A counter, 0 at first. */
@@ -171,7 +169,7 @@ public final class Recipes {
 
     /** A sorted map with versions, expiry and watches. */
     public <V> ReplicatedMap<V> map(String name, Codec<V> codec) {
-        return new ReplicatedMap<>(client, named("map/", name), codec, longestOutage);
+        return new ReplicatedMap<>(client, named("map/", name), codec);
     }
 
     /** A queue that delivers each item at least once, and not before its time. */

@@ -30,13 +30,11 @@ public final class ReplicatedMap<V> {
     private final RecipeClient client;
     private final String name;
     private final Codec<V> codec;
-    private final Duration longestOutage;
 
-    ReplicatedMap(RecipeClient client, String name, Codec<V> codec, Duration longestOutage) {
+    ReplicatedMap(RecipeClient client, String name, Codec<V> codec) {
         this.client = client;
         this.name = name;
         this.codec = codec;
-        this.longestOutage = longestOutage;
     }
 
     /** Empty if the key has no value. */
@@ -104,7 +102,7 @@ public final class ReplicatedMap<V> {
      * The present entries, and then every later change, once and in order: enough to keep a copy of the map.
      *
      * @return ends with {@link RaftException.Compacted} if changes were missed, or with another {@link RaftException}
-     *     after a long outage. Then drop the copy, and subscribe again
+     *     if no member that it can watch has a leader. Then drop the copy, and subscribe again
      */
     public Flux<MapChange<V>> watch() {
         return watch(present -> present);
@@ -130,7 +128,7 @@ public final class ReplicatedMap<V> {
                     .concatMap(UserCode.calling(stored -> change(stored, stored.version())));
             // The watch begins at once: a member keeps the position only of a watcher that it knows.
             return client.watchAfter(name, start)
-                    .takeUntilOther(client.outageOfOwnNode(longestOutage))
+                    .transform(client::failWhenStale)
                     .publish(
                             later -> UserCode.around(Flux.defer(() -> present.apply(entries)))
                                     .concatWith(later.filter(change -> isNews(change, readAt))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
+import io.github.reactiveraft.api.RaftTiming;
 import io.github.reactiveraft.test.ClusterNode;
 import io.github.reactiveraft.test.RaftCluster;
 import io.github.reactiveraft.test.RaftClusterExtension;
@@ -86,7 +87,7 @@ class MapWatchTest {
         cluster.advance(Duration.ofSeconds(10));
         assertThat(ends).isEmpty();
         cluster.isolate(member);
-        cluster.advance(Duration.ofSeconds(7));
+        cluster.advance(RaftTiming.defaults().electionTimeoutMax().multipliedBy(2));
 
         assertThat(seen).containsExactly("a", "b", "new");
         assertThat(ends).singleElement().isInstanceOf(RaftException.Unavailable.class);

@@ -26,6 +26,7 @@ import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.core.protocol.Binding;
 import io.github.reactiveraft.core.runtime.admin.Administration.Caller;
 import io.github.reactiveraft.core.runtime.client.ClientFrontend;
+import io.github.reactiveraft.core.runtime.client.StaleWatchGuard;
 import io.github.reactiveraft.core.runtime.identity.StoredBinding;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.node.NodeRuntime;
@@ -43,6 +44,7 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
     private final NodeId id;
     private final NodeRuntime<C, Q, R> runtime;
     private final ClientFrontend<C, Q, R> frontend;
+    private final StaleWatchGuard staleWatches;
 
     /** Builds a node from what its storage held; nothing runs yet. Blocks, because it reads the cluster id. */
     public RunningNode(NodeParts parts, Recovered recovered, StateMachine<C, Q, R> machine) {
@@ -54,6 +56,7 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
         id = parts.self();
         runtime = new NodeRuntime<>(parts, recovered, binding, machine, LoggerFactory.getILoggerFactory());
         frontend = runtime.frontend();
+        staleWatches = new StaleWatchGuard(parts, runtime.publisher());
     }
 
     /** Starts the transport, then the node. If the transport cannot start, this fails and nothing runs. */
@@ -99,6 +102,11 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
     @Override
     public Flux<Change<R>> watch(String topic, WatchPosition position) {
         return UserCodeGuard.around(runtime.watches().watch(topic, position));
+    }
+
+    @Override
+    public <T> Flux<T> failWhenStale(Flux<T> watch) {
+        return UserCodeGuard.around(staleWatches.guard(watch));
     }
 
     @Override

@@ -3,7 +3,9 @@ package io.github.reactiveraft.test.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.NodeMetrics;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftTiming;
 import io.github.reactiveraft.test.Sum;
 import java.time.Duration;
@@ -43,6 +45,14 @@ class CutOffWatchTest {
         cluster.advance(Duration.ofSeconds(1));
     }
 
+    private static int watcherCount(SimCluster<Long, String, Long> cluster, int node) {
+        return cluster.node(node)
+                .orElseThrow()
+                .measure(new NodeMetrics.Listener() {})
+                .orElseThrow()
+                .watcherCount();
+    }
+
     private static void add(SimCluster<Long, String, Long> cluster, int node) {
         cluster.node(node).orElseThrow().submit(1L).subscribe();
     }
@@ -59,6 +69,23 @@ class CutOffWatchTest {
 
         assertThat(ends).singleElement().isInstanceOf(RaftException.Unavailable.class);
         assertThat(ends.get(0)).hasMessageContaining("has no leader");
+        assertThat(watcherCount(cluster, watched)).isZero();
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {1, 2, 3, 4})
+    void watchInTheProcessOfTheMemberEndsOnlyIfAskedTo(long seed) {
+        SimCluster<Long, String, Long> cluster = started(seed);
+        int watched = member(cluster, seed % 2 == 0);
+        RaftNode<Long, String, Long> node = cluster.node(watched).orElseThrow();
+        watch(cluster, node.watch());
+        watch(cluster, node.watch().transform(node::failWhenStale));
+
+        cluster.disconnect(watched);
+        cluster.advance(TWO_ELECTION_TIMEOUTS);
+
+        assertThat(ends).singleElement().isInstanceOf(RaftException.Unavailable.class);
+        assertThat(watcherCount(cluster, watched)).isOne();
     }
 
     @ParameterizedTest(name = "member {0}")
