@@ -73,7 +73,7 @@
         <!-- The last version that runs on Java 17. -->
         <errorprone.version>2.42.0</errorprone.version>
         <nullaway.version>0.14.4</nullaway.version>
-        <palantir-java-format.version>2.80.0</palantir-java-format.version>
+        <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
         <!-- No warnings about unprocessed annotations, and about serialization, which exceptions inherit but nothing uses. -->
         <lint>all,-processing,-classfile,-serial${lint.jdk}</lint>

@@ -70,8 +70,10 @@ public final class RaftMetrics implements MeterBinder, AutoCloseable {
     private void addStatus(MeterSet meters) {
         meters.gauge("raft.leader", "1 if this node leads", () -> node.status().role() == Role.LEADER ? 1 : 0);
         meters.gauge("raft.term", "The current term", () -> node.status().term());
-        meters.gauge("raft.commit.index", "The last committed entry", () -> node.status()
-                .commitIndex());
+        meters.gauge(
+                "raft.commit.index",
+                "The last committed entry",
+                () -> node.status().commitIndex());
         meters.gauge("raft.commit.lag", "Entries on this disk that are not known to be committed", () -> {
             RaftStatus status = node.status();
             return Math.max(0, status.lastIndex() - status.commitIndex());

@@ -34,8 +34,9 @@ class RaftMetricsTest {
     private final ClusterNode<Long, Long, Long> follower = cluster.followers().get(0);
 
     private static RaftCluster<Long, Long, Long> started() {
-        RaftCluster<Long, Long, Long> cluster =
-                RaftCluster.simulated(Echo::new, spec -> spec.snapshots(new SnapshotPolicy(20, Long.MAX_VALUE, 5))
+        RaftCluster<Long, Long, Long> cluster = RaftCluster.simulated(
+                Echo::new,
+                spec -> spec.snapshots(new SnapshotPolicy(20, Long.MAX_VALUE, 5))
                         .settings(settings -> settings.limits(RaftLimits.defaults()
                                 .withPending(4, RaftLimits.defaults().pendingBytes()))));
         cluster.awaitLeader().block();

@@ -228,7 +228,8 @@ final class ClaimRules {
 
     /** @param owner empty for the line of all */
     static Optional<Claim> firstInLine(Store store, String name, String owner) {
-        return store.table(Waiter.class).first(Key.of(name, owner)).flatMap(waiter -> store.table(Claim.class)
-                .get(Key.of(waiter.session(), waiter.claim())));
+        return store.table(Waiter.class)
+                .first(Key.of(name, owner))
+                .flatMap(waiter -> store.table(Claim.class).get(Key.of(waiter.session(), waiter.claim())));
     }
 }

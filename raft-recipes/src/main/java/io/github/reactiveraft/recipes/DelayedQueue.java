@@ -132,10 +132,11 @@ public final class DelayedQueue<T> {
                 .singleOrEmpty()
                 // The item goes back with the session, whose loss is logged.
                 .onErrorComplete(LeaseLostException.class)
-                .flatMapMany(outcome -> settle(lease, outcome, retryDelay).flatMap(isConfirmed -> outcome.failure()
-                        .filter(Exceptions::isJvmFatal)
-                        .map(UserCode::<Delivery<T>>error)
-                        .orElseGet(() -> Mono.justOrEmpty(outcome.done().filter(done -> isConfirmed)))));
+                .flatMapMany(outcome -> settle(lease, outcome, retryDelay)
+                        .flatMap(isConfirmed -> outcome.failure()
+                                .filter(Exceptions::isJvmFatal)
+                                .map(UserCode::<Delivery<T>>error)
+                                .orElseGet(() -> Mono.justOrEmpty(outcome.done().filter(done -> isConfirmed)))));
     }
 
     private Mono<Outcome<T>> handle(

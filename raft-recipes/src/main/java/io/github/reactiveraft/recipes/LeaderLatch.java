@@ -27,8 +27,8 @@ public final class LeaderLatch {
      * @param work called for each time that the candidate leads
      */
     public <T> Flux<T> lead(String candidate, Function<Lease, ? extends Publisher<T>> work) {
-        return Flux.defer(
-                () -> leases.keep(PermitRules.Permits.listed(name, 1, Blob.of(Codec.utf8(), candidate)), work));
+        return Flux.defer(() ->
+                leases.keep(PermitRules.Permits.listed(name, 1, Blob.of(Codec.utf8(), candidate)), work));
     }
 
     /** The candidate that leads; empty if none does. To act as the leader, use {@link #lead} instead. */

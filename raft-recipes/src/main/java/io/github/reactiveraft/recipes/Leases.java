@@ -104,11 +104,14 @@ final class Leases {
 
     /** For as long as it takes, also through outages of the cluster. */
     Waiting forever() {
-        return new Waiting(true, session().retryWhen(client.throughOutages()), lease -> lease.granted()
-                .or(lease.session()
-                        .request(lease, true, true)
-                        .retryWhen(client.throughOutages())
-                        .then(Mono.never())));
+        return new Waiting(
+                true,
+                session().retryWhen(client.throughOutages()),
+                lease -> lease.granted()
+                        .or(lease.session()
+                                .request(lease, true, true)
+                                .retryWhen(client.throughOutages())
+                                .then(Mono.never())));
     }
 
     /** From now on. The cluster's first answer is awaited in any case; an outage is an error. */
@@ -122,9 +125,12 @@ final class Leases {
                 .filter(left -> !left.isNegative())
                 .flatMap(left -> Mono.delay(left, timers))
                 .then();
-        return new Waiting(true, session(), lease -> lease.session()
-                .request(lease, true, false)
-                .then(lease.granted().or(over)));
+        return new Waiting(
+                true,
+                session(),
+                lease -> lease.session()
+                        .request(lease, true, false)
+                        .then(lease.granted().or(over)));
     }
 
     /** Empty if it is not granted. Releases the lease unless the subscriber gets it. */
@@ -166,8 +172,10 @@ final class Leases {
 
     /** Guards the work; after a loss it gets in line again and starts the work anew. A release ends it for good. */
     <T> Flux<T> keep(ClaimRules.Resource resource, Function<Lease, ? extends Publisher<T>> work) {
-        return using(resource, forever(), lease -> lease.guard(work)
-                .onErrorResume(failure -> !lease.isHeld(), ended -> requireLive(lease)));
+        return using(
+                resource,
+                forever(),
+                lease -> lease.guard(work).onErrorResume(failure -> !lease.isHeld(), ended -> requireLive(lease)));
     }
 
     private static Mono<Lease> await(Lease lease, Waiting waiting) {

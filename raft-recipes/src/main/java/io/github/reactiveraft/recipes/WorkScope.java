@@ -109,9 +109,10 @@ final class WorkScope {
 
     /** Looks only at the frames of the current work. */
     private static boolean isInBlockingCall() {
-        return StackWalker.getInstance().walk(frames -> frames.dropWhile(WorkScope::isOwn)
-                .takeWhile(frame -> !isOwn(frame))
-                .anyMatch(WorkScope::blocks));
+        return StackWalker.getInstance()
+                .walk(frames -> frames.dropWhile(WorkScope::isOwn)
+                        .takeWhile(frame -> !isOwn(frame))
+                        .anyMatch(WorkScope::blocks));
     }
 
     private static boolean isOwn(StackWalker.StackFrame frame) {

@@ -148,8 +148,9 @@ class AdminTest extends RecipesFixture {
     @Test
     void aRevokedSessionLosesAllAndItsCandidatesGoOn() {
         Lease held = await(first.recipes.lock("x").acquire());
-        List<Long> terms = inBackground(first.recipes.leaderLatch("boss").lead("", lease -> Flux.<Long>never()
-                .startWith(lease.token())));
+        List<Long> terms = inBackground(first.recipes
+                .leaderLatch("boss")
+                .lead("", lease -> Flux.<Long>never().startWith(lease.token())));
 
         assertThat(await(third.recipes.admin().revokeSession(held.session().id().index()))
                         .leaseCount())

@@ -58,8 +58,11 @@ class LinearizableRecipesTest {
                         List.of(1, 1, 9),
                         (recipes, count) ->
                                 count == 1 ? recipes.readWriteLock("b").readLock() : recipes.lock("b")),
-                permits("semaphore", 3, List.of(1, 2), (recipes, count) -> recipes.semaphore("c", 3)
-                        .permits(count)),
+                permits(
+                        "semaphore",
+                        3,
+                        List.of(1, 2),
+                        (recipes, count) -> recipes.semaphore("c", 3).permits(count)),
                 latch(),
                 service(),
                 value(),
@@ -80,10 +83,11 @@ class LinearizableRecipesTest {
                 .map(name -> new Application(cluster, name, Duration.ofMinutes(2)))
                 .flatMap(application -> Mono.when(
                         calm.then(application.faults(random, Duration.ofSeconds(2), cluster.scheduler())),
-                        Flux.fromIterable(rounds).flatMap(round -> aWhile().flatMap(
-                                        waited -> round.apply(application.recipes, ++lastNumber))
-                                .onErrorComplete(RecipeClient::mayPass)
-                                .repeat())));
+                        Flux.fromIterable(rounds)
+                                .flatMap(round -> aWhile().flatMap(
+                                                waited -> round.apply(application.recipes, ++lastNumber))
+                                        .onErrorComplete(RecipeClient::mayPass)
+                                        .repeat())));
 
         StepVerifier.create(cluster.drive(all.takeUntilOther(calm.then(cluster.chaos(Duration.ofSeconds(20))))))
                 .verifyComplete();
@@ -225,9 +229,10 @@ class LinearizableRecipesTest {
             return history.write("offer " + id, queue.offer(id).then(), items -> NOTHING, items -> plus(items, id, 1))
                     .then(aWhile())
                     .then(history.write(
-                            "take", take, items -> items.isEmpty() ? NOTHING : items.get(0), items -> items.stream()
-                                    .skip(1)
-                                    .toList()));
+                            "take",
+                            take,
+                            items -> items.isEmpty() ? NOTHING : items.get(0),
+                            items -> items.stream().skip(1).toList()));
         };
     }
 

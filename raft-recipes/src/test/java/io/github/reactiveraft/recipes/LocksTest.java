@@ -124,9 +124,10 @@ class LocksTest extends RecipesFixture {
         verify(lock.writeLock().guard(lock.readLock().guard(write)))
                 .expectNext("done")
                 .verifyComplete();
-        verify(lock.readLock().guard(write)).verifyErrorSatisfies(error -> assertThat(error)
-                .isInstanceOf(RaftException.Rejected.class)
-                .hasMessageContaining("release the read lock"));
+        verify(lock.readLock().guard(write))
+                .verifyErrorSatisfies(error -> assertThat(error)
+                        .isInstanceOf(RaftException.Rejected.class)
+                        .hasMessageContaining("release the read lock"));
     }
 
     @Test
@@ -145,8 +146,9 @@ class LocksTest extends RecipesFixture {
     void aLeaderThatWasCutOffStandsAgain() {
         List<Optional<String>> seen =
                 inBackground(third.recipes.leaderLatch("x").leaders());
-        List<Lease> terms = inBackground(first.recipes.leaderLatch("x").lead("a", lease -> Flux.<Lease>never()
-                .startWith(lease)));
+        List<Lease> terms = inBackground(first.recipes
+                .leaderLatch("x")
+                .lead("a", lease -> Flux.<Lease>never().startWith(lease)));
         inBackground(second.recipes.leaderLatch("x").lead("b", lease -> after(SECOND.multipliedBy(3))));
 
         first.requests.pause();

@@ -57,9 +57,10 @@ final class OperatorRounds {
                             .flatMap(held -> revoke.apply(admin.revoke(name, held.token())));
                 default ->
                     history.read(
-                            admin.claims(name).map(claims -> claims.holders().stream()
-                                    .mapToInt(claim -> claim.isRevoked() ? 2 : 1)
-                                    .sum()),
+                            admin.claims(name)
+                                    .map(claims -> claims.holders().stream()
+                                            .mapToInt(claim -> claim.isRevoked() ? 2 : 1)
+                                            .sum()),
                             stage);
             };
         };

@@ -23,7 +23,8 @@ public final class RealNode implements NodeTime, AutoCloseable {
     private final AtomicLong skippedMillis = new AtomicLong();
     private final List<Recipes> opened = new CopyOnWriteArrayList<>();
     private final RaftNode<RecipeMessage, RecipeMessage, RecipeMessage> node = RaftServer.of(
-                    new RecipeMachine(), RaftSettings.of(s -> s.cluster("adapters")
+                    new RecipeMachine(),
+                    RaftSettings.of(s -> s.cluster("adapters")
                             .node("n1")
                             .members("n1")
                             .timing(Duration.ofMillis(5), Duration.ofMillis(10), Duration.ofMillis(20))

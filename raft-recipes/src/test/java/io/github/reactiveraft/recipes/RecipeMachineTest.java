@@ -82,9 +82,11 @@ class RecipeMachineTest {
     @Test
     void recipesUseOnlyThePublicApi() throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
-            assertThat(files.filter(Files::isRegularFile)).isNotEmpty().allSatisfy(file -> assertThat(file)
-                    .content(UTF_8)
-                    .doesNotContainPattern("reactiveraft\\.(?!recipes|api\\.[A-Z])"));
+            assertThat(files.filter(Files::isRegularFile))
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(file)
+                            .content(UTF_8)
+                            .doesNotContainPattern("reactiveraft\\.(?!recipes|api\\.[A-Z])"));
         }
     }
 

@@ -201,8 +201,12 @@ class SessionTest extends RecipesFixture {
 
     @Test
     void aLeaderWhoseWorkFailsAfterAPauseStandsAgain() {
-        List<Lease> terms = inBackground(first.recipes.leaderLatch("x").lead("a", lease -> Flux.just(lease)
-                .concatWith(after(TIMEOUT).then(Mono.error(new IllegalStateException("fenced off"))))));
+        List<Lease> terms = inBackground(first.recipes
+                .leaderLatch("x")
+                .lead(
+                        "a",
+                        lease -> Flux.just(lease)
+                                .concatWith(after(TIMEOUT).then(Mono.error(new IllegalStateException("fenced off"))))));
 
         first.threads.pause();
         cluster.advance(TIMEOUT.plus(SECOND));
@@ -228,8 +232,8 @@ class SessionTest extends RecipesFixture {
     void aRefusedAcknowledgementIsSentAgain() {
         DelayedQueue<String> queue = first.recipes.queue("q", Codec.utf8());
         run(queue.offer("job"));
-        List<Delivery<String>> done = inBackground(
-                queue.consume(SECOND, item -> Mono.fromRunnable(() -> first.isOverloaded = item.attempt() == 1)));
+        List<Delivery<String>> done = inBackground(queue.consume(
+                SECOND, item -> Mono.fromRunnable(() -> first.isOverloaded = item.attempt() == 1)));
 
         first.isOverloaded = false;
         cluster.advance(TIMEOUT);

@@ -45,11 +45,14 @@ class ShutdownTest extends ApplicationFixture {
 
         @PostMapping("/slow")
         Mono<String> slow() {
-            return recipes.lock("job").acquire().doOnNext(locked::complete).flatMap(lease -> Mono.fromFuture(closing)
-                    .thenMany(Flux.range(0, 30)
-                            .concatMap(n -> recipes.counter("work").add(1)))
-                    .last()
-                    .map(count -> count + " done, held: " + lease.isHeld()));
+            return recipes.lock("job")
+                    .acquire()
+                    .doOnNext(locked::complete)
+                    .flatMap(lease -> Mono.fromFuture(closing)
+                            .thenMany(Flux.range(0, 30)
+                                    .concatMap(n -> recipes.counter("work").add(1)))
+                            .last()
+                            .map(count -> count + " done, held: " + lease.isHeld()));
         }
     }
 
@@ -88,10 +91,11 @@ class ShutdownTest extends ApplicationFixture {
                 .map(watch -> watch.then().toFuture())
                 .toList();
         Draining server = application.getBean(Draining.class);
-        server.drain = () -> assertThat(watches).allSatisfy(watch -> assertThat(watch)
-                .failsWithin(LIMIT)
-                .withThrowableThat()
-                .withCauseInstanceOf(RaftException.Closed.class));
+        server.drain = () -> assertThat(watches)
+                .allSatisfy(watch -> assertThat(watch)
+                        .failsWithin(LIMIT)
+                        .withThrowableThat()
+                        .withCauseInstanceOf(RaftException.Closed.class));
 
         application.close();
 

@@ -122,8 +122,9 @@ class SslBundleTest extends ApplicationFixture {
 
     private static void assertDenied(Mono<Long> call, RaftException.Denied.Reason reason) {
         assertThatThrownBy(() -> call.block(LIMIT))
-                .isInstanceOfSatisfying(RaftException.Denied.class, denied -> assertThat(denied.reason())
-                        .isEqualTo(reason));
+                .isInstanceOfSatisfying(
+                        RaftException.Denied.class,
+                        denied -> assertThat(denied.reason()).isEqualTo(reason));
     }
 
     private RaftClient<Long, String, Long> client(String properties) {

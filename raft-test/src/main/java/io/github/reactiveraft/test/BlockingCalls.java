@@ -51,10 +51,12 @@ final class BlockingCalls {
     }
 
     private static boolean isCalledByAdapter() {
-        return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
-                .dropWhile(name -> name.startsWith(BlockingCalls.class.getName()) || name.startsWith("reactor."))
-                .limit(1)
-                .anyMatch(ADAPTERS::equals));
+        return StackWalker.getInstance()
+                .walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                        .dropWhile(
+                                name -> name.startsWith(BlockingCalls.class.getName()) || name.startsWith("reactor."))
+                        .limit(1)
+                        .anyMatch(ADAPTERS::equals));
     }
 
     private final class Observed implements CorePublisher<Object> {

@@ -46,9 +46,11 @@ final class Leadership<C, Q, R> {
 
     private boolean isConverged(ClusterNode<C, Q, R> leader) {
         long end = leader.status().map(RaftStatus::lastIndex).orElse(0L);
-        return nodes.stream().filter(node -> isReachable(node, leader)).allMatch(node -> node.status()
-                .filter(status -> status.lastApplied() == end)
-                .isPresent());
+        return nodes.stream()
+                .filter(node -> isReachable(node, leader))
+                .allMatch(node -> node.status()
+                        .filter(status -> status.lastApplied() == end)
+                        .isPresent());
     }
 
     private boolean isInMajority(ClusterNode<C, Q, R> node) {

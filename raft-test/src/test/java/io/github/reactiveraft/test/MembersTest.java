@@ -113,9 +113,10 @@ class MembersTest {
     }
 
     private static void requireRejected(ClusterNode<Long, String, Long> node, Members wanted, String message) {
-        StepVerifier.create(node.members(wanted)).verifyErrorSatisfies(failure -> assertThat(failure)
-                .isInstanceOf(RaftException.Rejected.class)
-                .hasMessageContaining(message));
+        StepVerifier.create(node.members(wanted))
+                .verifyErrorSatisfies(failure -> assertThat(failure)
+                        .isInstanceOf(RaftException.Rejected.class)
+                        .hasMessageContaining(message));
     }
 
     @Test

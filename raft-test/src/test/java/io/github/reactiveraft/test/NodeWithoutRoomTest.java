@@ -54,10 +54,13 @@ class NodeWithoutRoomTest {
         assertThat(acknowledged).hasSizeBetween(10, 200);
         assertThat(status(old).storage()).isEqualTo(StorageHealth.FULL);
         assertThat(status(old).role()).isEqualTo(Role.FOLLOWER);
-        StepVerifier.create(old.submit(1L)).verifyErrorSatisfies(refused -> assertThat(refused)
-                .isInstanceOfSatisfying(RaftException.Unavailable.class, unavailable -> assertThat(unavailable)
-                        .hasMessageContaining("its own disk is full, free some space")
-                        .matches(RaftException::isDefinitelyNotDone)));
+        StepVerifier.create(old.submit(1L))
+                .verifyErrorSatisfies(refused -> assertThat(refused)
+                        .isInstanceOfSatisfying(
+                                RaftException.Unavailable.class,
+                                unavailable -> assertThat(unavailable)
+                                        .hasMessageContaining("its own disk is full, free some space")
+                                        .matches(RaftException::isDefinitelyNotDone)));
 
         StepVerifier.create(cluster.awaitLeader())
                 .assertNext(leader -> assertThat(leader).isNotSameAs(old))

@@ -76,9 +76,13 @@ class RaftClusterExtensionTest {
 
     @Test
     void failureOfARunIsSeenThoughTheTestDidNotLook() {
-        assertThat(run("overlooking")).hasSize(2).hasEntrySatisfying("seed 2", end -> assertThat(end)
-                .startsWith("Seed 2 at ")
-                .contains("below zero", reproduction("overlooking", 2), "\nn1 logged last:\n  PT"));
+        assertThat(run("overlooking"))
+                .hasSize(2)
+                .hasEntrySatisfying(
+                        "seed 2",
+                        end -> assertThat(end)
+                                .startsWith("Seed 2 at ")
+                                .contains("below zero", reproduction("overlooking", 2), "\nn1 logged last:\n  PT"));
     }
 
     @Test
@@ -96,8 +100,9 @@ class RaftClusterExtensionTest {
 
     @Test
     void replicasThatDifferFailATestThatDidNotLook() {
-        assertThat(run("differing")).hasSize(5).allSatisfy((seed, end) -> assertThat(end)
-                .contains("Replicas differ", "Math.random()"));
+        assertThat(run("differing"))
+                .hasSize(5)
+                .allSatisfy((seed, end) -> assertThat(end).contains("Replicas differ", "Math.random()"));
     }
 
     @Test

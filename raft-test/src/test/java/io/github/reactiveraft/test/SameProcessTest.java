@@ -43,10 +43,11 @@ class SameProcessTest {
 
         assertThat(heard).hasSize(2).first().isEqualTo(5L);
         assertThat(heard.get(1)).isInstanceOf(RaftException.OutcomeUnknown.class);
-        StepVerifier.create(first.terminated()).verifyErrorSatisfies(end -> assertThat(end)
-                .isInstanceOf(RaftException.Fatal.class)
-                .hasMessageContaining("Input/output error")
-                .hasMessageContaining("restart it"));
+        StepVerifier.create(first.terminated())
+                .verifyErrorSatisfies(end -> assertThat(end)
+                        .isInstanceOf(RaftException.Fatal.class)
+                        .hasMessageContaining("Input/output error")
+                        .hasMessageContaining("restart it"));
         add(first, 100);
         assertThat(heard.get(2)).isInstanceOf(RaftException.class);
         heard.clear();

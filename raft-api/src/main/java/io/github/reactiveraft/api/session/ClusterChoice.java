@@ -86,10 +86,12 @@ final class ClusterChoice {
 
     /** The cluster for a client that has none yet. If no member answers, a node that knows a leader shows the way. */
     static Optional<Cluster> first(List<NodeReport> reports) {
-        return clusters(reports).stream().findFirst().or(() -> reports.stream()
-                .filter(NodeReport::hasLeader)
+        return clusters(reports).stream()
                 .findFirst()
-                .map(report -> new Cluster(report.clusterId(), List.of(report))));
+                .or(() -> reports.stream()
+                        .filter(NodeReport::hasLeader)
+                        .findFirst()
+                        .map(report -> new Cluster(report.clusterId(), List.of(report))));
     }
 
     /** The client works with this cluster from now on. */
@@ -151,12 +153,11 @@ final class ClusterChoice {
             return Optional.empty();
         }
         Duration served = extendCandidacy(other, now);
-        boolean isCertain =
-                switch (doubtCount(other, own.isPresent())) {
-                    case 0 -> hasTakenOver(other) || served.compareTo(SHORT_WAIT) >= 0;
-                    case 1 -> served.compareTo(LONG_WAIT) >= 0;
-                    default -> false;
-                };
+        boolean isCertain = switch (doubtCount(other, own.isPresent())) {
+            case 0 -> hasTakenOver(other) || served.compareTo(SHORT_WAIT) >= 0;
+            case 1 -> served.compareTo(LONG_WAIT) >= 0;
+            default -> false;
+        };
         return isCertain ? Optional.of(other) : Optional.empty();
     }
 

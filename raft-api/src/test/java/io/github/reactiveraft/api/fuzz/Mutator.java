@@ -103,12 +103,11 @@ public final class Mutator {
         for (int guess = 0; guess < GUESSES && !isLength(number(bytes, at, width, littleEndian), bytes); guess++) {
             at = random.nextInt(bytes.length - width + 1);
         }
-        long number =
-                switch (random.nextInt(4)) {
-                    case 0 -> number(bytes, at, width, littleEndian) + random.nextInt(-3, 4);
-                    case 1 -> random.nextInt(2 * bytes.length);
-                    default -> NUMBERS[random.nextInt(NUMBERS.length)];
-                };
+        long number = switch (random.nextInt(4)) {
+            case 0 -> number(bytes, at, width, littleEndian) + random.nextInt(-3, 4);
+            case 1 -> random.nextInt(2 * bytes.length);
+            default -> NUMBERS[random.nextInt(NUMBERS.length)];
+        };
         for (int i = 0; i < width; i++) {
             bytes[at + (littleEndian ? i : width - 1 - i)] = (byte) (number >>> (Byte.SIZE * i));
         }

@@ -157,9 +157,11 @@ class ClusterBindingTest implements ClusterBinding.Nodes {
         run(OWN, "3 member led", "a", "b", "c");
         surveyFor(Duration.ofSeconds(1));
 
-        assertThat(failures).hasSize(2).allSatisfy(failure -> assertThat(failure)
-                .isInstanceOf(RaftException.Rejected.class)
-                .hasMessageContainingAll(OWN.toString(), OTHER.toString()));
+        assertThat(failures)
+                .hasSize(2)
+                .allSatisfy(failure -> assertThat(failure)
+                        .isInstanceOf(RaftException.Rejected.class)
+                        .hasMessageContainingAll(OWN.toString(), OTHER.toString()));
         assertThat(binding.isBoundTo(OWN)).isTrue();
     }
 

@@ -205,9 +205,12 @@ class CommandSessionTest {
         submit();
         openings.get(2).tryEmitValue(9L);
 
-        assertThat(heard).hasSize(2).allSatisfy(failure -> assertThat(failure)
-                .isInstanceOfSatisfying(RaftException.class, cause -> assertThat(cause.isDefinitelyNotDone())
-                        .isTrue()));
+        assertThat(heard)
+                .hasSize(2)
+                .allSatisfy(failure -> assertThat(failure)
+                        .isInstanceOfSatisfying(
+                                RaftException.class,
+                                cause -> assertThat(cause.isDefinitelyNotDone()).isTrue()));
         assertThat(sent).extracting(Sent::ticket).containsExactly(new Ticket(9, 1, 0));
     }
 
@@ -342,8 +345,10 @@ class CommandSessionTest {
     }
 
     private void assertUnknown(String... parts) {
-        assertThat(heard).last().isInstanceOfSatisfying(OutcomeUnknown.class, unknown -> assertThat(
-                        unknown.getMessage())
-                .contains(parts));
+        assertThat(heard)
+                .last()
+                .isInstanceOfSatisfying(
+                        OutcomeUnknown.class,
+                        unknown -> assertThat(unknown.getMessage()).contains(parts));
     }
 }

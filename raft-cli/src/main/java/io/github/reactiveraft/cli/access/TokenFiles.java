@@ -68,8 +68,9 @@ public final class TokenFiles {
                     "--tokens needs a directory with readable files NAME.token: " + unreadable, unreadable);
         }
         Map<String, List<String>> owners = new TreeMap<>();
-        found.tokens().forEach((name, token) -> owners.computeIfAbsent(token, first -> new ArrayList<>())
-                .add(name));
+        found.tokens()
+                .forEach((name, token) -> owners.computeIfAbsent(token, first -> new ArrayList<>())
+                        .add(name));
         for (List<String> names : owners.values()) {
             if (names.size() > 1) {
                 names.forEach(found.tokens()::remove);

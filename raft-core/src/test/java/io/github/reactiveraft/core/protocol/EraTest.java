@@ -64,8 +64,9 @@ class EraTest {
         RaftView before = core.view();
         for (Event event : events) {
             assertThat(answer(core, event))
-                    .isInstanceOfSatisfying(Refused.class, refused -> assertThat(refused.reason())
-                            .isEqualTo(reason));
+                    .isInstanceOfSatisfying(
+                            Refused.class,
+                            refused -> assertThat(refused.reason()).isEqualTo(reason));
         }
         assertThat(core.view()).isEqualTo(before);
     }

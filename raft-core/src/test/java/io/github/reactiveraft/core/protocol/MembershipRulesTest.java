@@ -212,8 +212,9 @@ class MembershipRulesTest {
     void dataOfFoundersAreNamedBeforeVotersChange() {
         Membership joint = joint();
 
-        assertThat(joint.members().keySet()).allSatisfy(node -> assertThat(joint.dataOf(node))
-                .isEqualTo(sender(node).incarnation().drawn()));
+        assertThat(joint.members().keySet())
+                .allSatisfy(node -> assertThat(joint.dataOf(node))
+                        .isEqualTo(sender(node).incarnation().drawn()));
         replicate(N2);
         assertThat(core.view().commitIndex())
                 .as("what n2 and n3 had said before counts no less")

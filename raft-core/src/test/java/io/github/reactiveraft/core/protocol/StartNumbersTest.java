@@ -77,9 +77,12 @@ class StartNumbersTest {
 
         List<Effect> effects = core.step(new PreVoteReceived(7, n2(FIRST), new PreVote(9, N2, EntryId.NONE)));
 
-        assertThat(effects).singleElement().isInstanceOfSatisfying(Effect.Reply.class, refused -> assertThat(
-                        ((Refused) refused.response()).reason())
-                .isEqualTo(Reason.SUPERSEDED));
+        assertThat(effects)
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Effect.Reply.class,
+                        refused -> assertThat(((Refused) refused.response()).reason())
+                                .isEqualTo(Reason.SUPERSEDED));
     }
 
     @Test

@@ -103,9 +103,10 @@ class ForeignSnapshotTest extends FollowerFixture {
         hears(append(6, 6));
 
         assertThat(heard).hasSize(3).startsWith(new Change<>(1, 1L)).endsWith(new Change<>(6, 106L));
-        assertThat(heard.get(1)).isInstanceOfSatisfying(Compacted.class, ended -> assertThat(ended)
-                .hasMessageContaining("n1")
-                .returns(6L, Compacted::availableFrom));
+        assertThat(heard.get(1))
+                .isInstanceOfSatisfying(
+                        Compacted.class,
+                        ended -> assertThat(ended).hasMessageContaining("n1").returns(6L, Compacted::availableFrom));
     }
 
     @Test
@@ -130,9 +131,11 @@ class ForeignSnapshotTest extends FollowerFixture {
         ReadToken token = ReadToken.start();
         List<Object> heard = new ArrayList<>();
         node.watch()
-                .onErrorResume(Compacted.class, ended -> node.read(0L, ReadMode.local(token))
-                        .doOnNext(heard::add)
-                        .thenMany(Flux.defer(() -> node.watch(token.index() + 1))))
+                .onErrorResume(
+                        Compacted.class,
+                        ended -> node.read(0L, ReadMode.local(token))
+                                .doOnNext(heard::add)
+                                .thenMany(Flux.defer(() -> node.watch(token.index() + 1))))
                 .subscribe(heard::add, heard::add);
         hears(append(1, 1));
 
@@ -203,10 +206,12 @@ class ForeignSnapshotTest extends FollowerFixture {
 
         hears(snapshot(7, 5, 100));
 
-        assertThat(ends).singleElement().satisfies(end -> assertThat(end)
-                .isInstanceOf(Fatal.class)
-                .hasMessageContaining("7/5")
-                .hasMessageContaining("state of another application"));
+        assertThat(ends)
+                .singleElement()
+                .satisfies(end -> assertThat(end)
+                        .isInstanceOf(Fatal.class)
+                        .hasMessageContaining("7/5")
+                        .hasMessageContaining("state of another application"));
     }
 
     @Test
@@ -227,10 +232,12 @@ class ForeignSnapshotTest extends FollowerFixture {
 
     private List<SnapshotAdoption> adoptions() {
         List<SnapshotAdoption> adoptions = new ArrayList<>();
-        bench.storage.groups().forEach(group -> group.stream()
-                .map(LogWrite::adoption)
-                .filter(adoption -> adoption != null)
-                .forEach(adoptions::add));
+        bench.storage
+                .groups()
+                .forEach(group -> group.stream()
+                        .map(LogWrite::adoption)
+                        .filter(adoption -> adoption != null)
+                        .forEach(adoptions::add));
         return adoptions;
     }
 }

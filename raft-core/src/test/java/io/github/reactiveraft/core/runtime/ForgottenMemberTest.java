@@ -34,11 +34,12 @@ class ForgottenMemberTest {
         bench.n3.last().answer(LOST);
         bench.io.runAll();
 
-        assertThat(node.status().problem()).hasValueSatisfying(problem -> assertThat(problem)
-                .isInstanceOf(RaftException.Unavailable.class)
-                .hasMessageContaining("n1 does not count for [n2, n3]")
-                .hasMessageContaining("it lost its disk")
-                .hasMessageContaining("start it in the directory that it had before"));
+        assertThat(node.status().problem())
+                .hasValueSatisfying(problem -> assertThat(problem)
+                        .isInstanceOf(RaftException.Unavailable.class)
+                        .hasMessageContaining("n1 does not count for [n2, n3]")
+                        .hasMessageContaining("it lost its disk")
+                        .hasMessageContaining("start it in the directory that it had before"));
         assertThat(node.status().hasEnded()).isFalse();
     }
 

@@ -109,9 +109,11 @@ class OwnSnapshotTest extends FollowerFixture {
 
         RaftNode<Long, Long, Long> second = startOnly();
         second.watch(10).subscribe(heard::add, heard::add);
-        assertThat(heard).singleElement().isInstanceOfSatisfying(Compacted.class, ended -> assertThat(
-                        ended.availableFrom())
-                .isEqualTo(11));
+        assertThat(heard)
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Compacted.class,
+                        ended -> assertThat(ended.availableFrom()).isEqualTo(11));
         disk.runAll();
         hears(append(14, 14));
         heard.clear();

@@ -255,8 +255,12 @@ class RunningNodeTest extends NodeFixture {
         }
 
         assertThat(node.status().problem()).containsInstanceOf(Fatal.class);
-        assertThat(heard).hasSize(2 * all.size()).doesNotHaveDuplicates().allSatisfy(failure -> assertThat(failure)
-                .isInstanceOfSatisfying(Fatal.class, fatal -> assertThat(fatal).hasMessageContaining("poison")));
+        assertThat(heard)
+                .hasSize(2 * all.size())
+                .doesNotHaveDuplicates()
+                .allSatisfy(failure -> assertThat(failure)
+                        .isInstanceOfSatisfying(
+                                Fatal.class, fatal -> assertThat(fatal).hasMessageContaining("poison")));
     }
 
     @Test

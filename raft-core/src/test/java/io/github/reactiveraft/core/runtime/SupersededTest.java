@@ -59,15 +59,22 @@ class SupersededTest {
         assertThat(ends).as("not before the mark is on disk").isEmpty();
         bench.io.runAll();
 
-        assertThat(ends).singleElement().isInstanceOfSatisfying(Fatal.class, fatal -> assertThat(fatal)
-                .hasMessageContaining("n2 refuses this node: n1 is an older copy")
-                .hasMessageContaining("start it with an empty one, and add it again")
-                .cause()
-                .isInstanceOfSatisfying(StorageException.class, cause -> assertThat(cause.reason())
-                        .isEqualTo(StorageException.Reason.SUPERSEDED)));
+        assertThat(ends)
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Fatal.class,
+                        fatal -> assertThat(fatal)
+                                .hasMessageContaining("n2 refuses this node: n1 is an older copy")
+                                .hasMessageContaining("start it with an empty one, and add it again")
+                                .cause()
+                                .isInstanceOfSatisfying(
+                                        StorageException.class,
+                                        cause -> assertThat(cause.reason())
+                                                .isEqualTo(StorageException.Reason.SUPERSEDED)));
         assertThatThrownBy(() -> bench.storage.open(Words.identity()))
-                .isInstanceOfSatisfying(StorageException.class, cause -> assertThat(cause.reason())
-                        .isEqualTo(StorageException.Reason.SUPERSEDED));
+                .isInstanceOfSatisfying(
+                        StorageException.class,
+                        cause -> assertThat(cause.reason()).isEqualTo(StorageException.Reason.SUPERSEDED));
     }
 
     @Test

@@ -128,9 +128,10 @@ class ThreeNodesSnapshotTest {
                 .mapToLong(node -> node.status().commitIndex())
                 .max()
                 .orElseThrow();
-        nodes.values().forEach(node -> node.statuses()
-                .filter(status -> status.lastApplied() >= last)
-                .blockFirst(LIMIT));
+        nodes.values()
+                .forEach(node -> node.statuses()
+                        .filter(status -> status.lastApplied() >= last)
+                        .blockFirst(LIMIT));
     }
 
     private void start(NodeId id) {

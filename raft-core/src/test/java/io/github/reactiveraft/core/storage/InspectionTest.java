@@ -193,8 +193,9 @@ class InspectionTest {
 
         assertThat(inspection.verdict()).isEqualTo(StorageVerdict.CLEAN);
         assertThat(inspection.identity()).isNull();
-        assertThat(inspection.findings()).singleElement().satisfies(finding -> assertThat(finding.what())
-                .contains("the first start was interrupted"));
+        assertThat(inspection.findings())
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.what()).contains("the first start was interrupted"));
     }
 
     private static void assertRefused(ThrowingCallable call, Reason reason, String what) {

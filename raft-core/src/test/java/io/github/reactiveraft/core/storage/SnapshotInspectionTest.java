@@ -315,7 +315,9 @@ class SnapshotInspectionTest {
         StorageInspection inspection = RaftStorage.in(directory).inspect();
 
         assertThat(inspection.verdict()).isEqualTo(StorageVerdict.UNUSABLE);
-        assertThat(inspection.findings()).singleElement().satisfies(finding -> assertThat(finding.what())
-                .startsWith("has format version 3, but this release reads only 1 to 2."));
+        assertThat(inspection.findings())
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.what())
+                        .startsWith("has format version 3, but this release reads only 1 to 2."));
     }
 }

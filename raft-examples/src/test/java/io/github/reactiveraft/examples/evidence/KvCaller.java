@@ -48,15 +48,14 @@ final class KvCaller {
 
     private Mono<Void> operation() {
         String key = "k" + random.nextInt(KEY_COUNT);
-        Optional<KvCommand> command =
-                switch (random.nextInt(10)) {
-                    case 0, 1, 2 -> Optional.of(new KvCommand.Put(key, value(), Optional.empty()));
-                    case 3, 4 ->
-                        Optional.of(new KvCommand.CompareAndSet(
-                                key, seen.getOrDefault(key, Optional.empty()), value(), Optional.empty()));
-                    case 5 -> Optional.of(new KvCommand.Delete(key));
-                    default -> Optional.empty();
-                };
+        Optional<KvCommand> command = switch (random.nextInt(10)) {
+            case 0, 1, 2 -> Optional.of(new KvCommand.Put(key, value(), Optional.empty()));
+            case 3, 4 ->
+                Optional.of(new KvCommand.CompareAndSet(
+                        key, seen.getOrDefault(key, Optional.empty()), value(), Optional.empty()));
+            case 5 -> Optional.of(new KvCommand.Delete(key));
+            default -> Optional.empty();
+        };
         int handle = record.invoke(name, key, command);
         return command.map(client::submit)
                 .orElseGet(() -> client.read(new KvQuery.Get(key)))

@@ -57,9 +57,12 @@ final class LostMembersRun {
     Result run(int lossCount) {
         try (EvidenceCluster cluster = new EvidenceCluster(directory, OPTIONS)) {
             IntStream.range(0, EvidenceCluster.NODE_COUNT).forEach(cluster::start);
-            List<String> violations = run.run(cluster, cluster.addresses(), CALLER_COUNT, load -> random.ints(
-                            lossCount, 0, EvidenceCluster.NODE_COUNT)
-                    .forEach(node -> lose(node, cluster, load)));
+            List<String> violations = run.run(
+                    cluster,
+                    cluster.addresses(),
+                    CALLER_COUNT,
+                    load -> random.ints(lossCount, 0, EvidenceCluster.NODE_COUNT)
+                            .forEach(node -> lose(node, cluster, load)));
             return new Result(
                     Outcome.verdict(violations),
                     run.stepCount(),

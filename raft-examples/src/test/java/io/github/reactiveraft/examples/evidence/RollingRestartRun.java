@@ -50,9 +50,12 @@ final class RollingRestartRun {
     Result run(int roundCount) {
         try (EvidenceCluster cluster = new EvidenceCluster(directory, OPTIONS)) {
             IntStream.range(0, EvidenceCluster.NODE_COUNT).forEach(node -> cluster.start(node, otherJar));
-            List<String> violations = run.run(cluster, cluster.addresses(), CALLER_COUNT, load -> IntStream.range(
-                            0, roundCount * EvidenceCluster.NODE_COUNT)
-                    .forEach(number -> restart(number, cluster, load)));
+            List<String> violations = run.run(
+                    cluster,
+                    cluster.addresses(),
+                    CALLER_COUNT,
+                    load -> IntStream.range(0, roundCount * EvidenceCluster.NODE_COUNT)
+                            .forEach(number -> restart(number, cluster, load)));
             return new Result(
                     Outcome.verdict(violations),
                     run.stepCount(),

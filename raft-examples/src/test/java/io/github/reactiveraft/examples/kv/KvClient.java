@@ -57,15 +57,14 @@ final class KvClient {
 
     private Mono<Void> operation() {
         String key = KEYS.get(random.nextInt(KEYS.size()));
-        Optional<KvCommand> command =
-                switch (random.nextInt(6)) {
-                    case 0 -> Optional.of(Replica.put(key, value()));
-                    case 1 -> Optional.of(new KvCommand.Delete(key));
-                    case 2, 3 ->
-                        Optional.of(new KvCommand.CompareAndSet(
-                                key, seen.getOrDefault(key, Optional.empty()), value(), Optional.empty()));
-                    default -> Optional.empty();
-                };
+        Optional<KvCommand> command = switch (random.nextInt(6)) {
+            case 0 -> Optional.of(Replica.put(key, value()));
+            case 1 -> Optional.of(new KvCommand.Delete(key));
+            case 2, 3 ->
+                Optional.of(new KvCommand.CompareAndSet(
+                        key, seen.getOrDefault(key, Optional.empty()), value(), Optional.empty()));
+            default -> Optional.empty();
+        };
         ClusterNode<KvCommand, KvQuery, KvOutput> node = node();
         return recorded(key, command, command.map(node::submit).orElseGet(() -> node.read(new KvQuery.Get(key))));
     }

@@ -81,12 +81,13 @@ class SpringRequesterTest {
         byte[] ticket =
                 ByteBuffer.allocate(16).putLong(session).putLong(1L << 16).array();
 
-        Flux<Long> threeTimes = Flux.range(0, 3).concatMap(time -> requester
-                .route(ROUTE + "submit")
-                .metadata(ticket, TICKET)
-                .data(Codec.int64().encode(5L))
-                .retrieveMono(byte[].class)
-                .map(SpringRequesterTest::number));
+        Flux<Long> threeTimes = Flux.range(0, 3)
+                .concatMap(time -> requester
+                        .route(ROUTE + "submit")
+                        .metadata(ticket, TICKET)
+                        .data(Codec.int64().encode(5L))
+                        .retrieveMono(byte[].class)
+                        .map(SpringRequesterTest::number));
 
         StepVerifier.create(threeTimes).expectNext(5L, 5L, 5L).expectComplete().verify(LIMIT);
         assertThat(number(ask("read", Codec.utf8().encode("total")))).isEqualTo(5);

@@ -48,19 +48,23 @@ public final class ChaosRun {
         this.reproduction = reproduction;
         Supplier<StateMachine<RegisterWrite, Integer, RegisterAnswer>> newest =
                 plan.mixesReleases() ? () -> RollingUpgrade.release(2) : RegisterMachine::new;
-        this.cluster = SimCluster.of(newest, spec -> spec.nodes(plan.nodeCount())
-                .newcomers(plan.newcomerCount())
-                .seed(plan.seed())
-                .reproduction(reproduction)
-                .network(plan.network())
-                .disks(StorageSettings.defaults().withSegmentBytes(plan.segmentBytes()))
-                .snapshots(plan.snapshots())
-                .settings(settings -> {
-                    settings.limits(plan.limits()).sessions(plan.sessions()).digests(DIGEST_ENTRY_COUNT);
-                    if (plan.has(Fault.READMIT_MEMBER)) {
-                        settings.readmitEmptyMembers();
-                    }
-                }));
+        this.cluster = SimCluster.of(
+                newest,
+                spec -> spec.nodes(plan.nodeCount())
+                        .newcomers(plan.newcomerCount())
+                        .seed(plan.seed())
+                        .reproduction(reproduction)
+                        .network(plan.network())
+                        .disks(StorageSettings.defaults().withSegmentBytes(plan.segmentBytes()))
+                        .snapshots(plan.snapshots())
+                        .settings(settings -> {
+                            settings.limits(plan.limits())
+                                    .sessions(plan.sessions())
+                                    .digests(DIGEST_ENTRY_COUNT);
+                            if (plan.has(Fault.READMIT_MEMBER)) {
+                                settings.readmitEmptyMembers();
+                            }
+                        }));
         if (plan.has(Fault.CORRUPT_FRAME)) {
             cluster.network().codec(new RSocketCodec());
         }

@@ -32,10 +32,11 @@ final class KvLab {
     /** A client that knows these nodes, or all if there are none; it never gives up before the scenario does. */
     KvClient client(int... nodes) {
         String name = "c" + ++clientCount;
-        return new KvClient(name, lab.cluster().client(name, LabScenario.LIMIT, nodes), history, () -> lab.cluster()
-                .simulation()
-                .elapsed()
-                .toNanos());
+        return new KvClient(
+                name,
+                lab.cluster().client(name, LabScenario.LIMIT, nodes),
+                history,
+                () -> lab.cluster().simulation().elapsed().toNanos());
     }
 
     /** These nodes can talk among each other, and so can the rest. Clients are on no side. */

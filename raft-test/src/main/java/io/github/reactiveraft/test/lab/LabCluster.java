@@ -46,17 +46,19 @@ final class LabCluster {
     /** Every node started and connected. */
     LabCluster(LabSetup setup, long seed, String reproduction, RaftLimits limits) {
         Silence silence = SILENCES.get(Math.floorMod(seed, SILENCES.size()));
-        cluster = SimCluster.of(setup.machines(), spec -> spec.nodes(setup.size())
-                .seed(seed)
-                .reproduction(reproduction)
-                .network(NetworkModel.reliable()
-                        .withReliability(setup.isReliable())
-                        .withSilence(silence))
-                .storage(this::storage)
-                .settings(settings -> {
-                    settings.limits(limits).snapshots(setup.snapshots());
-                    setup.service(settings);
-                }));
+        cluster = SimCluster.of(
+                setup.machines(),
+                spec -> spec.nodes(setup.size())
+                        .seed(seed)
+                        .reproduction(reproduction)
+                        .network(NetworkModel.reliable()
+                                .withReliability(setup.isReliable())
+                                .withSilence(silence))
+                        .storage(this::storage)
+                        .settings(settings -> {
+                            settings.limits(limits).snapshots(setup.snapshots());
+                            setup.service(settings);
+                        }));
         random = cluster.simulation().random("lab script");
         clients = cluster.simulation().scheduler();
         cluster.network().observe(heartbeats);

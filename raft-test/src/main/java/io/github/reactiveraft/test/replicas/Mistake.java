@@ -58,8 +58,9 @@ public final class Mistake {
 
         static Sources of(Class<?> machine) {
             Map<String, List<Call>> callers = new LinkedHashMap<>();
-            CalledMethods.of(machine).forEach(call -> callers.computeIfAbsent(call.caller(), name -> new ArrayList<>())
-                    .add(call));
+            CalledMethods.of(machine)
+                    .forEach(call -> callers.computeIfAbsent(call.caller(), name -> new ArrayList<>())
+                            .add(call));
             // What a class further away calls may have nothing to do with it.
             return callers.values().stream()
                     .map(calls -> new Sources(matching(calls, CLOCKS), matching(calls, CHANCE)))

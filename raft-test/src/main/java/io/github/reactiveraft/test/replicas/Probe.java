@@ -23,7 +23,8 @@ sealed interface Probe {
                 StateMachine<C, Q, R> machine, ComparisonPoint at, Supplier<? extends StateMachine<C, Q, R>> machines) {
             Object name = at.name("the state behind ");
             Codec<StateMachine<C, Q, R>> restoring = Codec.of(
-                    restored -> new byte[0], state -> StateTransfer.restored(machines.get(), Bytes.copyOf(state))
+                    restored -> new byte[0],
+                    state -> StateTransfer.restored(machines.get(), Bytes.copyOf(state))
                             .orElseThrow(() -> new IllegalStateException("restore() fails")));
             Optional<Bytes> state = StateTransfer.of(machine);
             return state.map(bytes -> new Output(name, restoring, bytes))

@@ -13,13 +13,12 @@ final class FrameDamage {
 
     /** Other bytes than these, in memory of their own. */
     static byte[] to(byte[] frame, RandomGenerator random) {
-        byte[] damaged =
-                switch (frame.length == 0 ? 0 : random.nextInt(4)) {
-                    case 0 -> withGarbage(frame, random);
-                    case 1 -> Arrays.copyOf(frame, random.nextInt(frame.length));
-                    case 2 -> withHugeNumber(frame, random);
-                    default -> withFlips(frame, 1 + random.nextInt(MOST_FLIPS), random);
-                };
+        byte[] damaged = switch (frame.length == 0 ? 0 : random.nextInt(4)) {
+            case 0 -> withGarbage(frame, random);
+            case 1 -> Arrays.copyOf(frame, random.nextInt(frame.length));
+            case 2 -> withHugeNumber(frame, random);
+            default -> withFlips(frame, 1 + random.nextInt(MOST_FLIPS), random);
+        };
         // Flips may undo each other, and a number may have been huge before.
         return Arrays.equals(damaged, frame) ? withFlips(frame, 1, random) : damaged;
     }

@@ -99,8 +99,10 @@ abstract class SimCall {
         door.onServed(this);
         handling = ask(door)
                 .switchIfEmpty(Mono.error(() -> new IllegalStateException("no value")))
-                .subscribe(reply -> route.reply(this, reply), cause -> network.simulation()
-                        .fail(new IllegalStateException(to + " must answer with a value to " + this, cause)));
+                .subscribe(
+                        reply -> route.reply(this, reply),
+                        cause -> network.simulation()
+                                .fail(new IllegalStateException(to + " must answer with a value to " + this, cause)));
     }
 
     /** A copy of the request came to a process; nobody gets the answer. */

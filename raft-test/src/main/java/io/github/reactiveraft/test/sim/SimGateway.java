@@ -178,9 +178,10 @@ final class SimGateway implements ClientGateway {
 
     /** A stream that completes, from one member or from any. */
     private <T> Flux<T> finite(String what, @Nullable NodeId member, Function<ClientGateway, Flux<T>> source) {
-        return listen(what, member, gateway -> source.apply(gateway)
-                        .map(Optional::of)
-                        .concatWith(Mono.just(Optional.empty())))
+        return listen(
+                        what,
+                        member,
+                        gateway -> source.apply(gateway).map(Optional::of).concatWith(Mono.just(Optional.empty())))
                 .takeWhile(Optional::isPresent)
                 .map(Optional::orElseThrow);
     }

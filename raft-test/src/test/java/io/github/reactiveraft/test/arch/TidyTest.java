@@ -67,9 +67,10 @@ class TidyTest {
         Pattern untidy = Pattern.compile("(TO" + "DO|FIX" + "ME)(?!\\(#\\d+\\))|@aut" + "hor");
         List<String> found = new ArrayList<>();
 
-        sources().forEach(file -> lines(file).stream()
-                .filter(line -> untidy.matcher(line).find())
-                .forEach(line -> found.add(PROJECT.relativize(file) + ": " + line.strip())));
+        sources()
+                .forEach(file -> lines(file).stream()
+                        .filter(line -> untidy.matcher(line).find())
+                        .forEach(line -> found.add(PROJECT.relativize(file) + ": " + line.strip())));
 
         assertThat(found).isEmpty();
     }

@@ -62,8 +62,9 @@ final class Samples {
 
     static void fails(StorageException.Reason reason, Runnable work) {
         assertThatThrownBy(work::run)
-                .isInstanceOfSatisfying(StorageException.class, failure -> assertThat(failure.reason())
-                        .isEqualTo(reason));
+                .isInstanceOfSatisfying(
+                        StorageException.class,
+                        failure -> assertThat(failure.reason()).isEqualTo(reason));
     }
 
     static <T> T await(Mono<T> work) {

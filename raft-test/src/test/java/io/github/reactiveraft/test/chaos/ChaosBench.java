@@ -27,13 +27,15 @@ final class ChaosBench {
 
     private ChaosBench(ChaosPlan plan, Supplier<StateMachine<RegisterWrite, Integer, RegisterAnswer>> machines) {
         this.plan = plan;
-        this.cluster = SimCluster.of(machines, spec -> spec.nodes(plan.nodeCount())
-                .newcomers(plan.newcomerCount())
-                .seed(plan.seed())
-                .network(plan.network())
-                .disks(StorageSettings.defaults().withSegmentBytes(plan.segmentBytes()))
-                .snapshots(plan.snapshots())
-                .settings(settings -> settings.limits(plan.limits())));
+        this.cluster = SimCluster.of(
+                machines,
+                spec -> spec.nodes(plan.nodeCount())
+                        .newcomers(plan.newcomerCount())
+                        .seed(plan.seed())
+                        .network(plan.network())
+                        .disks(StorageSettings.defaults().withSegmentBytes(plan.segmentBytes()))
+                        .snapshots(plan.snapshots())
+                        .settings(settings -> settings.limits(plan.limits())));
         this.machines = new Machines(plan, cluster);
         this.clientChecks = ClientChecks.of(cluster);
     }

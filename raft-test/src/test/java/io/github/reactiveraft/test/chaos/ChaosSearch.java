@@ -80,9 +80,16 @@ final class ChaosSearch {
     }
 
     private void run() {
-        ManyRuns.run(THREAD_COUNT, candidates.size(), () -> true, this::violation, ended -> ended.violation()
-                .ifPresent(violation ->
-                        found(ended.number() + 1, candidates.get(ended.number()).name(), violation)));
+        ManyRuns.run(
+                THREAD_COUNT,
+                candidates.size(),
+                () -> true,
+                this::violation,
+                ended -> ended.violation()
+                        .ifPresent(violation -> found(
+                                ended.number() + 1,
+                                candidates.get(ended.number()).name(),
+                                violation)));
     }
 
     private Ended violation(int number) {

@@ -32,9 +32,12 @@ class RegisterWriteTest {
 
     @Test
     void noTwoWritesHaveOneValue() {
-        assertThat(LongStream.rangeClosed(1, 30).boxed().flatMap(client -> IntStream.rangeClosed(1, 100)
-                        .mapToObj(sequence -> RegisterWrite.of(client.intValue(), sequence, 0, RegisterWrite.ANY)
-                                .value())))
+        assertThat(LongStream.rangeClosed(1, 30)
+                        .boxed()
+                        .flatMap(client -> IntStream.rangeClosed(1, 100)
+                                .mapToObj(
+                                        sequence -> RegisterWrite.of(client.intValue(), sequence, 0, RegisterWrite.ANY)
+                                                .value())))
                 .doesNotHaveDuplicates()
                 .doesNotContain(RegisterWrite.INITIAL, RegisterWrite.ANY);
     }

@@ -40,8 +40,8 @@ class SnapshotContractTest {
     @Test
     void partThatIsNotRestoredIsFound() {
         CheckedWords contract = Words.GOOD
-                .restoring(
-                        joined((text, captured) -> Words.replace(text, captured.substring(0, captured.length() / 2))))
+                .restoring(joined(
+                        (text, captured) -> Words.replace(text, captured.substring(0, captured.length() / 2))))
                 .contract();
 
         assertFound(contract::restoredReplicaGoesOnLikeOneThatNeverWas, "restored before every command");

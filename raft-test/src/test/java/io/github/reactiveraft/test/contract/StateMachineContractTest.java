@@ -102,8 +102,9 @@ class StateMachineContractTest {
     void codecThatLosesSomethingIsFound() {
         Supplier<Codec<String>> shortening = () ->
                 Codec.of(text -> Codec.utf8().encode(text.substring(Math.min(1, text.length()))), Codec.utf8()::decode);
-        Codec<String> readingBeyond = Codec.of(Codec.utf8()::encode, bytes -> Codec.utf8()
-                .decode(bytes.duplicate().limit(bytes.capacity())));
+        Codec<String> readingBeyond = Codec.of(
+                Codec.utf8()::encode,
+                bytes -> Codec.utf8().decode(bytes.duplicate().limit(bytes.capacity())));
 
         assertThatThrownBy(Words.GOOD.encoding(shortening.get()).contract()::codecsLoseNothing)
                 .hasMessageContaining("encoded, decoded and encoded again");

@@ -39,13 +39,14 @@ class MembersInTroubleTest {
         add(3);
         cluster.advance(Duration.ofMinutes(5));
 
-        assertThat(List.of("n1", "n2", "n3")).allSatisfy(name -> assertThat(cluster.diagnosis(name))
-                .matches(Diagnosis::isHealthy)
-                .extracting(Diagnosis::sentence)
-                .isEqualTo(
-                        name.equals(leader)
-                                ? name + " leads, and nothing is wrong"
-                                : name + " follows " + leader + ", and nothing is wrong"));
+        assertThat(List.of("n1", "n2", "n3"))
+                .allSatisfy(name -> assertThat(cluster.diagnosis(name))
+                        .matches(Diagnosis::isHealthy)
+                        .extracting(Diagnosis::sentence)
+                        .isEqualTo(
+                                name.equals(leader)
+                                        ? name + " leads, and nothing is wrong"
+                                        : name + " follows " + leader + ", and nothing is wrong"));
     }
 
     @Test

@@ -63,8 +63,9 @@ class CrashDiskTest {
         }
 
         assertThat(outcomes).hasSize(8);
-        assertThat(outcomes).allSatisfy(outcome -> assertThat(outcome.split(" ", -1))
-                .allSatisfy(sector -> assertThat(sector).matches("x+|\\.+")));
+        assertThat(outcomes)
+                .allSatisfy(outcome -> assertThat(outcome.split(" ", -1))
+                        .allSatisfy(sector -> assertThat(sector).matches("x+|\\.+")));
     }
 
     @Test

@@ -215,8 +215,9 @@ class InspectionTest {
     private static void requireNoDamage(CrashDisk left, String what) throws IOException {
         assertThat(InspectionCheck.require(left, what).isSound()).as(what).isTrue();
         if (left.names("").contains("identity")) {
-            assertThat(RaftStorage.on(left).inspect().findings()).as(what).noneMatch(finding -> finding.what()
-                    .contains("no valid frame"));
+            assertThat(RaftStorage.on(left).inspect().findings())
+                    .as(what)
+                    .noneMatch(finding -> finding.what().contains("no valid frame"));
         }
     }
 

@@ -78,8 +78,9 @@ class SnapshotRotTest {
             } else {
                 assertThatThrownBy(() -> SnapshotSteps.stateIn(storage, snapshot))
                         .as("damage at %d", position)
-                        .isInstanceOfSatisfying(StorageException.class, e -> assertThat(e.reason())
-                                .isEqualTo(Reason.CORRUPT))
+                        .isInstanceOfSatisfying(
+                                StorageException.class,
+                                e -> assertThat(e.reason()).isEqualTo(Reason.CORRUPT))
                         .hasMessageStartingWith("crash-disk:/" + SECOND + " is damaged at byte ")
                         .hasMessageContaining("puts the file aside");
             }

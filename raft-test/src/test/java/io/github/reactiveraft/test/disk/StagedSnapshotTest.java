@@ -191,7 +191,8 @@ class StagedSnapshotTest {
     }
 
     private static void requireFailed(ThrowingCallable action, Reason reason) {
-        assertThatThrownBy(action).isInstanceOfSatisfying(StorageException.class, e -> assertThat(e.reason())
-                .isEqualTo(reason));
+        assertThatThrownBy(action)
+                .isInstanceOfSatisfying(
+                        StorageException.class, e -> assertThat(e.reason()).isEqualTo(reason));
     }
 }

@@ -85,8 +85,10 @@ class TornWriteTest {
         logger.setAdditive(true);
         logger.setLevel(null);
 
-        assertThat(events.list).singleElement().satisfies(event -> assertThat(event.getFormattedMessage())
-                .contains("file=crash-disk:/" + SEGMENT, "offset=" + start, "lastIndex=5"));
+        assertThat(events.list)
+                .singleElement()
+                .satisfies(event -> assertThat(event.getFormattedMessage())
+                        .contains("file=crash-disk:/" + SEGMENT, "offset=" + start, "lastIndex=5"));
     }
 
     /** What is found if a range of the file had never got to the disk; found again, so that it lasts. */

@@ -116,8 +116,9 @@ class VoteDurabilityTest {
             disk.flip("state", (2L * pair + 1) * 4096 + 50, 1);
 
             assertThatThrownBy(() -> StorageModel.storage(disk).open(StorageModel.IDENTITY))
-                    .isInstanceOfSatisfying(StorageException.class, e -> assertThat(e.reason())
-                            .isEqualTo(StorageException.Reason.CORRUPT))
+                    .isInstanceOfSatisfying(
+                            StorageException.class,
+                            e -> assertThat(e.reason()).isEqualTo(StorageException.Reason.CORRUPT))
                     .hasMessageContaining("both copies of one state are lost, and it may have been the newest")
                     .hasMessageContaining("replace the member by one with a new name");
         }

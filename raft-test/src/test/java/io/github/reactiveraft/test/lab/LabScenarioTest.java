@@ -23,8 +23,9 @@ class LabScenarioTest {
                 .doesNotHaveDuplicates()
                 .extracting(LabScenario::name)
                 .doesNotHaveDuplicates();
-        assertThat(LabScenario.all()).allSatisfy(scenario -> assertThat(LabScenario.named(scenario.name()))
-                .isSameAs(scenario));
+        assertThat(LabScenario.all())
+                .allSatisfy(scenario ->
+                        assertThat(LabScenario.named(scenario.name())).isSameAs(scenario));
     }
 
     @Test

@@ -44,9 +44,10 @@ class MutantPatchesTest {
         try (PlainCompiler compiler = new PlainCompiler()) {
             Overlay original = Overlay.ofOriginals(mutants, compiler, directory);
 
-            assertThat(mutants).allSatisfy(mutant -> assertThat(
-                            Overlay.of(mutant, compiler, directory).differingFrom(original))
-                    .isNotEmpty());
+            assertThat(mutants)
+                    .allSatisfy(mutant -> assertThat(
+                                    Overlay.of(mutant, compiler, directory).differingFrom(original))
+                            .isNotEmpty());
         }
     }
 

@@ -63,15 +63,18 @@ final class ScriptedCluster {
     private final SimCluster<String, String, String> cluster;
 
     ScriptedCluster(long seed) {
-        this.cluster = SimCluster.of(Words::new, spec -> spec.seed(seed)
-                .electionsInOrder()
-                .newcomers(2)
-                .network(NetworkModel.reliable().withSilence(Silence.FOREVER))
-                .disks(StorageSettings.defaults().withSegmentBytes(1 << 16))
-                .snapshots(new SnapshotPolicy(10, Long.MAX_VALUE, 0))
-                .settings(settings -> settings.timing(HEARTBEAT, ELECTION_TIMEOUT, ELECTION_TIMEOUT.multipliedBy(2))
-                        .readmitEmptyMembers()
-                        .sessions(SessionPolicy.unsafeNone().withPatience(ELECTION_TIMEOUT))));
+        this.cluster = SimCluster.of(
+                Words::new,
+                spec -> spec.seed(seed)
+                        .electionsInOrder()
+                        .newcomers(2)
+                        .network(NetworkModel.reliable().withSilence(Silence.FOREVER))
+                        .disks(StorageSettings.defaults().withSegmentBytes(1 << 16))
+                        .snapshots(new SnapshotPolicy(10, Long.MAX_VALUE, 0))
+                        .settings(settings -> settings.timing(
+                                        HEARTBEAT, ELECTION_TIMEOUT, ELECTION_TIMEOUT.multipliedBy(2))
+                                .readmitEmptyMembers()
+                                .sessions(SessionPolicy.unsafeNone().withPatience(ELECTION_TIMEOUT))));
         cluster.network().observe(transcript);
         cluster.observe(transcript);
         setLatencies();

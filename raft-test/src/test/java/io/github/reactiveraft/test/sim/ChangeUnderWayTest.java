@@ -41,11 +41,13 @@ class ChangeUnderWayTest {
 
     ChangeUnderWayTest(int featureLevel) {
         this.featureLevel = featureLevel;
-        this.cluster = SimCluster.of(Sum::new, spec -> spec.nodes(5)
-                .maxFeatureLevel(featureLevel)
-                .electionsInOrder()
-                .disks(StorageSettings.defaults().withSegmentBytes(1 << 16))
-                .settings(RaftSettings.Spec::readmitEmptyMembers));
+        this.cluster = SimCluster.of(
+                Sum::new,
+                spec -> spec.nodes(5)
+                        .maxFeatureLevel(featureLevel)
+                        .electionsInOrder()
+                        .disks(StorageSettings.defaults().withSegmentBytes(1 << 16))
+                        .settings(RaftSettings.Spec::readmitEmptyMembers));
     }
 
     @BeforeEach
@@ -214,9 +216,11 @@ class ChangeUnderWayTest {
     /** It would be listed as a voter at its new address, though its vote does not count. */
     @Test
     void nodeWithOtherDataDoesNotMoveAMember() {
-        SimCluster<Long, String, Long> strict = SimCluster.of(Sum::new, spec -> spec.electionsInOrder()
-                .maxFeatureLevel(featureLevel)
-                .disks(StorageSettings.defaults().withSegmentBytes(1 << 16)));
+        SimCluster<Long, String, Long> strict = SimCluster.of(
+                Sum::new,
+                spec -> spec.electionsInOrder()
+                        .maxFeatureLevel(featureLevel)
+                        .disks(StorageSettings.defaults().withSegmentBytes(1 << 16)));
         strict.startAll();
         strict.advance(Duration.ofSeconds(3));
         Membership before = strict.checks().membership();

@@ -55,9 +55,11 @@ class CheckedMachineTest {
                 .expectNextCount(1)
                 .verifyErrorSatisfies(error -> assertThat(error).isSameAs(broken));
 
-        assertThat(failures).singleElement().satisfies(failure -> assertThat(failure)
-                .hasMessage("The state machine failed in its snapshot: " + broken)
-                .hasCause(broken));
+        assertThat(failures)
+                .singleElement()
+                .satisfies(failure -> assertThat(failure)
+                        .hasMessage("The state machine failed in its snapshot: " + broken)
+                        .hasCause(broken));
     }
 
     @Test
@@ -67,7 +69,8 @@ class CheckedMachineTest {
                 }))
                 .verifyErrorSatisfies(error -> assertThat(error).isSameAs(broken));
 
-        assertThat(failures).singleElement().satisfies(failure -> assertThat(failure)
-                .hasCause(broken));
+        assertThat(failures)
+                .singleElement()
+                .satisfies(failure -> assertThat(failure).hasCause(broken));
     }
 }

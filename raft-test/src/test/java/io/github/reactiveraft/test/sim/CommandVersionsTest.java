@@ -32,11 +32,13 @@ class CommandVersionsTest {
 
     /** n1 leads at first. */
     private static SimCluster<String, String, String> cluster(int maxFeatureLevel) {
-        return SimCluster.of(() -> new Release(2), spec -> spec.electionsInOrder()
-                .maxFeatureLevel(maxFeatureLevel)
-                .newcomers(1)
-                .snapshots(new SnapshotPolicy(20, Long.MAX_VALUE, 0))
-                .settings(settings -> settings.digests(1)));
+        return SimCluster.of(
+                () -> new Release(2),
+                spec -> spec.electionsInOrder()
+                        .maxFeatureLevel(maxFeatureLevel)
+                        .newcomers(1)
+                        .snapshots(new SnapshotPolicy(20, Long.MAX_VALUE, 0))
+                        .settings(settings -> settings.digests(1)));
     }
 
     /** Answers with the version in force. Release 1 takes the command "new" for any other one. */

@@ -50,9 +50,11 @@ class CorruptionMatrixTest {
     }
 
     private static void require(int damage) throws IOException {
-        SimCluster<Long, String, Long> cluster = SimCluster.of(Sum::new, spec -> spec.nodes(MEMBERS)
-                .seed(7)
-                .disks(StorageSettings.defaults().withSegmentBytes(4096)));
+        SimCluster<Long, String, Long> cluster = SimCluster.of(
+                Sum::new,
+                spec -> spec.nodes(MEMBERS)
+                        .seed(7)
+                        .disks(StorageSettings.defaults().withSegmentBytes(4096)));
         cluster.startAll();
         fill(cluster);
         for (int node = 0; node < MEMBERS; node++) {
@@ -92,8 +94,9 @@ class CorruptionMatrixTest {
         cluster.advance(Duration.ofSeconds(10));
         nodes().forEach(node -> {
             assertThat(cluster.isLeader(node)).as(what).isFalse();
-            assertThat(cluster.status(node)).as(what).hasValueSatisfying(status -> assertThat(status.storage())
-                    .isEqualTo(StorageHealth.DAMAGED));
+            assertThat(cluster.status(node))
+                    .as(what)
+                    .hasValueSatisfying(status -> assertThat(status.storage()).isEqualTo(StorageHealth.DAMAGED));
         });
     }
 

@@ -45,11 +45,13 @@ class FailedSyncTest {
         assertThat(failed.result()).isEmpty();
         assertThat(late.result()).isEmpty();
         assertThat(disk.forceCount()).as("no second sync is believed").isEqualTo(forceCount);
-        assertThat(ends).singleElement().satisfies(end -> assertThat(end)
-                .isInstanceOf(RaftException.Fatal.class)
-                .hasMessageContaining("Input/output error")
-                .hasMessageContaining("Check free space, permissions and the device")
-                .hasMessageContaining("restart it"));
+        assertThat(ends)
+                .singleElement()
+                .satisfies(end -> assertThat(end)
+                        .isInstanceOf(RaftException.Fatal.class)
+                        .hasMessageContaining("Input/output error")
+                        .hasMessageContaining("Check free space, permissions and the device")
+                        .hasMessageContaining("restart it"));
 
         cluster.kill(old);
         cluster.boot(old);

@@ -27,13 +27,15 @@ class HealthTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     /** n1 leads, and n4 waits to be added. Batches are small, so that catching up takes many steps. */
-    private final SimCluster<Long, String, Long> cluster = SimCluster.of(Sum::new, spec -> spec.nodes(3)
-            .newcomers(1)
-            .electionsInOrder()
-            .disks(StorageSettings.defaults().withSegmentBytes(1 << 16))
-            .snapshots(new SnapshotPolicy(200, Long.MAX_VALUE, 5))
-            .settings(settings ->
-                    settings.readmitEmptyMembers().limits(RaftLimits.defaults().withBatch(4, 4096))));
+    private final SimCluster<Long, String, Long> cluster = SimCluster.of(
+            Sum::new,
+            spec -> spec.nodes(3)
+                    .newcomers(1)
+                    .electionsInOrder()
+                    .disks(StorageSettings.defaults().withSegmentBytes(1 << 16))
+                    .snapshots(new SnapshotPolicy(200, Long.MAX_VALUE, 5))
+                    .settings(settings -> settings.readmitEmptyMembers()
+                            .limits(RaftLimits.defaults().withBatch(4, 4096))));
 
     @BeforeEach
     void start() {

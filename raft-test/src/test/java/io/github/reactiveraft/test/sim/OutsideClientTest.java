@@ -76,8 +76,10 @@ class OutsideClientTest {
         RaftClient<Long, String, Long> client = cluster.client("c1", PATIENCE);
         ReadToken token = ReadToken.start();
 
-        List<Long> sums = run(cluster, Flux.range(0, 50).concatMap(number -> client.submit(1L)
-                .then(client.read("sum", ReadMode.local(token)))));
+        List<Long> sums = run(
+                cluster,
+                Flux.range(0, 50)
+                        .concatMap(number -> client.submit(1L).then(client.read("sum", ReadMode.local(token)))));
 
         assertThat(sums).isSorted();
         assertThat(token.index()).isPositive();

@@ -127,8 +127,9 @@ class PartitionsTest {
 
         assertThat(unheard.isFailed()).isTrue();
         assertThat(unanswered.isFailed()).isTrue();
-        assertThat(bench.arrivals).singleElement().satisfies(arrival -> assertThat(arrival.process())
-                .isEqualTo("n1"));
+        assertThat(bench.arrivals)
+                .singleElement()
+                .satisfies(arrival -> assertThat(arrival.process()).isEqualTo("n1"));
     }
 
     @Test

@@ -23,10 +23,12 @@ class RottenSnapshotTest {
     private static final int MEMBERS = 3;
 
     private final List<NodeId> stopped = new ArrayList<>();
-    private final SimCluster<Long, String, Long> cluster = SimCluster.of(Sum::new, spec -> spec.nodes(MEMBERS)
-            .seed(7)
-            .disks(StorageSettings.defaults().withSegmentBytes(4096))
-            .snapshots(new SnapshotPolicy(10, Long.MAX_VALUE, 2)));
+    private final SimCluster<Long, String, Long> cluster = SimCluster.of(
+            Sum::new,
+            spec -> spec.nodes(MEMBERS)
+                    .seed(7)
+                    .disks(StorageSettings.defaults().withSegmentBytes(4096))
+                    .snapshots(new SnapshotPolicy(10, Long.MAX_VALUE, 2)));
     private long next = 1;
 
     RottenSnapshotTest() {

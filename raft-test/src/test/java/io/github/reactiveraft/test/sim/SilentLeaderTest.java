@@ -89,10 +89,12 @@ class SilentLeaderTest {
     }
 
     private static SimCluster<Long, String, Long> settled(int nodeCount, long seed) {
-        SimCluster<Long, String, Long> cluster = SimCluster.of(Sum::new, spec -> spec.nodes(nodeCount)
-                .seed(seed)
-                .settings(settings ->
-                        settings.timing(Duration.ofMillis(30), Duration.ofMillis(150), Duration.ofMillis(300))));
+        SimCluster<Long, String, Long> cluster = SimCluster.of(
+                Sum::new,
+                spec -> spec.nodes(nodeCount)
+                        .seed(seed)
+                        .settings(settings -> settings.timing(
+                                Duration.ofMillis(30), Duration.ofMillis(150), Duration.ofMillis(300))));
         cluster.startAll();
         cluster.advance(Duration.ofSeconds(3));
         return cluster;

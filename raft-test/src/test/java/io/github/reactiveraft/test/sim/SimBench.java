@@ -19,9 +19,11 @@ final class SimBench {
     }
 
     static SimBench of(int nodeCount, long seed) {
-        SimCluster<Long, String, Long> cluster = SimCluster.of(Sum::new, spec -> spec.nodes(nodeCount)
-                .seed(seed)
-                .disks(StorageSettings.defaults().withSegmentBytes(4_096)));
+        SimCluster<Long, String, Long> cluster = SimCluster.of(
+                Sum::new,
+                spec -> spec.nodes(nodeCount)
+                        .seed(seed)
+                        .disks(StorageSettings.defaults().withSegmentBytes(4_096)));
         cluster.startAll();
         return new SimBench(cluster);
     }

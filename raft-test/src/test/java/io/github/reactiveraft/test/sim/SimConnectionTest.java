@@ -33,8 +33,11 @@ class SimConnectionTest {
     /** Has n2 never answer, counting the handlers that are told that nobody waits. */
     private List<String> silence() {
         List<String> cancelled = new ArrayList<>();
-        bench.start(N2, "silent", 1, (from, request) -> Mono.<RaftResponse>never()
-                .doOnCancel(() -> cancelled.add("cancelled")));
+        bench.start(
+                N2,
+                "silent",
+                1,
+                (from, request) -> Mono.<RaftResponse>never().doOnCancel(() -> cancelled.add("cancelled")));
         return cancelled;
     }
 

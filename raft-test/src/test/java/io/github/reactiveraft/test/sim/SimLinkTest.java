@@ -43,8 +43,10 @@ class SimLinkTest {
         bench.simulation.advance(Duration.ofMillis(1));
         bench.simulation.advance(Duration.ofMillis(102));
 
-        assertThat(bench.arrivals).singleElement().extracting(Arrival::at).satisfies(at -> assertThat(at)
-                .isLessThan(Duration.ofMillis(13)));
+        assertThat(bench.arrivals)
+                .singleElement()
+                .extracting(Arrival::at)
+                .satisfies(at -> assertThat(at).isLessThan(Duration.ofMillis(13)));
         assertThat(back.took()).as("its answer takes the slow way").isGreaterThan(Duration.ofMillis(100));
     }
 

@@ -256,8 +256,10 @@ class SimSchedulerTest {
         simulation.advance(SECOND);
 
         assertThat(order).containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9);
-        assertThat(instants).isSorted().last().satisfies(last -> assertThat(last)
-                .isGreaterThan(millis(10)));
+        assertThat(instants)
+                .isSorted()
+                .last()
+                .satisfies(last -> assertThat(last).isGreaterThan(millis(10)));
     }
 
     @Test

@@ -45,8 +45,11 @@ class TopicFailoverTest {
     }
 
     private static SimCluster<Long, String, Long> started(long seed, int watchBytes) {
-        SimCluster<Long, String, Long> cluster = SimCluster.of(Counting::new, spec -> spec.seed(seed)
-                .settings(settings -> settings.limits(RaftLimits.defaults().withWatchBytes(watchBytes))));
+        SimCluster<Long, String, Long> cluster = SimCluster.of(
+                Counting::new,
+                spec -> spec.seed(seed)
+                        .settings(settings ->
+                                settings.limits(RaftLimits.defaults().withWatchBytes(watchBytes))));
         cluster.startAll();
         cluster.advance(SECOND.multipliedBy(3));
         return cluster;

@@ -58,8 +58,11 @@ class WatchGoesOnTest {
     }
 
     private static SimCluster<Long, String, Long> started(long seed, int watchBytes) {
-        SimCluster<Long, String, Long> cluster = SimCluster.of(Talkative::new, spec -> spec.seed(seed)
-                .settings(settings -> settings.limits(RaftLimits.defaults().withWatchBytes(watchBytes))));
+        SimCluster<Long, String, Long> cluster = SimCluster.of(
+                Talkative::new,
+                spec -> spec.seed(seed)
+                        .settings(settings ->
+                                settings.limits(RaftLimits.defaults().withWatchBytes(watchBytes))));
         cluster.startAll();
         cluster.advance(SECOND.multipliedBy(5));
         return cluster;

@@ -99,12 +99,11 @@ final class Batch {
     private static ClientRequest item(ByteBuf in) {
         try {
             int kind = in.readByte();
-            Ticket ticket =
-                    switch (kind) {
-                        case SUBMIT -> Ticket.of(in.readLong(), in.readLong());
-                        case READ -> null;
-                        default -> throw new IllegalArgumentException("unknown item type " + kind);
-                    };
+            Ticket ticket = switch (kind) {
+                case SUBMIT -> Ticket.of(in.readLong(), in.readLong());
+                case READ -> null;
+                default -> throw new IllegalArgumentException("unknown item type " + kind);
+            };
             Operation operation = ticket == null ? Operation.READ : Operation.SUBMIT;
             return new ClientRequest(operation, ticket, -1, bytes(in));
         } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {

@@ -239,9 +239,10 @@ final class ClientCalls implements ClientGateway {
             ClientRequest request = ClientRequest.of(Operation.MEMBERS, encoded(wanted));
             CallRoute.Target asked = leaderRoute.target();
             Endpoint target = asked.endpoint();
-            Flux<MemberStep> steps = links.connection(target).flatMapMany(open -> open.socket()
-                    .requestStream(requests.payload(request))
-                    .mapNotNull(ClientCalls::step));
+            Flux<MemberStep> steps = links.connection(target)
+                    .flatMapMany(open -> open.socket()
+                            .requestStream(requests.payload(request))
+                            .mapNotNull(ClientCalls::step));
             return TakeUntil.other(steps, asked.replaced().then(Mono.error(() -> replaced(target))))
                     .onErrorMap(failure -> questionFailure(request, requests.failure(target, failure)))
                     // A refusal is about the members, not a failure of the one that answers.

@@ -275,13 +275,12 @@ record ClientRequest(
             throw new RaftException.Rejected(
                     "No route: send composite metadata with one of " + prefix + routes(), null);
         }
-        int limit =
-                switch (operation) {
-                    case BATCH -> Math.max(maxBytes, Batch.MAX_BYTES);
-                    case MEMBERS, PLAN, TRANSFER, SNAPSHOT, BACKUP, LOCAL_BACKUP -> MembersText.MAX_BYTES;
-                    case TOPIC -> MAX_TOPIC_BYTES;
-                    default -> maxBytes;
-                };
+        int limit = switch (operation) {
+            case BATCH -> Math.max(maxBytes, Batch.MAX_BYTES);
+            case MEMBERS, PLAN, TRANSFER, SNAPSHOT, BACKUP, LOCAL_BACKUP -> MembersText.MAX_BYTES;
+            case TOPIC -> MAX_TOPIC_BYTES;
+            default -> maxBytes;
+        };
         if (payload.sliceData().readableBytes() > limit) {
             throw new RaftException.Rejected(
                     "Request of " + payload.sliceData().readableBytes() + " bytes, at most " + limit, null);

@@ -173,8 +173,10 @@ final class ClientRequestHandler implements RSocket {
             case PLAN ->
                 text(request, gateway.plan(wanted(request)).collectList().map(MembersText::of));
             case CLUSTER ->
-                text(request, gateway.cluster().flatMap(members -> gateway.diagnose()
-                        .map(found -> MembersText.of(found, members))));
+                text(
+                        request,
+                        gateway.cluster()
+                                .flatMap(members -> gateway.diagnose().map(found -> MembersText.of(found, members))));
         };
     }
 

@@ -45,17 +45,21 @@ final class OperatorCalls {
     }
 
     Mono<Long> snapshot(@Nullable NodeId member) {
-        return ask(locate(member, Operation.SNAPSHOT), request(Operation.SNAPSHOT, member), answer -> answer.buffer()
-                .getLong());
+        return ask(
+                locate(member, Operation.SNAPSHOT),
+                request(Operation.SNAPSHOT, member),
+                answer -> answer.buffer().getLong());
     }
 
     Flux<Bytes> backup(Operation operation, @Nullable NodeId member) {
         ClientRequest request = request(operation, member);
-        return requests.tie().stream(locate(member, operation).flatMapMany(target -> links.connection(target)
-                .flatMapMany(open ->
-                        open.socket().requestStream(requests.payload(request)).map(OperatorCalls::data))
-                .limitRate(BACKUP_DEMAND)
-                .onErrorMap(failure -> failed(target, operation, failure))));
+        return requests.tie().stream(locate(member, operation)
+                .flatMapMany(target -> links.connection(target)
+                        .flatMapMany(open -> open.socket()
+                                .requestStream(requests.payload(request))
+                                .map(OperatorCalls::data))
+                        .limitRate(BACKUP_DEMAND)
+                        .onErrorMap(failure -> failed(target, operation, failure))));
     }
 
     private static ClientRequest request(Operation operation, @Nullable NodeId node) {

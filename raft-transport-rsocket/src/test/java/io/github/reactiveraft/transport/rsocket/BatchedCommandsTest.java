@@ -38,9 +38,10 @@ class BatchedCommandsTest {
             default -> Mono.just(command);
         });
         RaftClient<String, String, String> client = clients.connect(TextClients.describe(peers.start("n1", gateway)));
-        Flux<String> outcomes = Flux.range(0, 8).flatMapSequential(i -> client.submit(Integer.toString(i))
-                .map(result -> result.length() > 10 ? "large" : result)
-                .onErrorResume(Rejected.class, refused -> Mono.just("refused")));
+        Flux<String> outcomes = Flux.range(0, 8)
+                .flatMapSequential(i -> client.submit(Integer.toString(i))
+                        .map(result -> result.length() > 10 ? "large" : result)
+                        .onErrorResume(Rejected.class, refused -> Mono.just("refused")));
 
         StepVerifier.create(outcomes.doOnSubscribe(subscribed -> Flux.interval(Duration.ofMillis(10))
                         .takeUntil(tick -> gateway.tickets.size() >= 2)

@@ -16,15 +16,17 @@ class ClientErrorsTest {
 
         assertThat(sent).hasMessage("COMPACTED 42 n1 has dropped that");
         assertThat(ClientErrors.decode("n1", sent))
-                .isInstanceOfSatisfying(Compacted.class, ended -> assertThat(ended.availableFrom())
-                        .isEqualTo(42));
+                .isInstanceOfSatisfying(
+                        Compacted.class,
+                        ended -> assertThat(ended.availableFrom()).isEqualTo(42));
     }
 
     @Test
     void lowestIndexMayBeMissing() {
         assertThat(ClientErrors.decode("n1", new ApplicationErrorException("COMPACTED gone")))
-                .isInstanceOfSatisfying(Compacted.class, ended -> assertThat(ended.availableFrom())
-                        .isEqualTo(1));
+                .isInstanceOfSatisfying(
+                        Compacted.class,
+                        ended -> assertThat(ended.availableFrom()).isEqualTo(1));
     }
 
     /** The text is that of the first release. */

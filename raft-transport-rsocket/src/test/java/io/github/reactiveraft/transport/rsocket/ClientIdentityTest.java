@@ -174,9 +174,11 @@ class ClientIdentityTest {
     @Test
     void clientFollowsTheClusterThatReplacesItsOwn() {
         Sinks.Empty<Void> received = Sinks.empty();
-        RSocketRaftTransport first =
-                peers.start("n1", member(OWN, 9, "n1").submitting((ticket, command) -> Mono.<Bytes>never()
-                        .doOnSubscribe(any -> received.tryEmitEmpty())));
+        RSocketRaftTransport first = peers.start(
+                "n1",
+                member(OWN, 9, "n1")
+                        .submitting((ticket, command) ->
+                                Mono.<Bytes>never().doOnSubscribe(any -> received.tryEmitEmpty())));
         RaftClient<String, String, String> client = clients.connect(TextClients.describe(first));
         CompletableFuture<?> watch = client.watch(1).next().toFuture();
         CompletableFuture<?> inFlight = client.submit("a").toFuture();
@@ -217,8 +219,9 @@ class ClientIdentityTest {
                 .failsWithin(Peers.SOON)
                 .withThrowableThat()
                 .havingCause()
-                .isInstanceOfSatisfying(RaftException.Compacted.class, gone -> assertThat(gone.availableFrom())
-                        .isEqualTo(700));
+                .isInstanceOfSatisfying(
+                        RaftException.Compacted.class,
+                        gone -> assertThat(gone.availableFrom()).isEqualTo(700));
     }
 
     @Test

@@ -92,8 +92,9 @@ final class FrameCodecTest {
         frame[1] = 2;
 
         assertThatThrownBy(() -> Frames.request(frame))
-                .isInstanceOfSatisfying(MalformedFrameException.class, e -> assertThat(e.reason())
-                        .isEqualTo(Refused.Reason.VERSION))
+                .isInstanceOfSatisfying(
+                        MalformedFrameException.class,
+                        e -> assertThat(e.reason()).isEqualTo(Refused.Reason.VERSION))
                 .hasMessageContaining("Protocol version 2");
     }
 
@@ -262,8 +263,9 @@ final class FrameCodecTest {
 
     private static void assertMalformed(ThrowingCallable decoding, String message) {
         assertThatThrownBy(decoding)
-                .isInstanceOfSatisfying(MalformedFrameException.class, e -> assertThat(e.reason())
-                        .isEqualTo(Refused.Reason.MALFORMED))
+                .isInstanceOfSatisfying(
+                        MalformedFrameException.class,
+                        e -> assertThat(e.reason()).isEqualTo(Refused.Reason.MALFORMED))
                 .hasMessageContaining(message);
     }
 }

@@ -212,8 +212,9 @@ final class RSocketPeerTest {
 
             assertThat(forward(client, Forward.Kind.SUBMIT).outcome()).isEqualTo(Forwarded.Outcome.UNKNOWN);
             assertThat(Peers.call(client, "n1", new GetStatus()).response())
-                    .isInstanceOfSatisfying(Refused.class, refused -> assertThat(refused.reason())
-                            .isEqualTo(Refused.Reason.NOT_RUNNING));
+                    .isInstanceOfSatisfying(
+                            Refused.class,
+                            refused -> assertThat(refused.reason()).isEqualTo(Refused.Reason.NOT_RUNNING));
         }
     }
 
@@ -389,8 +390,9 @@ final class RSocketPeerTest {
 
     private static void assertPeerException(Throwable error, boolean maybeDelivered, String message) {
         assertThat(error)
-                .isInstanceOfSatisfying(PeerException.class, e -> assertThat(e.isMaybeDelivered())
-                        .isEqualTo(maybeDelivered))
+                .isInstanceOfSatisfying(
+                        PeerException.class,
+                        e -> assertThat(e.isMaybeDelivered()).isEqualTo(maybeDelivered))
                 .hasMessageContaining(message);
     }
 }

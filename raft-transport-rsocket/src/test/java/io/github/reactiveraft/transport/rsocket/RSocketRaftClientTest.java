@@ -286,8 +286,10 @@ class RSocketRaftClientTest {
 
         StepVerifier.create(client.watch(5))
                 .expectErrorSatisfies(failure -> assertThat(failure)
-                        .isInstanceOfSatisfying(Compacted.class, compacted -> assertThat(compacted.availableFrom())
-                                .isEqualTo(40)))
+                        .isInstanceOfSatisfying(
+                                Compacted.class,
+                                compacted ->
+                                        assertThat(compacted.availableFrom()).isEqualTo(40)))
                 .verify(Peers.SOON);
         StepVerifier.create(client.watch(0))
                 .expectError(IllegalArgumentException.class)

@@ -288,8 +288,9 @@ final class RSocketRaftTransportTest {
                 .verify(Peers.SOON);
         StepVerifier.create(client.peer(NodeId.of("n1")).call(new GetStatus()))
                 .expectErrorSatisfies(error -> assertThat(error)
-                        .isInstanceOfSatisfying(PeerException.class, e -> assertThat(e.isMaybeDelivered())
-                                .isFalse())
+                        .isInstanceOfSatisfying(
+                                PeerException.class,
+                                e -> assertThat(e.isMaybeDelivered()).isFalse())
                         .hasMessageContaining("stopped"))
                 .verify(Peers.SOON);
     }
@@ -305,8 +306,10 @@ final class RSocketRaftTransportTest {
     }
 
     private static void isMaybeDelivered(Throwable error) {
-        assertThat(error).isInstanceOfSatisfying(PeerException.class, e -> assertThat(e.isMaybeDelivered())
-                .isTrue());
+        assertThat(error)
+                .isInstanceOfSatisfying(
+                        PeerException.class,
+                        e -> assertThat(e.isMaybeDelivered()).isTrue());
     }
 
     @Test

@@ -62,8 +62,10 @@ class RemoteMembersTest {
     @Test
     void changeGoesOnWithTheNextMember() {
         Members wanted = Members.of("n2", "n3").at("n3", "host-3:7000");
-        gateway.changing(BEFORE, any -> Flux.just(step("n3", Kind.ADDED, 0), step("n3", Kind.CATCHING_UP, 50))
-                .concatWith(Flux.error(new Unavailable("the leader is gone"))));
+        gateway.changing(
+                BEFORE,
+                any -> Flux.just(step("n3", Kind.ADDED, 0), step("n3", Kind.CATCHING_UP, 50))
+                        .concatWith(Flux.error(new Unavailable("the leader is gone"))));
         ScriptedGateway next = new ScriptedGateway(9)
                 .changing(BEFORE, any -> Flux.just(step("n3", Kind.ADDED, 0), step("n1", Kind.REMOVED, 0)));
         RaftClient<String, String, String> client = connect(peers.start("n1", gateway), peers.start("n2", next));

@@ -136,8 +136,9 @@ class SharedMemoryTest {
 
         StepVerifier.create(peer.call(new RaftRequest.Forward(RaftRequest.Forward.Kind.SUBMIT, null, large)))
                 .assertNext(reply -> assertThat(reply.response())
-                        .isInstanceOfSatisfying(Forwarded.class, told -> assertThat(told.outcome())
-                                .isEqualTo(Forwarded.Outcome.OVERLOADED)))
+                        .isInstanceOfSatisfying(
+                                Forwarded.class,
+                                told -> assertThat(told.outcome()).isEqualTo(Forwarded.Outcome.OVERLOADED)))
                 .expectComplete()
                 .verify(Peers.SOON);
         Peers.callUntilAnswered(peer);

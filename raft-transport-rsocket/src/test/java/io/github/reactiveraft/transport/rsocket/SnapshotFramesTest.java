@@ -226,8 +226,9 @@ final class SnapshotFramesTest {
 
     private static void assertMalformed(ThrowingCallable decoding, String message) {
         assertThatThrownBy(decoding)
-                .isInstanceOfSatisfying(MalformedFrameException.class, e -> assertThat(e.reason())
-                        .isEqualTo(Refused.Reason.MALFORMED))
+                .isInstanceOfSatisfying(
+                        MalformedFrameException.class,
+                        e -> assertThat(e.reason()).isEqualTo(Refused.Reason.MALFORMED))
                 .hasMessageContaining(message);
     }
 }

@@ -141,8 +141,9 @@ final class SnapshotTransferTest {
 
         PeerReply reply = Peers.call(client, "n1", new FetchSnapshot(LAST, 0, 2 * Peers.BATCH_BYTES));
 
-        assertThat(reply.response()).isInstanceOfSatisfying(Refused.class, refused -> assertThat(refused.message())
-                .contains("16385 bytes, at most 16384"));
+        assertThat(reply.response())
+                .isInstanceOfSatisfying(
+                        Refused.class, refused -> assertThat(refused.message()).contains("16385 bytes, at most 16384"));
     }
 
     @Test
@@ -172,8 +173,9 @@ final class SnapshotTransferTest {
 
     private static void assertPeerException(Throwable error, boolean maybeDelivered, String message) {
         assertThat(error)
-                .isInstanceOfSatisfying(PeerException.class, e -> assertThat(e.isMaybeDelivered())
-                        .isEqualTo(maybeDelivered))
+                .isInstanceOfSatisfying(
+                        PeerException.class,
+                        e -> assertThat(e.isMaybeDelivered()).isEqualTo(maybeDelivered))
                 .hasMessageContaining(message);
     }
 }

@@ -189,14 +189,15 @@ public final class ReadIndexRequests {
 
     /** Asks leaders for indexes, and emits their answers. */
     Flux<Long> answers(LeaderForwarding forwarding, Scheduler loopScheduler) {
-        return leaders.asFlux().concatMap(leader -> forwarding
-                .readIndex(leader)
-                .publishOn(loopScheduler)
-                .doOnNext(this::answered)
-                .onErrorResume(RaftException.class, cause -> {
-                    fail(cause);
-                    return Mono.empty();
-                }));
+        return leaders.asFlux()
+                .concatMap(leader -> forwarding
+                        .readIndex(leader)
+                        .publishOn(loopScheduler)
+                        .doOnNext(this::answered)
+                        .onErrorResume(RaftException.class, cause -> {
+                            fail(cause);
+                            return Mono.empty();
+                        }));
     }
 
     private void answered(long index) {

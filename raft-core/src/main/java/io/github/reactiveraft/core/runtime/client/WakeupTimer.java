@@ -82,8 +82,9 @@ public final class WakeupTimer<C> {
     /** Never ends. From now on, the reads of a new leader wait for its first wakeup. */
     public Flux<Void> run() {
         reads.awaitWakeups();
-        return moments.asFlux().distinctUntilChanged().switchMap(due -> Mono.defer(() -> attempt(due))
-                .repeat(() -> leads(due.term())));
+        return moments.asFlux()
+                .distinctUntilChanged()
+                .switchMap(due -> Mono.defer(() -> attempt(due)).repeat(() -> leads(due.term())));
     }
 
     private boolean leads(long term) {

@@ -236,8 +236,9 @@ public final class FoundingCheck {
         return founders.voters().size() == 1
                 ? !isEstablished(view)
                 : view.log().lastIndex() == 0
-                        && others.values().stream().anyMatch(other -> other.map(Founding::isEstablished)
-                                .orElse(false));
+                        && others.values().stream()
+                                .anyMatch(other ->
+                                        other.map(Founding::isEstablished).orElse(false));
     }
 
     /** Why a wrong list of members keeps the node from serving; null if none does. From any thread. */

@@ -34,13 +34,12 @@ final class Phrases {
     /** A predicate that begins with a verb in the singular, for several subjects. */
     static String plural(String predicate) {
         String verb = predicate.substring(0, predicate.indexOf(' '));
-        String plural =
-                switch (verb) {
-                    case "has" -> "have";
-                    case "is" -> "are";
-                    case "does" -> "do";
-                    default -> verb.endsWith("s") ? verb.substring(0, verb.length() - 1) : verb;
-                };
+        String plural = switch (verb) {
+            case "has" -> "have";
+            case "is" -> "are";
+            case "does" -> "do";
+            default -> verb.endsWith("s") ? verb.substring(0, verb.length() - 1) : verb;
+        };
         return plural + predicate.substring(verb.length());
     }
 

@@ -91,8 +91,8 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
 
     @Override
     public Mono<Bytes> read(Bytes query, ReadMode mode) {
-        return UserCodeGuard.around(meters.read(
-                        Mono.defer(() -> frontend.reads().readOnce(payloads.decode(machine::queryCodec, query), mode)))
+        return UserCodeGuard.around(meters.read(Mono.defer(
+                        () -> frontend.reads().readOnce(payloads.decode(machine::queryCodec, query), mode)))
                 .map(answer -> payloads.encode(machine::resultCodec, answer)));
     }
 

@@ -100,10 +100,12 @@ public final class SnapshotCatalog {
     /** Reads chunk by chunk. Puts a damaged snapshot aside before it fails, so that the next start does without it. */
     private Flux<Bytes> chunks(SnapshotReader reader) {
         return parts.onIo(reader::next)
-                .onErrorResume(StorageFailures::isDamage, damage -> parts.runOnIo(() -> parts.storage()
-                                .snapshots()
-                                .putAside(reader.meta().lastIncluded()))
-                        .then(Mono.error(damage)))
+                .onErrorResume(
+                        StorageFailures::isDamage,
+                        damage -> parts.runOnIo(() -> parts.storage()
+                                        .snapshots()
+                                        .putAside(reader.meta().lastIncluded()))
+                                .then(Mono.error(damage)))
                 .repeat()
                 .takeWhile(chunk -> chunk.length() > 0);
     }

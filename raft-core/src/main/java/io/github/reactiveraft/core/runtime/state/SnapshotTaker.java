@@ -142,8 +142,9 @@ public final class SnapshotTaker {
                 .concatMap(chunk -> inSlices(chunk.duplicate(), writer), 0)
                 .then(parts.runOnIo(writer::finish))
                 .thenReturn(capture.meta())
-                .onErrorResume(SnapshotTaker::isSurvivable, failure -> parts.runOnIo(writer::discard)
-                        .then(Mono.error(failure)));
+                .onErrorResume(
+                        SnapshotTaker::isSurvivable,
+                        failure -> parts.runOnIo(writer::discard).then(Mono.error(failure)));
     }
 
     /** However large a chunk is, a write of the log waits for one slice only. */

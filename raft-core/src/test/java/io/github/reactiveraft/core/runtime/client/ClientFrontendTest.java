@@ -162,9 +162,12 @@ class ClientFrontendTest extends FrontendFixture {
         hear(frontend.submit(4L));
         read(frontend, 4);
 
-        assertThat(heard).hasSize(2).allSatisfy(answer -> assertThat(answer)
-                .isInstanceOfSatisfying(
-                        NotLeader.class, cause -> assertThat(cause.leader()).contains(N2)));
+        assertThat(heard)
+                .hasSize(2)
+                .allSatisfy(answer -> assertThat(answer)
+                        .isInstanceOfSatisfying(
+                                NotLeader.class,
+                                cause -> assertThat(cause.leader()).contains(N2)));
         assertThat(bench.n2.calls()).isEmpty();
     }
 
@@ -298,11 +301,15 @@ class ClientFrontendTest extends FrontendFixture {
         hear(frontend.submit(4L));
         read(frontend, 4);
 
-        assertThat(heard).hasSize(2).allSatisfy(refused -> assertThat(refused)
-                .isInstanceOfSatisfying(RaftException.Unavailable.class, unavailable -> assertThat(unavailable)
-                        .hasMessageContaining("nothing was done")
-                        .hasMessageContaining("its own disk is full")
-                        .matches(RaftException::isDefinitelyNotDone)));
+        assertThat(heard)
+                .hasSize(2)
+                .allSatisfy(refused -> assertThat(refused)
+                        .isInstanceOfSatisfying(
+                                RaftException.Unavailable.class,
+                                unavailable -> assertThat(unavailable)
+                                        .hasMessageContaining("nothing was done")
+                                        .hasMessageContaining("its own disk is full")
+                                        .matches(RaftException::isDefinitelyNotDone)));
         assertThat(lab.logged()).containsExactly("noop");
     }
 
@@ -313,10 +320,14 @@ class ClientFrontendTest extends FrontendFixture {
 
         hear(frontend.submit(4L));
 
-        assertThat(heard).singleElement().satisfies(refused -> assertThat(refused)
-                .isInstanceOfSatisfying(RaftException.Unavailable.class, unavailable -> assertThat(unavailable)
-                        .hasMessageContaining("knows no leader")
-                        .hasMessageContaining("its own disk has stalled")));
+        assertThat(heard)
+                .singleElement()
+                .satisfies(refused -> assertThat(refused)
+                        .isInstanceOfSatisfying(
+                                RaftException.Unavailable.class,
+                                unavailable -> assertThat(unavailable)
+                                        .hasMessageContaining("knows no leader")
+                                        .hasMessageContaining("its own disk has stalled")));
     }
 
     private void ask(ClientFrontend<Long, Long, Long> frontend, Kind kind, Bytes payload) {

@@ -37,8 +37,9 @@ class ProposalQueueTest {
         lab.lane.runAll();
 
         assertThat(lab.logged()).containsExactly("noop", "1", "2", "3", "4", "5");
-        assertThat(witnesses).allMatch(Witness::isTaken).allMatch(witness -> witness.answers()
-                .isEmpty());
+        assertThat(witnesses)
+                .allMatch(Witness::isTaken)
+                .allMatch(witness -> witness.answers().isEmpty());
     }
 
     @Test
@@ -115,8 +116,10 @@ class ProposalQueueTest {
         proposals.submit(command(1), () -> true, () -> {}).subscribe(done -> {}, refused::add);
         lab.lane.runAll();
 
-        assertThat(refused).singleElement().isInstanceOfSatisfying(NotLeader.class, cause -> assertThat(cause.leader())
-                .contains(Words.N2));
+        assertThat(refused)
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        NotLeader.class, cause -> assertThat(cause.leader()).contains(Words.N2));
     }
 
     @Test

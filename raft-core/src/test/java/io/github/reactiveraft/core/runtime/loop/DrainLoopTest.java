@@ -73,8 +73,9 @@ class DrainLoopTest {
 
         drain.wake();
 
-        assertThat(failures).singleElement().satisfies(failure -> assertThat(failure)
-                .hasMessage("no disk"));
+        assertThat(failures)
+                .singleElement()
+                .satisfies(failure -> assertThat(failure).hasMessage("no disk"));
     }
 
     private Mono<Integer> begin() {

@@ -288,8 +288,9 @@ class RaftLoopTest {
 
         lab.loop.execute(() -> done.add("late"));
 
-        assertThat(lab.failures).singleElement().satisfies(failure -> assertThat(failure)
-                .hasMessageContaining("close a node before its transport"));
+        assertThat(lab.failures)
+                .singleElement()
+                .satisfies(failure -> assertThat(failure).hasMessageContaining("close a node before its transport"));
         assertThat(done).containsExactly("late");
     }
 

@@ -136,9 +136,10 @@ class InboundRpcsTest {
 
         ask(new GetStatus());
 
-        assertThat(answers).singleElement().isInstanceOfSatisfying(Refused.class, refused -> assertThat(
-                        refused.reason())
-                .isEqualTo(Refused.Reason.SUPERSEDED));
+        assertThat(answers)
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Refused.class, refused -> assertThat(refused.reason()).isEqualTo(Refused.Reason.SUPERSEDED));
     }
 
     @Test
@@ -201,14 +202,18 @@ class InboundRpcsTest {
         lab.lane.runAll();
         lab.write();
 
-        assertThat(answers).hasSize(3).allSatisfy(answer -> assertThat(answer)
-                .isInstanceOfSatisfying(
-                        Refused.class, refused -> assertThat(refused.reason()).isEqualTo(Refused.Reason.NOT_RUNNING)));
+        assertThat(answers)
+                .hasSize(3)
+                .allSatisfy(answer -> assertThat(answer)
+                        .isInstanceOfSatisfying(
+                                Refused.class,
+                                refused -> assertThat(refused.reason()).isEqualTo(Refused.Reason.NOT_RUNNING)));
     }
 
     private static void isOverloaded(RaftResponse answer) {
-        assertThat(answer).isInstanceOfSatisfying(Refused.class, refused -> assertThat(refused.reason())
-                .isEqualTo(Refused.Reason.OVERLOADED));
+        assertThat(answer)
+                .isInstanceOfSatisfying(
+                        Refused.class, refused -> assertThat(refused.reason()).isEqualTo(Refused.Reason.OVERLOADED));
     }
 
     private void ask(RaftRequest request) {

@@ -59,9 +59,10 @@ class HandshakeMessageTest {
 
     @Test
     void addressThatNoMemberCanHaveIsLeftOut() {
-        assertThat(List.of("my host:1", "b\u00fccher:1", "a".repeat(600))).allSatisfy(address -> assertThat(
-                        HandshakeMessage.decode(bound(address).encode()))
-                .isEqualTo(bound("")));
+        assertThat(List.of("my host:1", "b\u00fccher:1", "a".repeat(600)))
+                .allSatisfy(address -> assertThat(
+                                HandshakeMessage.decode(bound(address).encode()))
+                        .isEqualTo(bound("")));
     }
 
     @Test

@@ -41,8 +41,11 @@ class ReplicationPipelineTest extends PipelineFixture {
         peer.last().reject(4);
         peer.last().answer(new Appended(7, 3));
 
-        assertThat(events).hasSize(2).first().satisfies(event -> assertThat(((AppendAnswered) event).verifiedIndex())
-                .isEqualTo(10));
+        assertThat(events)
+                .hasSize(2)
+                .first()
+                .satisfies(event ->
+                        assertThat(((AppendAnswered) event).verifiedIndex()).isEqualTo(10));
         assertThat(events.get(1)).isEqualTo(new AppendAnswered(4, sender(N2), 5, new Appended(7, 3)));
     }
 

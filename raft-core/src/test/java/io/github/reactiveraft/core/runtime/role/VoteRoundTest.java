@@ -46,9 +46,11 @@ class VoteRoundTest {
     void candidateAsksEverybodyAtOnceForAVoteInItsTerm() {
         collect(CANDIDATE, 3);
 
-        assertThat(peers).allSatisfy(peer -> assertThat(peer.calls())
-                .singleElement()
-                .satisfies(call -> assertThat(call.request()).isEqualTo(new RequestVote(7, N1, new EntryId(7, 5)))));
+        assertThat(peers)
+                .allSatisfy(peer -> assertThat(peer.calls())
+                        .singleElement()
+                        .satisfies(call ->
+                                assertThat(call.request()).isEqualTo(new RequestVote(7, N1, new EntryId(7, 5)))));
     }
 
     @Test
@@ -77,8 +79,9 @@ class VoteRoundTest {
         answer(NodeId.of("n5"), new VoteReply(7, true));
 
         assertThat(afterOne).isEmpty();
-        assertThat(closed).singleElement().satisfies(ballot -> assertThat(ballot.ballots())
-                .hasSize(2));
+        assertThat(closed)
+                .singleElement()
+                .satisfies(ballot -> assertThat(ballot.ballots()).hasSize(2));
     }
 
     @Test
@@ -113,8 +116,9 @@ class VoteRoundTest {
         answer(NodeId.of("n4"), new Refused(Refused.Reason.NOT_RUNNING, "later"));
 
         assertThat(before).isEmpty();
-        assertThat(closed).singleElement().satisfies(ballot -> assertThat(ballot.ballots())
-                .hasSize(3));
+        assertThat(closed)
+                .singleElement()
+                .satisfies(ballot -> assertThat(ballot.ballots()).hasSize(3));
     }
 
     @Test
@@ -171,8 +175,10 @@ class VoteRoundTest {
         answer(N2, new Refused(Refused.Reason.NOT_RUNNING, "later"));
         answer(N3, new PreVoteReply(7, true));
 
-        assertThat(closed).singleElement().satisfies(ballot -> assertThat(ballot.ballots())
-                .containsExactly(new Ballot(sender(N2), 0, false), new Ballot(sender(N3), 7, true)));
+        assertThat(closed)
+                .singleElement()
+                .satisfies(ballot -> assertThat(ballot.ballots())
+                        .containsExactly(new Ballot(sender(N2), 0, false), new Ballot(sender(N3), 7, true)));
     }
 
     @Test

@@ -216,9 +216,10 @@ class ApplierSnapshotTest extends ApplierFixture {
         applier.adopted(snapshot(5));
         bench.io.runAll();
 
-        assertThat(failures).singleElement().satisfies(failure -> assertThat(failure)
-                .hasMessageContaining("7/5")
-                .hasRootCause(broken));
+        assertThat(failures)
+                .singleElement()
+                .satisfies(failure ->
+                        assertThat(failure).hasMessageContaining("7/5").hasRootCause(broken));
         assertThat(bench.storage.snapshots().openCount()).isZero();
         assertThat(applier.lastApplied()).isZero();
     }
@@ -231,8 +232,9 @@ class ApplierSnapshotTest extends ApplierFixture {
         applier.adopted(snapshot(5));
         bench.io.runAll();
 
-        assertThat(failures).singleElement().satisfies(failure -> assertThat(failure)
-                .hasMessageContaining("7/5"));
+        assertThat(failures)
+                .singleElement()
+                .satisfies(failure -> assertThat(failure).hasMessageContaining("7/5"));
     }
 
     @Test
@@ -248,8 +250,9 @@ class ApplierSnapshotTest extends ApplierFixture {
         applier.adopted(snapshot(5));
         bench.io.runAll();
 
-        assertThat(failures).singleElement().satisfies(failure -> assertThat(failure)
-                .hasMessageContaining("a bug of the application"));
+        assertThat(failures)
+                .singleElement()
+                .satisfies(failure -> assertThat(failure).hasMessageContaining("a bug of the application"));
         assertThat(bench.storage.snapshots().openCount()).isZero();
     }
 
@@ -269,8 +272,9 @@ class ApplierSnapshotTest extends ApplierFixture {
         applier.adopted(snapshot(5));
         bench.io.runAll();
 
-        assertThat(failures).singleElement().satisfies(failure -> assertThat(failure)
-                .hasStackTraceContaining("a bug of the application"));
+        assertThat(failures)
+                .singleElement()
+                .satisfies(failure -> assertThat(failure).hasStackTraceContaining("a bug of the application"));
     }
 
     @Test

@@ -193,9 +193,10 @@ class ApplierTest extends ApplierFixture {
         applier.commit(3);
         applier.commit(3);
 
-        assertThat(failures).singleElement().satisfies(failure -> assertThat(failure)
-                .hasMessageContaining("2")
-                .hasStackTraceContaining("poison"));
+        assertThat(failures)
+                .singleElement()
+                .satisfies(
+                        failure -> assertThat(failure).hasMessageContaining("2").hasStackTraceContaining("poison"));
         assertThat(machine.history()).containsExactly("1:1");
         assertThat(applier.lastApplied()).isEqualTo(1);
     }
@@ -212,8 +213,9 @@ class ApplierTest extends ApplierFixture {
 
         applier.commit(1);
 
-        assertThat(failures).singleElement().satisfies(failure -> assertThat(failure)
-                .hasStackTraceContaining("a bug of the application"));
+        assertThat(failures)
+                .singleElement()
+                .satisfies(failure -> assertThat(failure).hasStackTraceContaining("a bug of the application"));
     }
 
     @Test

@@ -83,8 +83,9 @@ class SnapshotTakerTest extends TakerFixture {
         bench.io.runNext();
         bench.io.runNext();
 
-        assertThat(writtenBefore).singleElement().satisfies(count -> assertThat(count)
-                .isLessThan(10));
+        assertThat(writtenBefore)
+                .singleElement()
+                .satisfies(count -> assertThat(count).isLessThan(10));
     }
 
     @Test

@@ -81,13 +81,12 @@ final class MembersClient {
     }
 
     private static List<String> row(JsonNode node) {
-        String vote =
-                switch (node.path("vote").asString("")) {
-                    case "VOTER" -> "voter";
-                    case "LEARNER" -> "learner";
-                    case "NONE" -> "no member";
-                    default -> "";
-                };
+        String vote = switch (node.path("vote").asString("")) {
+            case "VOTER" -> "voter";
+            case "LEARNER" -> "learner";
+            case "NONE" -> "no member";
+            default -> "";
+        };
         boolean isReachable = node.path("reachable").asBoolean();
         String role = isReachable ? node.path("role").asString("").toLowerCase(Locale.ROOT) : "no answer";
         return List.of(

@@ -79,9 +79,10 @@ public final class CounterDoor {
             RaftNode<Long, CounterQuery, CounterResult> node,
             PrometheusMeterRegistry registry,
             boolean changesMembers) {
-        return open(node, routesOf(node, changesMembers).andThen((routes, requests) -> new MonitoringRoutes(
-                        node, registry, requests)
-                .addTo(routes)));
+        return open(
+                node,
+                routesOf(node, changesMembers)
+                        .andThen((routes, requests) -> new MonitoringRoutes(node, registry, requests).addTo(routes)));
     }
 
     private static BiConsumer<HttpServerRoutes, Requests> routesOf(

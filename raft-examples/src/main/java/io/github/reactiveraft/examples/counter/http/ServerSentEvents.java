@@ -30,8 +30,9 @@ record ServerSentEvents(Watchers watchers, Publisher<Void> closing, Duration hea
     /** Sends events, which come on the server's thread, until they end. */
     Mono<Void> send(Flux<String> events, HttpServerResponse response) {
         return Mono.using(watchers::enter, place -> sendAll(events, response), Watchers::leave)
-                .onErrorResume(RaftException.Overloaded.class, crowded -> Failures.answer(crowded)
-                        .sendTo(response));
+                .onErrorResume(
+                        RaftException.Overloaded.class,
+                        crowded -> Failures.answer(crowded).sendTo(response));
     }
 
     private Mono<Void> sendAll(Flux<String> events, HttpServerResponse response) {

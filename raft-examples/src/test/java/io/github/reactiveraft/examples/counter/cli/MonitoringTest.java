@@ -127,9 +127,10 @@ class MonitoringTest {
                     .toFuture();
             prometheus.await("count(rate(raft_read_seconds_count[1m]) > 0) == 3");
 
-            assertThat(dashboardQueries()).isNotEmpty().allSatisfy(query -> assertThat(prometheus.query(query))
-                    .as(query)
-                    .anyMatch(Double::isFinite));
+            assertThat(dashboardQueries())
+                    .isNotEmpty()
+                    .allSatisfy(query ->
+                            assertThat(prometheus.query(query)).as(query).anyMatch(Double::isFinite));
             // Only secured nodes have the meters of TLS; DeploymentGuideIT looks for those.
             assertThat(alertSeries())
                     .filteredOn(series -> !series.startsWith("raft_tls_"))

@@ -110,9 +110,10 @@ class OperationsIT {
         nodes.forEach((id, node) -> node.awaitLine(id + " of cluster counter listens on"));
         CommandRun run = CommandRun.of(command);
         assertThat(run.exitCode()).as("%s: %s", command, run).isZero();
-        run.out().stream().filter(step -> step.endsWith(" was removed")).forEach(step -> Objects.requireNonNull(
-                        nodes.remove(step.split(" ", 2)[0]))
-                .close());
+        run.out().stream()
+                .filter(step -> step.endsWith(" was removed"))
+                .forEach(step -> Objects.requireNonNull(nodes.remove(step.split(" ", 2)[0]))
+                        .close());
         return run.out();
     }
 }

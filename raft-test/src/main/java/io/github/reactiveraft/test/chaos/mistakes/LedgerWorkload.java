@@ -111,8 +111,9 @@ final class LedgerWorkload implements Workload<Long, Long, Receipt> {
 
     /** A watch stays in one history and has no gaps, or it ends with a typed error. */
     private Flux<Receipt> watch(RaftClient<Long, Long, Receipt> client) {
-        return Flux.defer(() -> client.watch().next().flatMapMany(first -> client.watch(first.position())
-                        .startWith(first)))
+        return Flux.defer(() -> client.watch()
+                        .next()
+                        .flatMapMany(first -> client.watch(first.position()).startWith(first)))
                 .map(Change::value)
                 .scan((before, next) -> {
                     boolean isNext = next.position() == before.position() + 1 && numberOf(next) == numberOf(before);
