@@ -16,10 +16,11 @@
         <module.name>io.github.reactiveraft.recipes</module.name>
         <test.forks>2</test.forks>
         <bucket4j.version>8.21.0</bucket4j.version>
-        <bucket4j-contract.version>8.19.0</bucket4j-contract.version>
         <shedlock.version>7.10.1</shedlock.version>
-        <shedlock-contract.version>6.6.1</shedlock-contract.version>
         <spring-integration.version>7.2.0</spring-integration.version>
+        <!-- The last versions whose contract tests are published. -->
+        <bucket4j-contract.version>8.19.0</bucket4j-contract.version>
+        <shedlock-contract.version>6.6.1</shedlock-contract.version>
     </properties>
 
     <dependencies>
