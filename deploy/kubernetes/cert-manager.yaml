@@ -1,4 +1,4 @@
-# Certificates for raft-server.yaml, from a CA of their own; see docs/deployment.md.
+# Certificates for raft-server.yaml, from a CA of their own; see docs/operate/deployment.md.
 apiVersion: cert-manager.io/v1
 kind: Issuer
 metadata:

@@ -1,4 +1,4 @@
-# Three members of raft-server.jar with mutual TLS; see docs/deployment.md.
+# Three members of raft-server.jar with mutual TLS; see docs/operate/deployment.md.
 apiVersion: v1
 kind: Service
 metadata:

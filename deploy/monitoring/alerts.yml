@@ -1,4 +1,4 @@
-# Alerting rules for Prometheus. They need the labels node and raft_cluster; see docs/monitoring.md.
+# Alerting rules for Prometheus. They need the labels node and raft_cluster; see docs/operate/monitoring.md.
 groups:
   - name: raft
     rules:

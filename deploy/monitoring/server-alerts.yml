@@ -1,4 +1,4 @@
-# Alerting rules for raft-server.jar, in addition to alerts.yml; see docs/server.md.
+# Alerting rules for raft-server.jar, in addition to alerts.yml; see docs/operate/server.md.
 groups:
   - name: raft-server
     rules:

@@ -1,5 +1,5 @@
 "use strict";
-// A client of docs/protocol.md that shares no code with the project: rsocket-js and what the document says.
+// A client of docs/reference/protocol.md that shares no code with the project: rsocket-js and what the document says.
 const { RSocketConnector } = require("rsocket-core");
 const { TcpClientTransport } = require("rsocket-tcp-client");
 const { encodeCompositeMetadata, encodeRoute, WellKnownMimeType } = require("rsocket-composite-metadata");

@@ -1,4 +1,4 @@
-/** A node or a client in a Spring Boot application, and a test slice for it. See {@code docs/spring.md}. */
+/** A node or a client in a Spring Boot application, and a test slice for it. See {@code docs/develop/spring.md}. */
 @NullMarked
 package io.github.reactiveraft.spring;
 

@@ -155,7 +155,7 @@ class BeansTest extends ApplicationFixture {
     void everyPropertyIsInTheMetadataAndTheManual() throws IOException {
         JsonNode metadata =
                 JsonMapper.shared().readTree(Path.of("target/classes/META-INF/spring-configuration-metadata.json"));
-        String manual = Files.readString(Path.of("../docs/spring.md"));
+        String manual = Files.readString(Path.of("../docs/develop/spring.md"));
 
         assertThat(metadata.path("properties").values())
                 .filteredOn(property -> property.path("name").asString().startsWith("raft."))

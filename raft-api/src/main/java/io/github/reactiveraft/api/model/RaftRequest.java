@@ -173,7 +173,7 @@ public sealed interface RaftRequest {
             SUBMIT_ONCE,
             /**
              * Tell the membership, and how much of the log each member has. A payload names another question about the
-             * members, see {@code docs/wire-format.md}.
+             * members, see {@code docs/internals/wire-format.md}.
              */
             MEMBERS,
             /** Begin to change the membership. The payload names the wanted one, and the one that it is to replace. */

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides from the reports of nodes which cluster a client works with; see {@code docs/client.md}. All nodes without an
- * id count as one cluster. Used by one thread.
+ * Decides from the reports of nodes which cluster a client works with; see {@code docs/develop/client.md}. All nodes
+ * without an id count as one cluster. Used by one thread.
  */
 final class ClusterChoice {
 

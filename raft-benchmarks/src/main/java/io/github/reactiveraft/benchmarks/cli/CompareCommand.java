@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
         name = "compare",
         sortOptions = false,
         description = {
-            "Measures the systems in turns, and writes docs/benchmarks.md with plots.",
+            "Measures the systems in turns, and writes docs/reference/benchmarks.md with plots.",
             "Keeps all samples: a system that was measured completely is not measured again."
         })
 final class CompareCommand implements Callable<Integer> {

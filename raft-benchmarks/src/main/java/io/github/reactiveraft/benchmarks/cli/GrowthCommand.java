@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         description = {
             "Measures how our throughput changes as the log, the members or something else grows.",
-            "Writes a plot for each series into a directory beside docs/benchmarks.md."
+            "Writes a plot for each series into a directory beside docs/reference/benchmarks.md."
         })
 final class GrowthCommand implements Callable<Integer> {
 
@@ -131,7 +131,7 @@ final class GrowthCommand implements Callable<Integer> {
         Output.require(
                 spec,
                 !hasTls || Certificates.directory(secured).isPresent(),
-                "Make the certificates of docs/security.md in DIR, and later ones for the members in DIR/renewed;"
+                "Make the certificates of docs/operate/security.md in DIR, and later ones for the members in DIR/renewed;"
                         + " then add --java-option=-Dbenchmark.tls=DIR. Or leave certificate out of --disturbances");
         List<Disturbance> results = new ArrayList<>();
         if (!plain.isEmpty()) {

@@ -10,7 +10,7 @@ final class PageOption {
 
     @Option(
             names = "--docs",
-            defaultValue = "docs",
+            defaultValue = "docs/reference",
             paramLabel = "DIR",
             description = "Where benchmarks.md is, and a directory of plots beside it (default: ${DEFAULT-VALUE}).")
     private Path docs = Path.of("");

@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The roles of clients, from a file with lines {@code CLIENT ROLE [PREFIX…]}; see {@code docs/server.md}. Immutable.
+ * The roles of clients, from a file with lines {@code CLIENT ROLE [PREFIX…]}; see {@code docs/operate/server.md}.
+ * Immutable.
  */
 final class Roles {
 

@@ -97,7 +97,7 @@ public final class UnsafeRecoverCommand implements Callable<Integer> {
         return String.valueOf(refusal.getMessage()).replaceFirst("(?s)( is in use) by .*$", "$1")
                 + ", so its node still runs, and nothing was changed. Ask 'raft diagnose' first: a cluster that has a"
                 + " leader, or can get its majority back, needs no recovery. Only if the majority is lost for good,"
-                + " follow docs/backups.md";
+                + " follow docs/operate/backups.md";
     }
 
     /** Also checked without --accept-data-loss, so that the trial refuses what the real run would. */

@@ -9,10 +9,11 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 
 /**
- * Writes the first snapshot of a history that begins with the state of another one; see {@code docs/backups.md}.
- * Clients and members of the old history may have seen more than that state, so nothing that they know may be valid in
- * the new one. The snapshot has a new cluster id and no sessions. Its {@link SnapshotMeta} has an index from
- * {@link #indexAt} and the first term of a new era, because released clients order leaders by their eras.
+ * Writes the first snapshot of a history that begins with the state of another one; see
+ * {@code docs/operate/backups.md}. Clients and members of the old history may have seen more than that state, so
+ * nothing that they know may be valid in the new one. The snapshot has a new cluster id and no sessions. Its
+ * {@link SnapshotMeta} has an index from {@link #indexAt} and the first term of a new era, because released clients
+ * order leaders by their eras.
  *
  * <p>Blocks; for one thread at a time.
  */

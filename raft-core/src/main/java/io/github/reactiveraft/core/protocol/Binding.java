@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which cluster this node belongs to, and what other nodes have said of theirs. See {@code docs/identity.md}.
+ * Which cluster this node belongs to, and what other nodes have said of theirs. See {@code docs/operate/identity.md}.
  * Immutable.
  *
  * @param directory the id of this node's own directory

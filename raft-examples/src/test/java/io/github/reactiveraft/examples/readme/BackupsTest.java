@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** What docs/backups.md shows. */
+/** What docs/operate/backups.md shows. */
 class BackupsTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

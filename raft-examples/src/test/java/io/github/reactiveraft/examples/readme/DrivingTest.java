@@ -14,7 +14,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
-/** What docs/testing.md shows about time. */
+/** What docs/develop/testing.md shows about time. */
 @ExtendWith(RaftClusterExtension.class)
 class DrivingTest {
 

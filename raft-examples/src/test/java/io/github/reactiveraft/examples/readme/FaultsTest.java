@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import reactor.core.publisher.Flux;
 import reactor.test.StepVerifier;
 
-/** What docs/testing.md shows about breaking things. */
+/** What docs/develop/testing.md shows about breaking things. */
 @ExtendWith(RaftClusterExtension.class)
 class FaultsTest {
 

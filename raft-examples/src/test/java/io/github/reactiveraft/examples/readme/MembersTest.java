@@ -14,7 +14,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
-/** What docs/operations.md shows about members. */
+/** What docs/operate/members.md shows about members. */
 @ExtendWith(RaftClusterExtension.class)
 class MembersTest {
 

@@ -49,7 +49,7 @@ class ReadmeTest {
     /** Whoever copies a test has to know where its names come from. */
     @Test
     void snippetsAboutTestsShowTheirImports() throws IOException {
-        Matcher snippets = SNIPPET.matcher(Files.readString(DOCS.resolve("testing.md")));
+        Matcher snippets = SNIPPET.matcher(Files.readString(DOCS.resolve("develop/testing.md")));
         while (snippets.find()) {
             String code = region(source(snippets.group(1)), snippets.group(2));
             assertThat(snippets.group(3)).isEqualTo(imports(source(snippets.group(1)), code) + code);
@@ -59,10 +59,10 @@ class ReadmeTest {
     @Test
     void readmeShowsWhatItTakes() throws IOException {
         assertThat(snippets(README)).containsExactly("state-machine", "start", "main", "use");
-        assertThat(snippets(DOCS.resolve("testing.md")))
+        assertThat(snippets(DOCS.resolve("develop/testing.md")))
                 .containsExactly("test", "contract", "full-disk", "linearizability", "request", "drive", "no-majority");
-        assertThat(snippets(DOCS.resolve("client.md"))).containsExactly("connect");
-        assertThat(snippets(DOCS.resolve("kv.md"))).containsExactly("apply", "watch");
+        assertThat(snippets(DOCS.resolve("develop/client.md"))).containsExactly("connect");
+        assertThat(snippets(DOCS.resolve("develop/kv.md"))).containsExactly("apply", "watch");
     }
 
     @Test

@@ -7,7 +7,7 @@ import io.github.reactiveraft.transport.rsocket.Tls;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** The member of docs/security.md. */
+/** The member of docs/operate/security.md. */
 public final class SecuredTransport {
 
     private SecuredTransport() {}

@@ -24,7 +24,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
-/** The open protocol (docs/protocol.md), spoken by a client that knows nothing of this project: Spring's. */
+/** The open protocol (docs/reference/protocol.md), spoken by a client that knows nothing of this project: Spring's. */
 class SpringRequesterTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

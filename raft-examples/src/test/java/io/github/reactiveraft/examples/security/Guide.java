@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Runs the commands of docs/security.md in a directory. */
+/** Runs the commands of docs/operate/security.md in a directory. */
 public record Guide(Path directory) {
 
     private static final Pattern BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
@@ -39,7 +39,7 @@ public record Guide(Path directory) {
     }
 
     private static String commands(Step step) throws IOException {
-        List<String> blocks = BLOCK.matcher(Files.readString(Path.of("../docs/security.md")))
+        List<String> blocks = BLOCK.matcher(Files.readString(Path.of("../docs/operate/security.md")))
                 .results()
                 .map(found -> found.group(1))
                 .toList();

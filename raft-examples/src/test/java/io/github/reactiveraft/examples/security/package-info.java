@@ -1,4 +1,4 @@
-/** TLS, tokens and rights, with the files that the commands of docs/security.md make. */
+/** TLS, tokens and rights, with the files that the commands of docs/operate/security.md make. */
 @NullMarked
 package io.github.reactiveraft.examples.security;
 

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * The log in the files of an undamaged directory, read by nothing but {@code docs/storage.md}: it knows which frames
- * there are, and what the log would be without the last ones.
+ * The log in the files of an undamaged directory, read by nothing but {@code docs/internals/storage.md}: it knows which
+ * frames there are, and what the log would be without the last ones.
  */
 final class StoredLog {
 

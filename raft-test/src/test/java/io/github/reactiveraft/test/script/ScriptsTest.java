@@ -34,7 +34,7 @@ class ScriptsTest {
     @Test
     void documentationShowsAPartOfAScript() throws IOException {
         Matcher example = Pattern.compile("<!-- script: (\\S+) -->\n```\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("..", "docs", "verification.md")));
+                .matcher(Files.readString(Path.of("..", "docs", "internals", "verification.md")));
 
         assertThat(example.find()).isTrue();
         assertThat(SCRIPTS.resolve(example.group(1))).content().contains(example.group(2));

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Several commands or linearizable reads in one request, and their results in one answer. Numbers are big-endian. See
- * {@code docs/protocol.md}.
+ * {@code docs/reference/protocol.md}.
  */
 final class Batch {
 

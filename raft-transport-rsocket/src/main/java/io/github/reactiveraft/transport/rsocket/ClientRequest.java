@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A request of a client in another process. On the wire it has composite metadata, with a route and perhaps a header,
- * and data. Numbers are big-endian. See {@code docs/protocol.md}.
+ * and data. Numbers are big-endian. See {@code docs/reference/protocol.md}.
  *
  * @param ticket the command's number in a session, for {@link Operation#SUBMIT}
  * @param index for a local {@link Operation#READ}, the index that the state must have reached, -1 for a linearizable

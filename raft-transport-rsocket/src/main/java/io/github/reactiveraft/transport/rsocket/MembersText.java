@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What clients and members tell each other about the members: text, so that people can read it, too. See
- * {@code docs/protocol.md}. All methods that read throw {@link IllegalArgumentException} if the text is malformed.
+ * {@code docs/reference/protocol.md}. All methods that read throw {@link IllegalArgumentException} if the text is
+ * malformed.
  */
 final class MembersText {
 

@@ -28,7 +28,7 @@ import reactor.netty.tcp.TcpClient;
  * <p>The client finds the leader, and follows it when it changes. It learns of new members, so seeds may go. It has a
  * session, so each command is executed once. Calls that were definitely not done, because there is no leader or a queue
  * is full, are retried until their patience ends: after 10 ms at first, after up to a second later, and at once when
- * there is another leader. Any RSocket client can do the same, see {@code docs/protocol.md}.
+ * there is another leader. Any RSocket client can do the same, see {@code docs/reference/protocol.md}.
  *
  * @param <C> commands
  * @param <Q> queries

@@ -81,7 +81,7 @@ public final class RSocketRaftTransport implements RaftTransport {
     }
 
     /**
-     * Uses mutual TLS with members and clients, see {@code docs/security.md}. The start fails with
+     * Uses mutual TLS with members and clients, see {@code docs/operate/security.md}. The start fails with
      * {@link RaftException.Fatal} unless the files have a valid certificate of this node. Do not set up TLS in
      * {@link #server} or {@link #client} as well.
      */

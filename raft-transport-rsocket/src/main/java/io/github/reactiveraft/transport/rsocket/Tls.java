@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 /**
  * Where a member or a client has its certificate, its key and the authorities that it trusts. Immutable. The files are
- * read at the start, and again while it runs: replace them to rotate. See {@code docs/security.md}.
+ * read at the start, and again while it runs: replace them to rotate. See {@code docs/operate/security.md}.
  *
  * <p>A member's certificate has the subject alternative name {@code URI:urn:raft:CLUSTER:NODE}. That is checked instead
  * of host names, so a member can move.

@@ -25,7 +25,8 @@ import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
 
 /**
- * Binds the node to the cluster that the core has decided on, and reports what follows. See {@code docs/identity.md}.
+ * Binds the node to the cluster that the core has decided on, and reports what follows. See
+ * {@code docs/operate/identity.md}.
  */
 public final class NodeIdentity {
 

@@ -13,7 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A {@link Handshake} on the wire, with what only the runtime needs. See {@code docs/wire-format.md}.
+ * A {@link Handshake} on the wire, with what only the runtime needs. See {@code docs/internals/wire-format.md}.
  *
  * @param address where the sender can be reached; empty if it does not know. One that no member can have is not sent
  * @param logTime the log's time as the sender keeps it

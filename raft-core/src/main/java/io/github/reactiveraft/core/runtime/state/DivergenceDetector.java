@@ -94,7 +94,7 @@ public final class DivergenceDetector {
                     + ". The log is the same, so its state machine is not deterministic (clock, chance, order of hashes, two"
                     + " releases that differ), or its memory is bad; restarted, it applies the log behind its newest"
                     + " snapshot anew, and if it stops again, that snapshot is wrong too: leave it stopped until"
-                    + " the others have taken two more, then the leader sends it one; see docs/divergence.md");
+                    + " the others have taken two more, then the leader sends it one; see docs/operate/divergence.md");
         }
     }
 

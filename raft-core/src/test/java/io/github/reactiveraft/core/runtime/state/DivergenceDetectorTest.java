@@ -77,7 +77,7 @@ class DivergenceDetectorTest {
                         .hasMessageContaining("behind index 10 is not that of the majority")
                         .hasMessageContaining("n1=000000000000000a, n2=000000000000000b, n3=000000000000000b")
                         .hasMessageContaining("not deterministic")
-                        .hasMessageContaining("docs/divergence.md"));
+                        .hasMessageContaining("docs/operate/divergence.md"));
     }
 
     @Test

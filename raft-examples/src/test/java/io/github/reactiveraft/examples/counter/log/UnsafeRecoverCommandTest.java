@@ -32,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** n1 and n2 of five nodes are left; n2 has the better log. */
 class UnsafeRecoverCommandTest {
 
-    private static final Path MANUAL = Path.of("..", "docs", "backups.md");
+    private static final Path MANUAL = Path.of("..", "docs", "operate", "backups.md");
     private static final String CHAPTER = "## Recover from the loss of a majority";
 
     @TempDir

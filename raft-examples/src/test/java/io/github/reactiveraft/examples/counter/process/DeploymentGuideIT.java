@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of docs/deployment.md in one shell, as they stand there but for the ports. */
+/** Runs the commands of docs/operate/deployment.md in one shell, as they stand there but for the ports. */
 @Tag("process")
 class DeploymentGuideIT {
 
@@ -35,7 +35,7 @@ class DeploymentGuideIT {
         Guide.in(directory);
         Installed.program("curl");
         String commands = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("../docs/deployment.md")))
+                .matcher(Files.readString(Path.of("../docs/operate/deployment.md")))
                 .results()
                 .map(block -> block.group(1))
                 .collect(Collectors.joining("", "", CLAIMS));

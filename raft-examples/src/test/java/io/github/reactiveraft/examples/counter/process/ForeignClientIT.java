@@ -17,7 +17,10 @@ import reactor.core.publisher.Flux;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The open protocol (docs/protocol.md), spoken from JavaScript by programs that share nothing with this project. */
+/**
+ * The open protocol (docs/reference/protocol.md), spoken from JavaScript by programs that share nothing with this
+ * project.
+ */
 @Tag("process")
 class ForeignClientIT {
 

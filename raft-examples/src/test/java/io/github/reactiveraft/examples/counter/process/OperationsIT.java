@@ -25,11 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Flux;
 import reactor.core.scheduler.Schedulers;
 
-/** Runs the commands of docs/operations.md as they stand there, in other directories and on other ports. */
+/** Runs the commands of docs/operate/members.md as they stand there, in other directories and on other ports. */
 @Tag("process")
 class OperationsIT {
 
-    private static final Path PAGE = Path.of("..", "docs", "operations.md");
+    private static final Path PAGE = Path.of("..", "docs", "operate", "members.md");
     private static final Pattern COMMANDS = Pattern.compile("```sh\n(# Start with one node.*?)```", Pattern.DOTALL);
     private static final Pattern PORT = Pattern.compile("127\\.0\\.0\\.1:(\\d+)");
 
