@@ -61,7 +61,12 @@ class ReadmeTest {
         assertThat(snippets(README)).containsExactly("state-machine", "start", "main", "use");
         assertThat(snippets(DOCS.resolve("develop/testing.md")))
                 .containsExactly("test", "contract", "full-disk", "linearizability", "request", "drive", "no-majority");
-        assertThat(snippets(DOCS.resolve("develop/client.md"))).containsExactly("connect");
+        assertThat(snippets(DOCS.resolve("develop/state-machine.md")))
+                .containsExactly("chunks", "digest", "wakeup", "command", "versions", "upgrade");
+        assertThat(snippets(DOCS.resolve("develop/node.md")))
+                .containsExactly("start", "settings", "join", "health", "main");
+        assertThat(snippets(DOCS.resolve("develop/client.md")))
+                .containsExactly("connect", "submit", "read", "position", "compacted");
         assertThat(snippets(DOCS.resolve("develop/kv.md"))).containsExactly("apply", "watch");
     }
 
