@@ -73,7 +73,6 @@ class RealRecipesTest {
 
     @Test
     void anItemIsHandledAndARateIsKept() {
-        // snippet: queue
         DelayedQueue<String> mails = recipes.queue("mails", Codec.utf8());
         Mono<Long> id = mails.offer("welcome");
         Flux<Delivery<String>> sent = mails.withDeliveryLimit(5, recipes.queue("undeliverable", Codec.utf8()))
@@ -83,7 +82,6 @@ class RealRecipesTest {
                 .attempt(60)
                 .filter(decision -> !decision.isAllowed())
                 .map(RateDecision::retryAfter);
-        // end
 
         StepVerifier.create(id.then(sent.next()).map(Delivery::value))
                 .expectNext("welcome")
