@@ -83,10 +83,10 @@ class LeaseExamplesTest {
     @Test
     void severalLocksAreTakenTogether() {
         // snippet: several
-        Mono<String> moved = recipes.locks("account/anna", "account/ben").guard(transfer("anna", "ben", 100));
+        Mono<String> moved = recipes.locks("account/1001", "account/2002").guard(transfer("1001", "2002", 100));
         // end
 
-        assertThat(run(moved)).isEqualTo("100 from anna to ben");
+        assertThat(run(moved)).isEqualTo("100 from 1001 to 2002");
     }
 
     @Test
