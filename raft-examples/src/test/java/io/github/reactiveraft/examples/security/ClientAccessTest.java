@@ -51,7 +51,7 @@ class ClientAccessTest extends SecuredFixture {
 
     @Test
     void eachStrangerIsToldWhyAndCounted() throws IOException {
-        guide.run("authority evil; client evil wrong; client ca1 old; cp n1/ca.pem wrong; cp n1/ca.pem old");
+        guide.run("new_ca evil; client evil wrong; client ca1 old; cp n1/ca.pem wrong; cp n1/ca.pem old");
         guide.expire("old", Instant.parse("2021-01-01T00:00:00Z"));
         RSocketRaftTransport member = alone(secured());
 
@@ -167,7 +167,7 @@ class ClientAccessTest extends SecuredFixture {
 
     @Test
     void withdrawnAuthorityEndsItsConnections() throws IOException {
-        guide.run("authority ca2; client ca2 admin; cat ca2.pem >> n1/ca.pem");
+        guide.run("new_ca ca2; client ca2 admin; cat ca2.pem >> n1/ca.pem");
         var client = connect(clientOf(alone(listening().tls(guide.tls("n1")))).tls(guide.tls("admin")));
         client.submit(1L).block(LIMIT);
 
@@ -189,7 +189,7 @@ class ClientAccessTest extends SecuredFixture {
 
     @Test
     void untrustedMemberGetsNoTokenAndIsPassedOver() throws IOException {
-        guide.run("authority evil; member evil n2; cp evil.pem n2/ca.pem");
+        guide.run("new_ca evil; member evil n2; cp evil.pem n2/ca.pem");
         List<String> seen = new CopyOnWriteArrayList<>();
         RSocketRaftTransport impostor = listening().tls(guide.tls("n2")).tokens(token -> {
             seen.add(token);

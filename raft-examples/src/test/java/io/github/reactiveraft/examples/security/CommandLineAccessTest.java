@@ -35,7 +35,7 @@ class CommandLineAccessTest extends SecuredFixture {
     @Test
     void eachRefusalHasItsSentence() throws IOException {
         guide.run("""
-    authority other; client other stranger; client ca1 former; mkdir none
+    new_ca other; client other stranger; client ca1 former; mkdir none
     for n in stranger former none; do cp ca1.pem $n/ca.pem; done
     printf '\\357\\273\\277%s\\r\\n' $(cat reader.token) > windows.token
     """);

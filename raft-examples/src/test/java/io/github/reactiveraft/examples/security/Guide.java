@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Runs the commands of docs/operate/security.md in a directory. */
+/** Runs the commands of docs/operate/security.md in a directory, for the cluster {@code tally}. */
 public record Guide(Path directory) {
 
     private static final Pattern BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
@@ -52,8 +52,8 @@ public record Guide(Path directory) {
     }
 
     void run(String commands) throws IOException {
-        Process shell = new ProcessBuilder(
-                        Installed.program("sh").toString(), "-ec", commands(Step.FUNCTIONS) + commands)
+        String script = "cluster=tally\n" + commands(Step.FUNCTIONS) + commands;
+        Process shell = new ProcessBuilder(Installed.program("sh").toString(), "-ec", script)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .start();

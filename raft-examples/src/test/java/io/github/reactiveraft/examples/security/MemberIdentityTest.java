@@ -73,7 +73,7 @@ class MemberIdentityTest extends SecuredFixture {
         "n3, true, WRONG_IDENTITY",
         "n2, issue ca1 n2, WRONG_IDENTITY",
         "n2, issue ca1 n2 -addext subjectAltName=URI:urn:raft:other:n2, WRONG_IDENTITY",
-        "n2, authority evil; member evil n2, UNTRUSTED_CERTIFICATE"
+        "n2, new_ca evil; member evil n2, UNTRUSTED_CERTIFICATE"
     })
     void wrongCertificateNeitherSpeaksNorAnswers(String owner, String commands, Reason reason) throws IOException {
         guide.run(commands);

@@ -65,7 +65,7 @@ class PemFilesTest extends SecuredFixture {
         isLetIn(member, "edit sed 's/^/    /'");
         isLetIn(member, "edit tr '\\n' ' '");
         isLetIn(member, "openssl x509 -text -in ca1.pem -out admin/ca.pem");
-        isLetIn(member, "authority ca2; printf %s \"$(cat ca2.pem)\" \"$(cat ca1.pem)\" > admin/ca.pem");
+        isLetIn(member, "new_ca ca2; printf %s \"$(cat ca2.pem)\" \"$(cat ca1.pem)\" > admin/ca.pem");
     }
 
     @ParameterizedTest

@@ -131,7 +131,7 @@ class MonitoringTest {
                     .isNotEmpty()
                     .allSatisfy(query ->
                             assertThat(prometheus.query(query)).as(query).anyMatch(Double::isFinite));
-            // Only secured nodes have the meters of TLS; DeploymentGuideIT looks for those.
+            // Only secured nodes have the meters of TLS; NodeTlsTest looks for those.
             assertThat(alertSeries())
                     .filteredOn(series -> !series.startsWith("raft_tls_"))
                     .isNotEmpty()

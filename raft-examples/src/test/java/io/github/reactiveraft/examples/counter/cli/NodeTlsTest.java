@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.netty.http.client.HttpClient;
 
 class NodeTlsTest {
 
@@ -95,6 +96,26 @@ class NodeTlsTest {
         return Flux.usingWhen(client, RaftClient::backup, RaftClient::close)
                 .collectList()
                 .block(LIMIT);
+    }
+
+    @Test
+    void securedNodeHasTlsMetricsAndChangesNoMembersOverHttp() throws IOException {
+        Guide.in(directory);
+        CounterService service =
+                node("--tls=" + directory.resolve("n1")).blockOptional(LIMIT).orElseThrow();
+        try {
+            HttpClient http = HttpClient.newConnection()
+                    .baseUrl("http://127.0.0.1:" + service.door().address().getPort());
+
+            assertThat(body(http.put().uri("/cluster/members?set=n1"))).contains("administrators only");
+            assertThat(body(http.get().uri("/metrics"))).contains("raft_tls_expiry{");
+        } finally {
+            service.close().block(LIMIT);
+        }
+    }
+
+    private static @Nullable String body(HttpClient.ResponseReceiver<?> request) {
+        return request.responseContent().aggregate().asString().block(LIMIT);
     }
 
     @Test

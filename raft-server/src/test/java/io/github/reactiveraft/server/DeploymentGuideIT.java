@@ -1,44 +1,42 @@
-package io.github.reactiveraft.examples.counter.process;
+package io.github.reactiveraft.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.reactiveraft.benchmarks.process.ChildProcess;
 import io.github.reactiveraft.benchmarks.process.FreePorts;
-import io.github.reactiveraft.examples.process.Installed;
-import io.github.reactiveraft.examples.security.Guide;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of docs/operate/deployment.md in one shell, as they stand there but for the ports. */
+/** Bootstraps a cluster as docs/operate/checklist.md does, in one shell. Only the ports differ. */
 @Tag("process")
 class DeploymentGuideIT {
 
-    /** What the page says beside its commands. */
-    private static final String CLAIMS = """
-    curl -sS -X PUT 'http://127.0.0.1:8081/cluster/members?set=n1'
-    raft snapshot --tls n2 --seeds 127.0.0.1:7001 || echo "no admin: $?"
-    curl -fsS http://127.0.0.1:8081/metrics | grep -e ^raft_tls -e ^raft_denials
-    """;
+    private static final String PATH = System.getenv().getOrDefault("PATH", "");
+    private static final String METRICS = "curl -fsS http://127.0.0.1:8081/metrics | grep ^raft_\n";
 
     @Test
     void newOperatorGetsASecuredClusterAndRestoresIt(@TempDir Path directory) throws IOException {
-        Guide.in(directory);
-        Installed.program("curl");
-        String commands = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("../docs/operate/deployment.md")))
-                .results()
-                .map(block -> block.group(1))
-                .collect(Collectors.joining("", "", CLAIMS));
+        // In continuous integration, a missing program fails the test.
+        assumeTrue(
+                "true".equals(System.getenv("CI"))
+                        || Stream.of("bash", "curl", "openssl").allMatch(DeploymentGuideIT::isInstalled),
+                "Bash, curl or OpenSSL is not installed");
+        String commands = Manual.commands("security.md", "Make certificates")
+                + Manual.commands("checklist.md", "Bootstrap a first cluster")
+                + METRICS;
         Iterator<Integer> free = FreePorts.find(6).iterator();
         Map<String, Integer> ports = new TreeMap<>();
         String script = "trap 'kill -9 $(jobs -p); wait' EXIT; cd \"$0\"\n"
@@ -49,30 +47,28 @@ class DeploymentGuideIT {
         List<String> command = List.of(
                 "env",
                 "PROJECT=" + Path.of("..").toAbsolutePath(),
-                "PATH=" + System.getProperty("java.home") + "/bin:" + System.getenv("PATH"),
+                "PATH=" + System.getProperty("java.home") + "/bin:" + PATH,
                 "JDK_JAVA_OPTIONS=-Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC",
-                Installed.program("bash").toString(),
+                "bash",
                 "-ec",
                 script,
                 directory.toString());
 
         try (ChildProcess shell = ChildProcess.start(directory, command)) {
-            shell.awaitLine("n2 leads");
-            assertThat(shell.exitCode())
+            assertThat(shell.exitCode(Duration.ofMinutes(3)))
                     .as(() -> shell.outLines() + "\n" + shell.errLines())
                     .isZero();
             assertThat(String.join("\n", shell.outLines()))
-                    .containsSubsequence(
-                            "{\"value\":5,",
-                            " LEADER ",
-                            "first.backup",
-                            "{\"value\":5}",
-                            "administrators only",
-                            "no admin: 4")
+                    .containsSubsequence("colour has version", " LEADER ", "first.backup", "\ngreen\n")
                     .containsPattern("raft_tls_expiry\\{.*} [1-9]")
-                    .containsPattern("raft_denials_total\\{.*forbidden.*} [1-9]")
                     .containsPattern("raft_tls_plain_connections\\{.*} 0")
-                    .contains("raft_tls_reload_failed{");
+                    .contains("raft_denials_total{", "raft_tls_reload_failed{");
         }
+    }
+
+    private static boolean isInstalled(String program) {
+        return Pattern.compile(File.pathSeparator, Pattern.LITERAL)
+                .splitAsStream(PATH)
+                .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
     }
 }
