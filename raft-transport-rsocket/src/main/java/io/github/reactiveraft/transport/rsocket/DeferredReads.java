@@ -6,7 +6,12 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.NavigableSet;
 import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -22,25 +27,56 @@ final class DeferredReads extends ChannelInboundHandlerAdapter {
     static final int MAX_BYTES = 8 * 1024 * 1024;
 
     private final Backlog backlog;
+    private final long number;
     private final BooleanSupplier isMember;
     private final Queue<ByteBuf> waiting = new ArrayDeque<>();
-    private boolean isScheduled;
+    private Runnable turn = () -> {};
     private boolean isDelivering;
 
-    /** What the connections of one event loop share. */
+    /**
+     * What the connections of one event loop share. Every second turn goes to the oldest connection that waits, so a
+     * crowd of new clients cannot delay the renewals of those that were there before. The other turns go in the order
+     * of the reads, so nobody waits for more than twice as many turns as in a plain queue.
+     */
     static final class Backlog {
 
         private final YieldingExecutor turns;
+        private final Set<DeferredReads> byArrival = new LinkedHashSet<>();
+        private final NavigableSet<DeferredReads> byAge = new TreeSet<>(Comparator.comparingLong(one -> one.number));
+        private boolean isTurnOfOldest;
+        private long connectionCount;
         private long byteCount;
 
         Backlog(EventExecutor loop) {
             this.turns = new YieldingExecutor(loop);
         }
+
+        private void add(DeferredReads connection) {
+            if (byArrival.add(connection)) {
+                byAge.add(connection);
+                turns.execute(this::serveNext);
+            }
+        }
+
+        private void serveNext() {
+            DeferredReads next =
+                    isTurnOfOldest ? byAge.first() : byArrival.iterator().next();
+            isTurnOfOldest = !isTurnOfOldest;
+            byArrival.remove(next);
+            byAge.remove(next);
+            next.turn.run();
+        }
     }
 
     DeferredReads(Backlog backlog, BooleanSupplier isMember) {
         this.backlog = backlog;
+        this.number = backlog.connectionCount++;
         this.isMember = isMember;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        turn = () -> deliver(context.pipeline());
     }
 
     @Override
@@ -56,12 +92,8 @@ final class DeferredReads extends ChannelInboundHandlerAdapter {
         backlog.byteCount += bytes.capacity();
         if (backlog.byteCount > MAX_BYTES) {
             deliver(pipeline);
-        } else if (!isScheduled) {
-            isScheduled = true;
-            backlog.turns.execute(() -> {
-                isScheduled = false;
-                deliver(pipeline);
-            });
+        } else {
+            backlog.add(this);
         }
     }
 

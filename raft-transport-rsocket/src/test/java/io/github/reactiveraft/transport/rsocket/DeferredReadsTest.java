@@ -11,6 +11,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -101,6 +102,23 @@ class DeferredReadsTest {
         channel.pipeline().fireChannelInactive();
 
         assertThat(seen).containsExactly(1, "complete", "error", 2, "complete", "closed");
+    }
+
+    @Test
+    void theOldestConnectionAndTheOldestReadTakeTurns() {
+        DeferredReads.Backlog backlog = new DeferredReads.Backlog(channel.eventLoop());
+        List<EmbeddedChannel> byAge = Stream.generate(
+                        () -> new EmbeddedChannel(new DeferredReads(backlog, () -> false), new Recorder()))
+                .limit(6)
+                .toList();
+
+        for (int number = 6; number > 0; number--) {
+            byAge.get(number - 1).pipeline().fireChannelRead(Unpooled.wrappedBuffer(new byte[number]));
+        }
+        channel.runPendingTasks();
+
+        assertThat(seen).filteredOn(Integer.class::isInstance).containsExactly(6, 1, 5, 2, 4, 3);
+        byAge.forEach(EmbeddedChannel::finishAndReleaseAll);
     }
 
     /** As for TLS, whose handshake is the longest work of all. */
