@@ -53,6 +53,8 @@ final class ClusterLinks {
     private final ClusterBinding binding;
     private final LeaderTracker tracker;
     private final Sinks.One<Boolean> started = Sinks.one();
+    private final Sinks.Many<StartQueue.EarlyEnd> earlyEnds =
+            Sinks.many().multicast().directBestEffort();
     private final Mono<Void> admission;
     private final Disposable subscription;
 
@@ -70,7 +72,7 @@ final class ClusterLinks {
         this.settings = settings;
         UnaryOperator<TcpClient> tcp = dialer == null ? settings.tcp() : this::withTcpTimeout;
         this.connector = new Connector(loops, channels, tcp, PAYLOAD_BYTES, FRAGMENT_BYTES);
-        this.admission = StartQueue.SHARED.admission(settings.seeds(), started.asMono(), timers());
+        this.admission = StartQueue.SHARED.admission(settings.seeds(), started.asMono(), earlyEnds(), timers());
         this.binding = new ClusterBinding(new NodeSurvey(this, settings, lookup), settings.clusterId(), timers());
         this.tracker = new LeaderTracker(settings.seeds(), this::reportsOfOwnCluster, timers());
         this.subscription = Flux.merge(listen(), surveyWithoutLeader()).subscribe();
@@ -128,6 +130,16 @@ final class ClusterLinks {
     /** The cluster has answered, so this client need not wait in the {@link StartQueue} any more. */
     void onStarted() {
         started.tryEmitValue(true);
+    }
+
+    /** Lets the next client in the {@link StartQueue} begin; on the thread of the timers. */
+    void endTurn(StartQueue.EarlyEnd why) {
+        // It fails only if this client has no turn.
+        earlyEnds.tryEmitNext(why);
+    }
+
+    Flux<StartQueue.EarlyEnd> earlyEnds() {
+        return earlyEnds.asFlux();
     }
 
     Scheduler timers() {

@@ -1,19 +1,26 @@
 package io.github.reactiveraft.transport.rsocket;
 
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.session.ClusterBinding;
 import io.github.reactiveraft.api.session.NodeReport;
 import io.github.reactiveraft.transport.rsocket.ClientRequest.Operation;
+import io.github.reactiveraft.transport.rsocket.StartQueue.EarlyEnd;
+import io.netty.channel.ConnectTimeoutException;
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
+import io.rsocket.RSocketErrorException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 
 /**
  * Asks the seeds and the known members who they are, and tells the {@link LeaderTracker} where to look. A host name may
@@ -26,9 +33,34 @@ final class NodeSurvey implements ClusterBinding.Nodes {
     private static final Duration LOOKUP_TIMEOUT = Duration.ofMillis(500);
     private static final int MAX_ADDRESSES_PER_NAME = 16;
 
+    /** After one node has answered, a client that waits for the others keeps its turn to start for so long. */
+    private static final Duration LONGEST_IDLE_TURN = StartQueue.TOLERATED_DELAY.plusMillis(100);
+
     private final ClusterLinks links;
     private final ClientSettings settings;
     private final Function<String, Mono<List<InetAddress>>> lookup;
+    private volatile Progress progress = new Progress();
+
+    /** Of one survey; the next one begins after it has ended. */
+    private static final class Progress {
+        /** Whether the first node that has answered has sent a report or refused the client. */
+        private final Sinks.One<EarlyEnd> firstAnswer = Sinks.one();
+
+        private volatile boolean hasTimedOut;
+
+        private void onFailure(Throwable failure) {
+            if (hasCause(failure, DeniedConnection.class, RaftException.Denied.class, RSocketErrorException.class)) {
+                firstAnswer.tryEmitValue(EarlyEnd.REFUSED);
+            } else if (hasCause(failure, TimeoutException.class, ConnectTimeoutException.class)) {
+                hasTimedOut = true;
+            }
+        }
+
+        private static boolean hasCause(Throwable failure, Class<?>... types) {
+            return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                    .anyMatch(cause -> Stream.of(types).anyMatch(type -> type.isInstance(cause)));
+        }
+    }
 
     /** @param lookup finds the addresses of a host name */
     NodeSurvey(ClusterLinks links, ClientSettings settings, Function<String, Mono<List<InetAddress>>> lookup) {
@@ -39,6 +71,7 @@ final class NodeSurvey implements ClusterBinding.Nodes {
 
     @Override
     public Mono<List<String>> addresses() {
+        progress = new Progress();
         return Flux.fromIterable(settings.seeds())
                 .flatMapSequential(seed -> addressesOf(seed).startWith(seed))
                 .concatWith(Flux.defer(
@@ -66,14 +99,31 @@ final class NodeSurvey implements ClusterBinding.Nodes {
     /** Only the first two seeds get a lasting connection for this: the client is about to listen to them. */
     @Override
     public Mono<NodeReport> report(String address) {
+        Progress survey = progress;
         return Mono.defer(() -> {
                     Endpoint node = Endpoint.toReach(address);
                     boolean isLinked = links.isLinked(node)
                             || settings.seeds().stream().limit(2).anyMatch(node::equals);
                     return isLinked ? links.connection(node).flatMap(open -> overLink(node, open)) : once(node);
                 })
+                .takeUntilOther(longAfterFirstAnswer(survey))
+                .doOnNext(report -> survey.firstAnswer.tryEmitValue(EarlyEnd.PARTLY_ANSWERED))
+                .doOnError(survey::onFailure)
                 .doOnError(failure -> LOG.debug("No report: node={} cause={}", address, failure.toString()))
                 .onErrorComplete();
+    }
+
+    /**
+     * A silent node must hold up neither the next client nor, for all the time that a TLS handshake may take, this one.
+     * A client that has found its cluster keeps its turn, because it is about to reach the leader.
+     */
+    private Mono<Long> longAfterFirstAnswer(Progress survey) {
+        return survey.firstAnswer
+                .asMono()
+                .delayElement(LONGEST_IDLE_TURN, links.timers())
+                .filter(first -> !links.binding().isSettled())
+                .doOnNext(links::endTurn)
+                .then(Mono.delay(ANSWER_TIMEOUT.minus(LONGEST_IDLE_TURN), links.timers()));
     }
 
     /** Behind a load balancer, another connection may reach a member. Then the one to a non-member is given up. */
@@ -133,6 +183,9 @@ final class NodeSurvey implements ClusterBinding.Nodes {
     @Override
     public void onSurveyed(List<NodeReport> members, List<NodeReport> others) {
         links.tracker().onSurveyed(endpoints(members.stream()), endpoints(others.stream()));
+        if (members.isEmpty() && others.isEmpty() && !progress.hasTimedOut) {
+            links.endTurn(EarlyEnd.REFUSED);
+        }
     }
 
     private static List<Endpoint> endpoints(Stream<NodeReport> reports) {
