@@ -87,7 +87,12 @@ public final class Lease {
     }
 
     private Mono<Void> releaseInCluster() {
-        return resource instanceof QueueRules.NextItem && !isHandled ? session.withdraw(claim) : session.release(claim);
+        return isUntried() ? session.withdraw(this) : session.release(claim);
+    }
+
+    /** Whether it is for an item of a queue whose handler has not begun. */
+    boolean isUntried() {
+        return resource instanceof QueueRules.NextItem && !isHandled;
     }
 
     /** The handler of its item begins, so the attempt counts however it ends. */

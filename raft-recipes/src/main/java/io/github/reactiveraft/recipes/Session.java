@@ -140,7 +140,7 @@ final class Session {
         if (lose(deadline.cause()) && id.isUnique()) {
             Flux.fromIterable(waiting)
                     .filter(lease -> lease.token() == 0)
-                    .flatMap(lease -> orByExpiry(client.submit(() -> new ClaimRules.Release(id, lease.claim()))))
+                    .flatMap(lease -> giveBack(lease, command -> client.submit(() -> command)))
                     .subscribe();
         }
     }
@@ -284,11 +284,20 @@ final class Session {
         return orByExpiry(insist(new ClaimRules.Release(id, claim)));
     }
 
-    /** Likewise, for a consumer that has not begun to handle an item. */
-    Mono<Void> withdraw(long claim) {
-        forget(claim);
-        return orByExpiry(client.newerOrElse(
-                insist(new QueueUpkeepRules.Withdraw(id, claim)), insist(new ClaimRules.Release(id, claim))));
+    /**
+     * Likewise, for a consumer that has not begun to handle an item. The session knows the claim until the end.
+     * Otherwise it would answer a grant with a plain release, which counts as an attempt.
+     */
+    Mono<Void> withdraw(Lease lease) {
+        return giveBack(lease, this::insist).doFinally(signal -> forget(lease.claim()));
+    }
+
+    private Mono<Void> giveBack(Lease lease, Function<Command<Numeric>, Mono<Numeric>> send) {
+        Mono<Numeric> release = send.apply(new ClaimRules.Release(id, lease.claim()));
+        return orByExpiry(
+                lease.isUntried()
+                        ? client.newerOrElse(send.apply(new QueueUpkeepRules.Withdraw(id, lease.claim())), release)
+                        : release);
     }
 
     /** Sends a command that may run twice until it is answered; empty if the session is lost first. */

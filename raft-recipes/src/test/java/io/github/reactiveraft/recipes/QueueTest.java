@@ -62,13 +62,86 @@ class QueueTest extends RecipesFixture {
         consumers.dispose();
         cluster.advance(SECOND);
 
-        assertThat(await(queue("q").consume(SECOND, item -> Mono.empty()).next())
-                        .attempt())
-                .isEqualTo(2);
+        assertThat(nextAttempt()).isEqualTo(2);
     }
 
     @Test
-    void soDoesOneThatHasKilledItsConsumer() {
+    void soDoesStoppingThemWhileTheClusterIsOverloaded() {
+        run(queue("q").offer("healthy"));
+        Disposable working = queue("q").consume(SECOND, item -> Mono.never()).subscribe();
+        settle();
+        Disposable waiting = Flux.range(0, 7)
+                .flatMap(n -> queue("q").consume(SECOND, item -> Mono.never()))
+                .subscribe();
+        settle();
+        first.isOverloaded = true;
+        waiting.dispose();
+        cluster.advance(Duration.ofMillis(700));
+        first.isOverloaded = false;
+
+        working.dispose();
+        cluster.advance(SECOND.multipliedBy(2));
+
+        assertThat(nextAttempt()).isEqualTo(2);
+    }
+
+    @Test
+    void consumersThatWaitedInALostSessionCostNoAttempt() {
+        Disposable consumers = Flux.range(0, 8)
+                .flatMap(n -> second.recipes.queue("q", Codec.utf8()).consume(SECOND, item -> Mono.never()))
+                .subscribe();
+        settle();
+        second.answers.pause();
+        run(queue("q").offer("healthy"));
+
+        cluster.advance(TIMEOUT.minus(SECOND));
+        consumers.dispose();
+
+        assertThat(nextAttempt()).isOne();
+    }
+
+    private long nextAttempt() {
+        return await(queue("q").consume(SECOND, item -> Mono.empty()).next()).attempt();
+    }
+
+    @Test
+    void anItemWhoseHandlerIsAlwaysCancelledGoesToTheDeadLetters() {
+        run(queue("q").offer("endless"));
+        List<Long> attempts = new ArrayList<>();
+
+        run(queue("q")
+                .withDeliveryLimit(2, queue("dead"))
+                .consume(SECOND, item -> Mono.never().doFirst(() -> attempts.add(item.attempt())))
+                .take(SECOND, cluster.scheduler())
+                .repeat(3));
+
+        assertThat(attempts).containsExactly(1L, 2L);
+        assertThat(await(queue("dead").size()).readyCount()).isOne();
+    }
+
+    @Test
+    void aRevokedItemStaysUntilItsTimeAndKeepsItsAttemptHoweverOftenItIsWithdrawn() {
+        HandFedMachine state = new HandFedMachine();
+        SessionRules.Id revoked = state.apply(new SessionRules.OpenAs(new SessionRules.Open(1_000), ""));
+        SessionRules.Id next = state.apply(new SessionRules.Open(9_000));
+        state.apply(new QueueRules.Offer("queue/q", Blob.of(Codec.utf8(), "item"), 0));
+        state.apply(new ClaimRules.Acquire(revoked, 1, new QueueRules.NextItem("queue/q"), true));
+        state.apply(new ClaimRules.Acquire(next, 1, new QueueRules.NextItem("queue/q"), true));
+        state.apply(new RevocationRules.RevokeHolders("queue/q", RevocationRules.ANY_TOKEN));
+
+        state.apply(new QueueUpkeepRules.Withdraw(revoked, 1));
+        state.apply(new QueueUpkeepRules.Withdraw(revoked, 1));
+
+        assertThat(state.ask(new QueueRules.Fetch(next, 1)).items()).isEmpty();
+        state.pass(1_000);
+        state.apply(new SessionRules.Renew(next));
+        assertThat(state.ask(new QueueRules.Fetch(next, 1)).items())
+                .extracting(QueueRules.Item::attempts)
+                .containsExactly(2L);
+    }
+
+    @Test
+    void anItemThatHasKilledItsConsumerGoesToTheDeadLetters() {
         run(queue("q").offer("poison"));
         inBackground(second.recipes.queue("q", Codec.utf8()).consume(SECOND, item -> Mono.never()));
         second.threads.pause();
