@@ -313,20 +313,7 @@ class RecipeCommandsTest {
         // Only SIGTERM: a build that runs in the background or under nohup inherits that the others are ignored.
         String script = "first() { trap 'exit 7' TERM; echo ignored; }; trap first TERM; echo started $PPID;"
                 + " while :; do sleep 0.05; done";
-        List<String> arguments = List.of(
-                "-cp",
-                System.getProperty("java.class.path"),
-                RaftApp.class.getName(),
-                "lock",
-                "--cluster=recipes",
-                "--seeds=" + ADDRESS,
-                "--session-timeout=1m",
-                "signalled",
-                "--",
-                "sh",
-                "-c",
-                script);
-        try (ChildProcess raft = ChildProcess.start(directory, ChildProcess.java("128m", arguments))) {
+        try (ChildProcess raft = lockInAProcess("signalled", script)) {
             String pid = raft.awaitLine("started ").substring("started ".length());
 
             new ProcessBuilder("sh", "-c", "kill -s TERM " + pid)
@@ -346,6 +333,17 @@ class RecipeCommandsTest {
 
     @Test
     void theCommandDoesNotOutliveAKilledHolder() {
+        String script = "trap 'echo stopped; exit' TERM; echo started $PPID; while :; do sleep 0.05; done";
+        try (ChildProcess raft = lockInAProcess("killed", script)) {
+            long holder = Long.parseLong(raft.awaitLine("started ").substring("started ".length()));
+
+            ProcessHandle.of(holder).orElseThrow().destroyForcibly();
+
+            until(() -> raft.outLines().contains("stopped"));
+        }
+    }
+
+    private static ChildProcess lockInAProcess(String name, String script) {
         List<String> arguments = List.of(
                 "-cp",
                 System.getProperty("java.class.path"),
@@ -353,26 +351,12 @@ class RecipeCommandsTest {
                 "lock",
                 "--cluster=recipes",
                 "--seeds=" + ADDRESS,
-                "killed",
+                "--session-timeout=1m",
+                name,
+                "--",
                 "sh",
                 "-c",
-                "trap 'echo stopped; exit' TERM; echo started $PPID; while :; do sleep 0.05; done");
-        try (ChildProcess raft =
-                ChildProcess.start(directory.resolve("killed"), ChildProcess.java("128m", arguments))) {
-            ProcessHandle holder = ProcessHandle.of(
-                            Long.parseLong(raft.awaitLine("started ").substring("started ".length())))
-                    .orElseThrow();
-            Flux<Long> ticks =
-                    Flux.interval(Duration.ofMillis(20), Schedulers.single()).onBackpressureDrop();
-            // The watchdog starts a moment after the command.
-            ticks.takeUntil(tick -> holder.children().count() == 2).blockLast(LIMIT);
-
-            holder.destroyForcibly();
-
-            assertThat(ticks.map(tick -> raft.outLines())
-                            .takeUntil(lines -> lines.contains("stopped"))
-                            .blockLast(LIMIT))
-                    .contains("stopped");
-        }
+                script);
+        return ChildProcess.start(directory.resolve(name), ChildProcess.java("128m", arguments));
     }
 }

@@ -1,16 +1,11 @@
 package io.github.reactiveraft.cli.process;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -18,14 +13,19 @@ import reactor.core.publisher.Mono;
 /** A command that shares the standard streams of this process, and the processes that it starts. For any thread. */
 public final class Child {
 
-    private static final Path LINUX_STATUS = Path.of("/proc/self/stat");
+    /** Its value differs from run to run, so it tells the processes of this command from all others. */
+    private static final String MARK = "RAFT_LOCK_RUN";
 
-    private final Process process;
+    /** The exit code of a process that a signal has ended is 128 and the signal's number, which is at most 64. */
+    private static final int SIGNALLED = 128;
+
+    private static final int LAST_SIGNAL = 64;
+
     private final Duration grace;
-    private final @Nullable Watchdog watchdog;
-
-    /** Noted before each signal, because the system forgets where they belong when their parent ends. */
-    private final Set<ProcessHandle> noted = ConcurrentHashMap.newKeySet();
+    private final Consumer<String> warnings;
+    private final ProcessTree tree;
+    private final Process process;
+    private volatile @Nullable Watchdog watchdog;
 
     /**
      * Starts it, with these variables added to the environment.
@@ -34,20 +34,32 @@ public final class Child {
      */
     public Child(List<String> command, Map<String, String> variables, Duration grace, Consumer<String> warnings)
             throws IOException {
+        String run = Long.toHexString(new SecureRandom().nextLong());
+        long session = self().map(LinuxProcess::session).orElse(0L);
+        this.grace = grace;
+        this.warnings = warnings;
+        this.tree = new ProcessTree(MARK + "=" + run, session);
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         builder.environment().putAll(variables);
-        this.process = builder.start();
-        this.grace = grace;
-        this.watchdog = watchdog(process, grace, warnings);
+        builder.environment().put(MARK, run);
+        try {
+            // Before the command, which must not run unwatched for a moment.
+            this.watchdog = new Watchdog(MARK + "=" + run, session);
+        } catch (IOException noShell) {
+            goOnUnwatched(noShell);
+        }
+        try {
+            this.process = builder.start();
+        } catch (IOException unstartable) {
+            dismissWatchdog();
+            throw unstartable;
+        }
+        tree.add(process.toHandle());
+        tellWatchdog(List.of(process.toHandle()), grace);
     }
 
-    private static @Nullable Watchdog watchdog(Process process, Duration grace, Consumer<String> warnings) {
-        try {
-            return new Watchdog(process, grace);
-        } catch (IOException noShell) {
-            warnings.accept("The command would go on if this process were killed: " + noShell.getMessage());
-            return null;
-        }
+    private static Optional<LinuxProcess> self() {
+        return LinuxProcess.of(ProcessHandle.current());
     }
 
     /** Emits its exit code, which is 128 and the number of the signal if one has ended it. */
@@ -57,7 +69,8 @@ public final class Child {
 
     /** Passes on a signal that this process has got. */
     public void send(Signals.Kind signal) {
-        note();
+        tree.includeOrphans();
+        tree.find();
         if (signal == Signals.Kind.TERM) {
             process.destroy();
         } else if (process.isAlive() && !(signal == Signals.Kind.INT && isInForeground())) {
@@ -75,40 +88,44 @@ public final class Child {
 
     /** A terminal sends Ctrl-C to the command itself, and many commands take a second one as the order to abort. */
     private static boolean isInForeground() {
-        try {
-            String status = Files.readString(LINUX_STATUS, StandardCharsets.ISO_8859_1);
-            // After the name: state, parent, process group, session, terminal, and the terminal's foreground group.
-            String[] fields = status.substring(status.lastIndexOf(')') + 2).split(" ", -1);
-            return fields[2].equals(fields[5]);
-        } catch (IOException notLinux) {
-            return false;
-        }
+        return self().filter(LinuxProcess::isInForeground).isPresent();
     }
 
-    /** Ends the command and all that it has started: by SIGTERM, and by SIGKILL after the grace. Blocks until then. */
+    /**
+     * Ends the command and all that it has started: by SIGTERM, and by SIGKILL after the grace. Blocks until then. A
+     * command that has ended without any signal keeps what it has left in the background.
+     */
     public void stop() {
-        note();
-        // The command first, so that it starts no other process when one of its own ends.
-        process.destroy();
-        noted.stream().filter(one -> one.pid() != process.pid()).forEach(ProcessHandle::destroy);
-        CompletableFuture.allOf(noted.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
-                .completeOnTimeout(null, grace.toMillis(), TimeUnit.MILLISECONDS)
-                .join();
-        note();
-        process.destroyForcibly();
-        noted.forEach(ProcessHandle::destroyForcibly);
-        if (watchdog != null) {
-            watchdog.dismiss();
+        if (process.isAlive() || (process.exitValue() > SIGNALLED && process.exitValue() <= SIGNALLED + LAST_SIGNAL)) {
+            tree.includeOrphans();
         }
+        // A second grace could last until after the lock has passed on.
+        tree.stop(grace, left -> tellWatchdog(left, Duration.ZERO));
+        dismissWatchdog();
         process.onExit().join();
     }
 
-    private void note() {
-        noted.add(process.toHandle());
-        for (ProcessHandle parent : List.copyOf(noted)) {
-            if (parent.isAlive()) {
-                parent.descendants().forEach(noted::add);
+    private void tellWatchdog(List<ProcessHandle> processes, Duration itsGrace) {
+        Watchdog present = watchdog;
+        try {
+            if (present != null) {
+                present.watch(processes, itsGrace);
             }
+        } catch (IOException killed) {
+            goOnUnwatched(killed);
+        }
+    }
+
+    private void goOnUnwatched(IOException cause) {
+        dismissWatchdog();
+        warnings.accept("The command would go on if this process were killed: " + cause.getMessage());
+    }
+
+    private void dismissWatchdog() {
+        Watchdog present = watchdog;
+        watchdog = null;
+        if (present != null) {
+            present.dismiss();
         }
     }
 }
