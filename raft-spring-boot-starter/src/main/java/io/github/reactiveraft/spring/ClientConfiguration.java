@@ -57,7 +57,8 @@ final class ClientConfiguration {
     @Conditional(NodeCondition.Uncertain.class)
     RaftClient<?, ?, ?> raftClient(
             MachineBean machine, Optional<NodeConfiguration> node, ObjectProvider<RSocketRaftTransport> transport) {
-        if (node.isPresent()) {
+        // Without raft.node, it is the node of a parent context.
+        if (node.isPresent() && properties.node() != null) {
             return node.get().raftNode(transport.getObject(), watches);
         }
         require(

@@ -12,6 +12,7 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.ReactiveHealthIndicator;
 import org.springframework.context.annotation.Bean;
@@ -37,14 +38,14 @@ final class HealthConfiguration {
     static final class BootFour {
 
         @Bean(READINESS)
-        @ConditionalOnMissingBean(name = READINESS)
+        @ConditionalOnMissingBean(name = READINESS, search = SearchStrategy.CURRENT)
         ReactiveHealthIndicator readiness(@Qualifier(RaftAutoConfiguration.CLIENT) RaftClient<?, ?, ?> client) {
             return indicator(HealthChecks.readiness(client));
         }
 
         @Bean(LIVENESS)
         @OnNode
-        @ConditionalOnMissingBean(name = LIVENESS)
+        @ConditionalOnMissingBean(name = LIVENESS, search = SearchStrategy.CURRENT)
         ReactiveHealthIndicator liveness(@Qualifier(RaftAutoConfiguration.CLIENT) RaftNode<?, ?, ?> node) {
             return indicator(HealthChecks.liveness(node));
         }
@@ -61,7 +62,7 @@ final class HealthConfiguration {
     static final class BootThree {
 
         @Bean(READINESS)
-        @ConditionalOnMissingBean(name = READINESS)
+        @ConditionalOnMissingBean(name = READINESS, search = SearchStrategy.CURRENT)
         BootThreeIndicator readiness(
                 @Qualifier(RaftAutoConfiguration.CLIENT) ObjectProvider<RaftClient<?, ?, ?>> client) {
             return new BootThreeIndicator(() -> HealthChecks.readiness(client.getObject()));
@@ -69,7 +70,7 @@ final class HealthConfiguration {
 
         @Bean(LIVENESS)
         @OnNode
-        @ConditionalOnMissingBean(name = LIVENESS)
+        @ConditionalOnMissingBean(name = LIVENESS, search = SearchStrategy.CURRENT)
         BootThreeIndicator liveness(@Qualifier(RaftAutoConfiguration.CLIENT) ObjectProvider<RaftNode<?, ?, ?>> node) {
             return new BootThreeIndicator(() -> HealthChecks.liveness(node.getObject()));
         }

@@ -43,6 +43,8 @@ import org.springframework.util.StringUtils;
 @OnNode
 final class NodeConfiguration {
 
+    static final String TRANSPORT = "raftTransport";
+
     private static final Logger LOG = LoggerFactory.getLogger(NodeConfiguration.class);
 
     private final RaftProperties properties;
@@ -123,7 +125,7 @@ final class NodeConfiguration {
         return new Place(directory, "127.0.0.1:0", new TreeMap<>(), true);
     }
 
-    @Bean
+    @Bean(TRANSPORT)
     @OnNode
     RSocketRaftTransport raftTransport(
             ObjectProvider<SslBundles> bundles,

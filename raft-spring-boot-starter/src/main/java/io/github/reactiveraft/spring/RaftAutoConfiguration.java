@@ -9,8 +9,10 @@ import io.github.reactiveraft.recipes.Recipes;
 import java.util.Optional;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -51,6 +53,8 @@ public final class RaftAutoConfiguration {
     /** The name of the bean that is the client of another cluster, for the recipes. */
     static final String RECIPES_CLIENT = "raftRecipesClient";
 
+    static final String RECIPES = "raftRecipes";
+
     RaftAutoConfiguration() {}
 
     @Bean
@@ -60,6 +64,7 @@ public final class RaftAutoConfiguration {
             NodeCondition.removeWhatDoesNotApply(beans, environment);
             boolean isNode = !NodeCondition.isBuilding() && NodeCondition.isNode(environment);
             new MachineBean(beans).parameterize(CLIENT, isNode ? RaftNode.class : RaftClient.class);
+            ParentContext.removeWhatItProvides(beans, environment);
         };
     }
 
@@ -68,16 +73,18 @@ public final class RaftAutoConfiguration {
         return new SessionsLast(context);
     }
 
-    @Bean
-    @ConditionalOnMissingBean
+    @Bean(RECIPES)
+    @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     @Conditional(RecipesCondition.class)
     Recipes raftRecipes(
             RaftProperties properties,
+            ConfigurableListableBeanFactory beans,
             @Qualifier(CLIENT) Optional<RaftClient<RecipeMessage, RecipeMessage, RecipeMessage>> own,
             @Qualifier(RECIPES_CLIENT) Optional<RaftClient<RecipeMessage, RecipeMessage, RecipeMessage>> other) {
+        // Spring would also inject that of a parent context.
+        var client = beans.containsLocalBean(RECIPES_CLIENT) ? other : own;
         return checked(
                 "raft.recipes.session-timeout",
-                () -> Recipes.over(
-                        other.orElseGet(own::orElseThrow), properties.recipes().sessionTimeout()));
+                () -> Recipes.over(client.orElseThrow(), properties.recipes().sessionTimeout()));
     }
 }

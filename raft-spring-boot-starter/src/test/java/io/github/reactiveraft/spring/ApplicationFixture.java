@@ -66,8 +66,19 @@ abstract class ApplicationFixture {
 
     /** The properties are separated by spaces; the last one of a name wins. */
     ConfigurableApplicationContext start(String properties, Class<?>... beans) {
+        started.push(application(properties, beans).run());
+        return started.element();
+    }
+
+    ConfigurableApplicationContext startChild(
+            ConfigurableApplicationContext parent, String properties, Class<?>... beans) {
+        started.push(application(properties, beans).parent(parent).run());
+        return started.element();
+    }
+
+    private SpringApplicationBuilder application(String properties, Class<?>... beans) {
         boolean isWeb = List.of(beans).contains(Everything.class);
-        started.push(new SpringApplicationBuilder(beans)
+        return new SpringApplicationBuilder(beans)
                 .sources(isWeb ? Everything.class : Least.class)
                 .web(isWeb ? WebApplicationType.REACTIVE : WebApplicationType.NONE)
                 .bannerMode(Banner.Mode.OFF)
@@ -75,9 +86,7 @@ abstract class ApplicationFixture {
                         "test.dir=" + directory, "server.address=127.0.0.1", "server.port=0", "logging.level.root=warn")
                 .properties(
                         "management.endpoints.web.exposure.include=*", "spring.reactor.netty.shutdown-quiet-period=0s")
-                .properties(properties.split(" "))
-                .run());
-        return started.element();
+                .properties(properties.split(" "));
     }
 
     static RaftNode<?, ?, ?> nodeOf(ApplicationContext application) {
