@@ -623,6 +623,7 @@
             </activation>
             <modules>
                 <module>raft-test</module>
+                <module>raft-simulator</module>
                 <module>raft-server</module>
                 <module>raft-spring-boot-starter</module>
                 <module>raft-spring-boot-example</module>

@@ -58,6 +58,12 @@
         </dependency>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-simulator</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.github.reactiveraft</groupId>
             <artifactId>raft-benchmarks-probe</artifactId>
             <version>${project.version}</version>
             <scope>test</scope>

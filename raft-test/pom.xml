@@ -10,7 +10,7 @@
     <artifactId>raft-test</artifactId>
 
     <name>Reactive Raft: test kit</name>
-    <description>Simulator, fault disk and network, checkers, and JUnit support for users' own state machines.</description>
+    <description>Simulated clusters, contract tests and JUnit support for users' own state machines.</description>
 
     <properties>
         <module.name>io.github.reactiveraft.test</module.name>
@@ -38,21 +38,10 @@
             <artifactId>junit-jupiter-api</artifactId>
             <scope>compile</scope>
         </dependency>
-        <!-- For the stand-alone simulator, not for users' tests. -->
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
             <artifactId>raft-transport-rsocket</artifactId>
-            <optional>true</optional>
-        </dependency>
-        <dependency>
-            <groupId>info.picocli</groupId>
-            <artifactId>picocli</artifactId>
-            <optional>true</optional>
-        </dependency>
-        <dependency>
-            <groupId>tools.jackson.core</groupId>
-            <artifactId>jackson-databind</artifactId>
-            <optional>true</optional>
+            <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
@@ -66,11 +55,6 @@
             <artifactId>raft-transport-rsocket</artifactId>
             <version>${project.version}</version>
             <type>test-jar</type>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>com.tngtech.archunit</groupId>
-            <artifactId>archunit-junit5</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -101,11 +85,6 @@
                         <id>main</id>
                         <configuration>
                             <excludes>
-                                <!-- Command line classes print and read the clock. -->
-                                <exclude>io/github/reactiveraft/test/cli/*App.class</exclude>
-                                <exclude>io/github/reactiveraft/test/cli/*App$*.class</exclude>
-                                <exclude>io/github/reactiveraft/test/cli/*Command.class</exclude>
-                                <exclude>io/github/reactiveraft/test/cli/*Command$*.class</exclude>
                                 <!-- Read the fields of users' state machines, and the clock that these must not use. -->
                                 <exclude>io/github/reactiveraft/test/replicas/Fields.class</exclude>
                                 <exclude>io/github/reactiveraft/test/replicas/RealClock.class</exclude>
@@ -115,69 +94,20 @@
                 </executions>
             </plugin>
 
-            <!-- The simulator in one file: java -jar raft-test/target/raft-simulator.jar -->
+            <!-- For the simulator's tests. -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-shade-plugin</artifactId>
+                <artifactId>maven-jar-plugin</artifactId>
                 <executions>
                     <execution>
-                        <id>simulator</id>
+                        <id>quiet</id>
                         <goals>
-                            <goal>shade</goal>
+                            <goal>test-jar</goal>
                         </goals>
-                        <phase>package</phase>
                         <configuration>
-                            <outputFile>${project.build.directory}/raft-simulator.jar</outputFile>
-                            <createDependencyReducedPom>false</createDependencyReducedPom>
-                            <artifactSet>
-                                <excludes>
-                                    <!-- Needed by users' tests, but not by the simulator. -->
-                                    <exclude>org.junit.*:*</exclude>
-                                    <exclude>org.apiguardian:*</exclude>
-                                    <exclude>org.opentest4j:*</exclude>
-                                    <exclude>io.projectreactor:reactor-test</exclude>
-                                </excludes>
-                            </artifactSet>
-                            <filters>
-                                <filter>
-                                    <artifact>*:*</artifact>
-                                    <excludes>
-                                        <exclude>META-INF/*.SF</exclude>
-                                        <exclude>META-INF/*.DSA</exclude>
-                                        <exclude>META-INF/*.RSA</exclude>
-                                        <exclude>META-INF/INDEX.LIST</exclude>
-                                        <exclude>META-INF/MANIFEST.MF</exclude>
-                                        <exclude>module-info.class</exclude>
-                                        <exclude>META-INF/versions/*/module-info.class</exclude>
-                                        <exclude>META-INF/versions/*/OSGI-INF/**</exclude>
-                                    </excludes>
-                                </filter>
-                            </filters>
-                            <transformers>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                                    <mainClass>io.github.reactiveraft.test.cli.SimulatorApp</mainClass>
-                                    <manifestEntries>
-                                        <Multi-Release>true</Multi-Release>
-                                        <Automatic-Module-Name/>
-                                    </manifestEntries>
-                                </transformer>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                                    <resource>META-INF/LICENSE</resource>
-                                </transformer>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                                    <resource>META-INF/LICENSE.txt</resource>
-                                </transformer>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                                    <resource>META-INF/NOTICE</resource>
-                                </transformer>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                                    <resource>META-INF/NOTICE.txt</resource>
-                                </transformer>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                                    <resource>META-INF/io.netty.versions.properties</resource>
-                                </transformer>
-                            </transformers>
+                            <includes>
+                                <include>**/Quiet.class</include>
+                            </includes>
                         </configuration>
                     </execution>
                 </executions>

@@ -75,7 +75,7 @@ public final class CrashPoints {
     }
 
     private static ChaosReport run(CrashScript script, long step) {
-        String reproduction = "java -jar raft-test/target/raft-simulator.jar crash-points --script '" + script.name()
+        String reproduction = "java -jar raft-simulator/target/raft-simulator.jar crash-points --script '" + script.name()
                 + "' --step " + step;
         return ChaosRun.of(
                 script.plan(),

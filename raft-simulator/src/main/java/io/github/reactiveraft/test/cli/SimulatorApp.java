@@ -20,7 +20,7 @@ import picocli.CommandLine.ScopeType;
 public final class SimulatorApp {
 
     /** How people start this, in front of the command that repeats a run. */
-    static final String PROGRAM = "java -jar raft-test/target/raft-simulator.jar";
+    static final String PROGRAM = "java -jar raft-simulator/target/raft-simulator.jar";
 
     @Option(
             names = {"-h", "--help"},

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Overlay(String name, Path classes) {
 
-    /** This module is built after the test kit, so only its sources are there. */
+    /** This module is built after the simulator, so only its sources are there. */
     static final Path RECIPES = Path.of("..", "raft-recipes");
 
     /** Compiles the recipes and their tests, without the adapters. */

@@ -37,7 +37,7 @@ class PackagesTest {
 
     private static final String TEST_KIT_WIRE = PROJECT + ".test.wire..";
     private static final String TEST_KIT_CLI = PROJECT + ".test.cli..";
-    private static final String[] LABORATORY = {PROJECT + ".test.chaos..", PROJECT + ".test.lab..", TEST_KIT_CLI};
+    
 
     private static final String JSPECIFY = "org.jspecify..";
     private static final String[] REACTOR = {"reactor.core..", "reactor.util..", "org.reactivestreams.."};
@@ -152,16 +152,7 @@ class PackagesTest {
             .resideInAPackage(TRANSPORT)
             .allowEmptyShould(true);
 
-    @ArchTest
-    static final ArchRule testKitKnowsNothingOfTheLaboratory = noClasses()
-            .that()
-            .resideInAPackage(TEST_KIT)
-            .and()
-            .resideOutsideOfPackages(LABORATORY)
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(LABORATORY)
-            .because("users see the kit, and the project's own tests stand apart from it");
+    
 
     @ArchTest
     static final ArchRule testKitNeedsTheCommandLineNowhere = noClasses()
@@ -172,7 +163,7 @@ class PackagesTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(TEST_KIT_CLI, "picocli..", "tools.jackson..")
-            .because("users' tests do without what is optional")
+            .because("the simulations are also run by tests")
             .allowEmptyShould(true);
 
     @ArchTest

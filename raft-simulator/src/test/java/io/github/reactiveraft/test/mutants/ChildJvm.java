@@ -59,7 +59,8 @@ final class ChildJvm {
                 System.getProperty("java.class.path"),
                 RECIPES.toString(),
                 testsOf("raft-api"),
-                testsOf("raft-core")));
+                testsOf("raft-core"),
+ testsOf("raft-test")));
         line.addAll(command);
         return line;
     }

@@ -14,7 +14,7 @@ class SimulatorFindingsTest {
     /** The engine of these tests has two points for each script. */
     private static final int POINT_COUNT = 2 * CrashPoints.scripts().size();
 
-    private static final String REPLAY_2 = "java -jar raft-test/target/raft-simulator.jar replay 2";
+    private static final String REPLAY_2 = "java -jar raft-simulator/target/raft-simulator.jar replay 2";
     private static final String VIOLATION = "Seed 2 at PT4S: two leaders; to repeat: " + REPLAY_2
             + IntStream.rangeClosed(1, 60)
                     .mapToObj(event -> "\n  PT" + event + "S event " + event + ".")
@@ -141,7 +141,7 @@ class SimulatorFindingsTest {
 
     @Test
     void brokenScenarioOfTheLabIsToldWithItsReproduction() {
-        String repeating = "java -jar raft-test/target/raft-simulator.jar lab --only backup --seed 5";
+        String repeating = "java -jar raft-simulator/target/raft-simulator.jar lab --only backup --seed 5";
         FakeEngine engine = new FakeEngine().violate(5, "no leader; to repeat: " + repeating + "\n  event");
 
         CommandLineRun line = CommandLineRun.execute(engine, "lab --only backup --repeat 9");

@@ -43,7 +43,7 @@ class LabScenarioTest {
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContainingAll(
                         "Seed 7 at PT0S: terms: expected 17, but was 0",
-                        "; to repeat: java -jar raft-test/target/raft-simulator.jar lab --only stub --seed 7");
+                        "; to repeat: java -jar raft-simulator/target/raft-simulator.jar lab --only stub --seed 7");
     }
 
     @Test

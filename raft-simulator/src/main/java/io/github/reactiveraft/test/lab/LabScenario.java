@@ -154,7 +154,7 @@ public final class LabScenario {
         return run(
                 seed,
                 RaftLimits.defaults(),
-                "java -jar raft-test/target/raft-simulator.jar lab --only " + name + " --seed " + seed);
+                "java -jar raft-simulator/target/raft-simulator.jar lab --only " + name + " --seed " + seed);
     }
 
     /** Runs it with other limits than the defaults. */
