@@ -3,7 +3,7 @@ package io.github.reactiveraft.api;
 import java.util.Optional;
 
 /**
- * The status of one member, as the node that asked for it got it; see {@link RaftNode#cluster}.
+ * The status of one member, as the node that asked for it got it; see {@link RaftAdmin#memberStatuses}.
  *
  * @param node the member's name
  * @param address the address under which the asking node reaches it, for people to read

@@ -1,7 +1,7 @@
 package io.github.reactiveraft.api;
 
 /**
- * Something that has happened to one member while the members are changed; see {@link RaftNode#members}.
+ * Something that has happened to one member while the members are changed; see {@link RaftAdmin#changeMembers}.
  *
  * @param member the member
  * @param kind what has happened

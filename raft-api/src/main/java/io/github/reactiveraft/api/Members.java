@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The members of a cluster, as they are or as they shall be; see {@link RaftNode#members}. Immutable.
+ * The members of a cluster, as they are or as they shall be; see {@link RaftAdmin#changeMembers}. Immutable.
  *
  * <pre>{@code
  * node.members(Members.of("n1", "n2", "n4").at("n4", "host-4:7000"))

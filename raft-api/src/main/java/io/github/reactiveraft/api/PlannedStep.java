@@ -1,7 +1,7 @@
 package io.github.reactiveraft.api;
 
 /**
- * A step that a change of the members will take; see {@link RaftNode#plan}.
+ * A step that a change of the members will take; see {@link RaftAdmin#planChange}.
  *
  * @param description who votes and who learns, for people
  * @param failures how many members can fail meanwhile, whichever they are, without stopping the cluster

@@ -139,109 +139,83 @@ public interface RaftClient<C, Q, R> {
         return Flux.empty();
     }
 
-    /** The members of the cluster at present, as the leader knows them. */
-    default Mono<Members> members() {
-        return Mono.error(new UnsupportedOperationException("This implementation does not know the members"));
-    }
-
-    /**
-     * Changes the members of the cluster to these, whatever they are now, and tells each step; see
-     * {@link RaftNode#members(Members)}. If the connection to the cluster breaks, the client finds the change again,
-     * and tells each step once.
-     *
-     * @return the steps; or {@link RaftException.Rejected}, with the reason, if the cluster refuses the change, or
-     *     another one has replaced it; or {@link RaftException.Unavailable} if no leader can be reached
-     */
-    default Flux<MemberStep> members(Members wanted) {
-        return Flux.error(new UnsupportedOperationException("This implementation cannot change the members"));
-    }
-
-    /**
-     * The steps that {@link #members(Members)} would take from the present members to these. Changes nothing, and does
-     * not ask whether new members run. Empty if there is nothing to do.
-     */
-    default Flux<PlannedStep> plan(Members wanted) {
-        return Flux.error(new UnsupportedOperationException("This implementation cannot change the members"));
-    }
-
-    /** The status of every member, as one of them gets it. Works without a leader. */
-    default Mono<List<MemberStatus>> cluster() {
-        return Mono.error(new UnsupportedOperationException("This implementation cannot ask the members"));
-    }
-
-    /**
-     * Why the cluster does not serve, or what else is wrong with it: one sentence with the members, the cause and the
-     * next step. One member asks all others, and tells what it concludes. Works without a leader.
-     */
-    default Mono<Diagnosis> diagnose() {
-        return Mono.error(new UnsupportedOperationException("This implementation cannot ask the members"));
-    }
-
-    /**
-     * The command version in force, and the one that each member understands; see {@link StateMachine#commandVersion}.
-     */
-    default Mono<CommandVersions> commandVersions() {
-        return Mono.error(new UnsupportedOperationException("This implementation cannot ask the members"));
-    }
-
-    /** Makes another voter the leader, whichever is fittest; see {@link #transferLeadership(NodeId)}. */
-    default Mono<NodeId> transferLeadership() {
-        return Mono.error(new UnsupportedOperationException("This implementation cannot transfer the leadership"));
-    }
-
-    /**
-     * Makes a voter the leader (thesis §3.10). Commands and reads wait meanwhile: if it does not take over, for an
-     * election timeout.
-     *
-     * @return the voter, once it leads; or {@link RaftException.Rejected} if it is no voter, does not answer, is far
-     *     behind or has not taken over in time; or {@link RaftException.Unavailable} if no leader can be reached
-     */
-    default Mono<NodeId> transferLeadership(NodeId voter) {
-        return Mono.error(new UnsupportedOperationException("This implementation cannot transfer the leadership"));
-    }
-
-    /**
-     * Has one member take a snapshot with everything that was acknowledged before the subscription, unless it has one.
-     * A node does so itself; a client in another process asks the leader, if it can.
-     *
-     * @return the last index in the snapshot, once that is on disk; or {@link RaftException.Unavailable} if no leader
-     *     can be reached; or {@link RaftException.Rejected} if the state machine or the disk fails at it
-     */
-    default Mono<Long> snapshot() {
-        return Mono.error(new UnsupportedOperationException("This implementation cannot take snapshots"));
-    }
-
-    /** Like {@link #snapshot()}, on this member. A node rejects any name but its own. */
-    default Mono<Long> snapshot(NodeId member) {
-        return Mono.error(new UnsupportedOperationException("This implementation cannot take snapshots"));
-    }
-
-    /**
-     * The bytes of a backup file, with everything that was acknowledged before the subscription. One member takes a
-     * {@link #snapshot()} and reads it as fast as the subscriber requests; a slow one holds up nothing. {@code Backups}
-     * in raft-core saves, verifies and restores such files.
-     *
-     * @return read-only pieces of up to about 64 KiB, which are a backup only if the stream completes; or an error as
-     *     for a snapshot; or {@link RaftException.Overloaded} if the member sends too many backups already
-     */
-    default Flux<ByteBuffer> backup() {
-        return Flux.error(new UnsupportedOperationException("This implementation cannot take backups"));
-    }
-
-    /** Like {@link #backup()}, from this member. A node rejects any name but its own. */
-    default Flux<ByteBuffer> backup(NodeId member) {
-        return Flux.error(new UnsupportedOperationException("This implementation cannot take backups"));
-    }
-
-    /**
-     * Like {@link #backup(NodeId)}, but of what this member has applied, without asking a leader. It is for a cluster
-     * that has lost its majority. The backup has only committed commands, but may lack any number of the latest ones,
-     * and its file is marked as such.
-     */
-    default Flux<ByteBuffer> unsafeLocalBackup(NodeId member) {
-        return Flux.error(new UnsupportedOperationException("This implementation cannot take local backups"));
+    /** The calls for operators: members, leadership, diagnosis, snapshots and backups. */
+    default RaftAdmin admin() {
+        return new DeprecatedAdminCalls(this);
     }
 
     /** Closes the client and releases what it holds. Further calls complete together with the first one. */
     Mono<Void> close();
+
+    /** @deprecated Use {@link RaftAdmin#members()}. */
+    @Deprecated(since = "0.3")
+    default Mono<Members> members() {
+        return DeprecatedAdminCalls.target(this).members();
+    }
+
+    /** @deprecated Use {@link RaftAdmin#changeMembers(Members)}. */
+    @Deprecated(since = "0.3")
+    default Flux<MemberStep> members(Members wanted) {
+        return DeprecatedAdminCalls.target(this).changeMembers(wanted);
+    }
+
+    /** @deprecated Use {@link RaftAdmin#planChange(Members)}. */
+    @Deprecated(since = "0.3")
+    default Flux<PlannedStep> plan(Members wanted) {
+        return DeprecatedAdminCalls.target(this).planChange(wanted);
+    }
+
+    /** @deprecated Use {@link RaftAdmin#memberStatuses()}. */
+    @Deprecated(since = "0.3")
+    default Mono<List<MemberStatus>> cluster() {
+        return DeprecatedAdminCalls.target(this).memberStatuses();
+    }
+
+    /** @deprecated Use {@link RaftAdmin#diagnose()}. */
+    @Deprecated(since = "0.3")
+    default Mono<Diagnosis> diagnose() {
+        return DeprecatedAdminCalls.target(this).diagnose();
+    }
+
+    /** @deprecated Use {@link RaftAdmin#commandVersions()}. */
+    @Deprecated(since = "0.3")
+    default Mono<CommandVersions> commandVersions() {
+        return DeprecatedAdminCalls.target(this).commandVersions();
+    }
+
+    /** @deprecated Use {@link RaftAdmin#transferLeadership()}. */
+    @Deprecated(since = "0.3")
+    default Mono<NodeId> transferLeadership() {
+        return DeprecatedAdminCalls.target(this).transferLeadership();
+    }
+
+    /** @deprecated Use {@link RaftAdmin#transferLeadership(NodeId)}. */
+    @Deprecated(since = "0.3")
+    default Mono<NodeId> transferLeadership(NodeId voter) {
+        return DeprecatedAdminCalls.target(this).transferLeadership(voter);
+    }
+
+    /** @deprecated Use {@link RaftAdmin#takeSnapshot()}. */
+    @Deprecated(since = "0.3")
+    default Mono<Long> snapshot() {
+        return DeprecatedAdminCalls.target(this).takeSnapshot();
+    }
+
+    /** @deprecated Use {@link RaftAdmin#takeSnapshot(NodeId)}. */
+    @Deprecated(since = "0.3")
+    default Mono<Long> snapshot(NodeId member) {
+        return DeprecatedAdminCalls.target(this).takeSnapshot(member);
+    }
+
+    /** @deprecated Use {@link RaftAdmin#takeBackup()}. */
+    @Deprecated(since = "0.3")
+    default Flux<ByteBuffer> backup() {
+        return DeprecatedAdminCalls.target(this).takeBackup();
+    }
+
+    /** @deprecated Use {@link RaftAdmin#takeBackup(NodeId)}. */
+    @Deprecated(since = "0.3")
+    default Flux<ByteBuffer> backup(NodeId member) {
+        return DeprecatedAdminCalls.target(this).takeBackup(member);
+    }
 }

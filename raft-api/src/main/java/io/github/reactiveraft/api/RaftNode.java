@@ -1,6 +1,6 @@
 package io.github.reactiveraft.api;
 
-import java.util.List;
+
 import java.util.Optional;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -109,41 +109,19 @@ public interface RaftNode<C, Q, R> extends RaftClient<C, Q, R> {
     /** The node's role with its term, now and at every change; a slow subscriber gets only the latest. */
     Flux<RoleChange> roles();
 
-    /**
-     * Asks every member for its status. Members that do not answer within an election timeout are listed as
-     * unreachable.
-     */
-    @Override
-    Mono<List<MemberStatus>> cluster();
+    
 
     /** The members that the change under way leads to, whoever began it; empty if none is under way. */
     default Mono<Members> targetMembers() {
         return Mono.empty();
     }
 
-    /**
-     * Changes the members of the cluster to these, whatever they are now, and tells each step. Completes when they are
-     * the members; at once if they are already. Works on every member; the cluster serves its clients meanwhile.
-     *
-     * <p>New members must run, started with {@link RaftSettings.Spec#joining}. They get the log first and vote when
-     * they have almost all of it; then the other voters change, all at once (thesis §4.3). The target is in the log, so
-     * the change goes on if the leader is lost or the subscriber cancels. Another call replaces it at any time: call
-     * this with the former members to cancel it, even if a new member has failed.
-     *
-     * @return the steps; or {@link RaftException.Rejected}, with the reason and nothing changed, if a new member does
-     *     not answer, if the new voters that can be reached are no majority, or if the members have changed since
-     *     {@link Members#version}; or {@link RaftException.Unavailable} if no leader can be reached, or another change
-     *     has replaced this one
-     */
-    @Override
-    default Flux<MemberStep> members(Members wanted) {
-        return RaftClient.super.members(wanted);
-    }
+    
 
     /**
      * Why the node has no leader, does not serve, or what else is wrong with the cluster: one sentence with the
      * members, the cause and the next step. The node concludes this from the requests that it sends and receives
-     * anyway, so a follower with a leader knows little of the other members, unless {@link #cluster} has just asked
+     * anyway, so a follower with a leader knows little of the other members, unless {@link RaftAdmin#diagnose} has just asked
      * them. Callable on any thread, even if the node's own is blocked; never blocks, and takes microseconds.
      *
      * <p>This default, for implementations other than the framework's own, knows no more than {@link #status}.
@@ -152,11 +130,7 @@ public interface RaftNode<C, Q, R> extends RaftClient<C, Q, R> {
         return Diagnosis.of(status());
     }
 
-    /** Like {@link #diagnosis}, after this node has asked every member. */
-    @Override
-    default Mono<Diagnosis> diagnose() {
-        return Mono.defer(this::cluster).onErrorComplete().then(Mono.fromSupplier(this::diagnosis));
-    }
+    
 
     /**
      * Whether the node is ready and live, and why. It is ready when it has a leader, has applied what that had
@@ -192,4 +166,11 @@ public interface RaftNode<C, Q, R> extends RaftClient<C, Q, R> {
      */
     @Override
     Mono<Void> close();
+
+    /** @deprecated Use {@link RaftAdmin#diagnose()}. */
+    @Deprecated(since = "0.3")
+    @Override
+    default Mono<Diagnosis> diagnose() {
+        return Mono.defer(this::cluster).onErrorComplete().then(Mono.fromSupplier(this::diagnosis));
+    }
 }

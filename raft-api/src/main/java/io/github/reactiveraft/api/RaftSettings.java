@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *     differs from the majority stops; 0 for never, or 1 to 1,000,000,000, default 10,000. It must be the same on every
  *     node, because only digests of the same index are compared. Lower it if commands are rare
  * @param isJoining whether the node, at its first start, waits until a running cluster adds it, see
- *     {@link RaftNode#members}
+ *     {@link RaftAdmin#changeMembers}
  * @param readmitsEmptyMembers whether a member that comes back without its data is replaced as itself, see
  *     {@link Spec#readmitEmptyMembers}
  * @param backgroundBytesPerSecond how fast snapshots are written and sent, and members catch up, while commands come
@@ -204,7 +204,7 @@ public record RaftSettings(
 
         /**
          * Makes the node join a running cluster instead of founding one: it waits until somebody adds it with
-         * {@link RaftNode#members}. Set no members then. A founder may be set to join once it has run: then it founds
+         * {@link RaftAdmin#changeMembers}. Set no members then. A founder may be set to join once it has run: then it founds
          * nothing anew if it loses its data.
          */
         public Spec joining() {

@@ -90,9 +90,9 @@ final class BackupCommand extends ClusterCommand {
 
     private Flux<ByteBuffer> source(RaftClient<?, ?, ?> client) {
         if (isLocal) {
-            return client.unsafeLocalBackup(node == null ? furthest(client) : NodeId.of(node));
+            return client.admin().unsafeLocalBackup(node == null ? furthest(client) : NodeId.of(node));
         }
-        return (node == null ? client.backup() : client.backup(NodeId.of(node)))
+        return (node == null ? client.admin().takeBackup() : client.admin().takeBackup(NodeId.of(node)))
                 .onErrorMap(
                         RaftException.Unavailable.class,
                         failure -> new RaftException.Unavailable(failure.getMessage()
@@ -100,7 +100,7 @@ final class BackupCommand extends ClusterCommand {
     }
 
     private static NodeId furthest(RaftClient<?, ?, ?> client) {
-        return await(client.cluster()).stream()
+        return await(client.admin().memberStatuses()).stream()
                 .flatMap(member -> member.status().stream())
                 .max(Comparator.comparingLong(RaftStatus::lastApplied))
                 .map(RaftStatus::node)

@@ -21,7 +21,7 @@ final class DiagnoseCommand extends ClusterCommand {
 
     @Override
     int run(RaftClient<?, ?, byte[]> client) {
-        Diagnosis diagnosis = await(client.diagnose());
+        Diagnosis diagnosis = await(client.admin().diagnose());
         List<String> members = diagnosis.members().stream().map(NodeId::value).toList();
         String id = clusterIdOf(client);
         print(

@@ -69,19 +69,19 @@ final class MembersCommand extends ClusterCommand {
         added = listed(added);
         learners = listed(learners);
         removed = listed(removed);
-        Members now = await(client.members());
+        Members now = await(client.admin().members());
         Members wanted = wanted(now);
         if (isPlan) {
-            client.plan(wanted).toIterable().forEach(step -> print(step, step.toString()));
+            client.admin().planChange(wanted).toIterable().forEach(step -> print(step, step.toString()));
         } else if (preferred == null
                 && Stream.of(voters, added, learners, removed).allMatch(List::isEmpty)) {
             show(client, now);
         } else {
-            client.members(wanted)
+            client.admin().changeMembers(wanted)
                     .toIterable()
                     .forEach(step ->
                             print(new Step(step.member().value(), step.kind(), step.percent()), step.toString()));
-            show(client, await(client.members()));
+            show(client, await(client.admin().members()));
         }
         return RaftApp.DONE;
     }
@@ -125,7 +125,7 @@ final class MembersCommand extends ClusterCommand {
     private static Map<NodeId, String> addresses(RaftClient<?, ?, ?> client, Members members) {
         Map<NodeId, String> addresses = new HashMap<>(members.addresses());
         if (!addresses.keySet().containsAll(members.voters())) {
-            await(client.cluster().onErrorReturn(RaftException.Unavailable.class, List.of())).stream()
+            await(client.admin().memberStatuses().onErrorReturn(RaftException.Unavailable.class, List.of())).stream()
                     .filter(member -> !member.address().isEmpty())
                     .forEach(member -> addresses.putIfAbsent(member.node(), member.address()));
         }

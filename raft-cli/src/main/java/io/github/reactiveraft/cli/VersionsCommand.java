@@ -11,7 +11,7 @@ final class VersionsCommand extends ClusterCommand {
 
     @Override
     int run(RaftClient<?, ?, byte[]> client) {
-        CommandVersions versions = await(client.commandVersions());
+        CommandVersions versions = await(client.admin().commandVersions());
         Table table = new Table("NODE", "UNDERSTANDS");
         versions.understood().forEach((node, version) -> table.add(node, version == 0 ? "no answer" : version));
         print(versions, "Version " + versions.inForce() + " is in force" + System.lineSeparator() + table);

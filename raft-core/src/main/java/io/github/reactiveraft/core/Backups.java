@@ -45,7 +45,7 @@ public final class Backups {
      * Saves a backup in a new file that only its owner may read. The file gets its name when it is whole, synced and
      * verified; a failure or a cancellation before that leaves none. Lazy; works and signals on a thread of its own.
      *
-     * @param source from {@link io.github.reactiveraft.api.RaftClient#backup()}; its errors are passed on
+     * @param source from {@link io.github.reactiveraft.api.RaftAdmin#takeBackup()}; its errors are passed on
      */
     public static Mono<Backup> save(Flux<ByteBuffer> source, Path file, BackupProgress progress) {
         return Mono.defer(() -> {
@@ -111,7 +111,7 @@ public final class Backups {
     }
 
     /**
-     * Whether a backup is from {@link io.github.reactiveraft.api.RaftClient#unsafeLocalBackup}, and so may lack
+     * Whether a backup is from {@link io.github.reactiveraft.api.RaftAdmin#unsafeLocalBackup}, and so may lack
      * commands that were acknowledged before it was taken. Reads the start of the file, and blocks.
      */
     public static boolean isLocal(Backup backup) {

@@ -191,7 +191,7 @@ class AdminTest extends RecipesFixture {
             run(cluster.leader()
                     .raft()
                     .orElseThrow()
-                    .transferLeadership(cluster.followers().get(0).id()));
+                    .admin().transferLeadership(cluster.followers().get(0).id()));
             cluster.advance(TIMEOUT.dividedBy(2));
         }
 

@@ -68,7 +68,7 @@ final class ScheduledBackups {
         Counter saved = registry.counter("raft.backups", tags.and("outcome", "saved"));
         Counter failed = registry.counter("raft.backups", tags.and("outcome", "failed"));
         Flux<Backup> schedule =
-                Backups.schedule(node.backup(), node.clusterIds(), directory, interval, keepCount, failure -> {
+                Backups.schedule(node.admin().takeBackup(), node.clusterIds(), directory, interval, keepCount, failure -> {
                     failed.increment();
                     LOG.warn("No backup this time, the next is due in {}: {}", interval, failure.getMessage());
                 });

@@ -90,7 +90,7 @@ class CommandLinesTest {
     private static ClusterId awaitVoters(RaftNode<?, ?, ?> node, String... voters) {
         await(node.statuses()
                 .onBackpressureLatest()
-                .concatMap(status -> node.members().onErrorComplete(RaftException.Unavailable.class), 1)
+                .concatMap(status -> node.admin().members().onErrorComplete(RaftException.Unavailable.class), 1)
                 .filter(members -> members.hasSameNames(Members.of(voters))
                         && node.health().isReady())
                 .next());
@@ -103,7 +103,7 @@ class CommandLinesTest {
         RaftNode<?, ?, ?> n2 = start(2, "n2", "--peers n1=@1");
         awaitVoters(n1, "n1");
         assertThat(n2.diagnosis().cause()).isEqualTo(Diagnosis.Cause.NOT_ADDED);
-        n1.members(Members.of("n1", "n2").at("n2", address(2))).blockLast(TIMEOUT);
+        n1.admin().changeMembers(Members.of("n1", "n2").at("n2", address(2))).blockLast(TIMEOUT);
         return awaitVoters(n2, "n1", "n2");
     }
 
@@ -113,7 +113,7 @@ class CommandLinesTest {
         start(2, "n2", "--peers n1=@1,n2=@2");
         RaftNode<?, ?, ?> n3 = start(3, "n3", "--peers n1=@1");
         ClusterId id = awaitVoters(n1, "n1", "n2");
-        n1.members(Members.of("n1", "n2", "n3").at("n3", address(3))).blockLast(TIMEOUT);
+        n1.admin().changeMembers(Members.of("n1", "n2", "n3").at("n3", address(3))).blockLast(TIMEOUT);
         awaitVoters(n3, "n1", "n2", "n3");
 
         RaftNode<?, ?, ?> restarted = start(3, "n3", "--peers n1=@1");
@@ -134,7 +134,7 @@ class CommandLinesTest {
     void grownClusterIsRestoredOnOneNode() {
         ClusterId old = growToTwo();
         RaftNode<?, ?, ?> saved = Objects.requireNonNull(running.get(1)).node();
-        await(Backups.save(saved.backup(), directory.resolve("backup"), BackupProgress.NONE));
+        await(Backups.save(saved.admin().takeBackup(), directory.resolve("backup"), BackupProgress.NONE));
         stopAll();
 
         String told = run("restore DIR/backup --node n1 --data DIR/new1 --members n1,n2=@2");
@@ -163,7 +163,7 @@ class CommandLinesTest {
     @Test
     void featureLevelHoldsBackTheClusterId() {
         RaftNode<?, ?, ?> held = start(1, "n1", "--peers n1=@1 --max-feature-level 0");
-        Backup backup = await(Backups.save(held.backup(), directory.resolve("backup"), BackupProgress.NONE));
+        Backup backup = await(Backups.save(held.admin().takeBackup(), directory.resolve("backup"), BackupProgress.NONE));
         assertThat(Backups.clusterIdentity(backup)).isEmpty();
 
         ClusterId id = awaitVoters(start(1, "n1", "--peers n1=@1"), "n1");

@@ -74,7 +74,7 @@ class RolesTest {
                 .start());
         closing.push(service.close());
         await(service.node()
-                .commandVersions()
+                .admin().commandVersions()
                 .repeat()
                 .filter(now -> now.inForce() > 1)
                 .next());
@@ -126,8 +126,8 @@ class RolesTest {
         isDenied(connect("billing").watch(1), "without a prefix");
         isDenied(billing.admin().names(""), "without a prefix");
         isDenied(billing.admin().revoke(lock), "no ADMIN access");
-        isDenied(connect("billing").backup(), "no ADMIN access");
-        isDenied(connect("billing").unsafeLocalBackup(NodeId.of("n1")), "no ADMIN access");
+        isDenied(connect("billing").admin().takeBackup(), "no ADMIN access");
+        isDenied(connect("billing").admin().unsafeLocalBackup(NodeId.of("n1")), "no ADMIN access");
         await(billing.map("billing/rates", Codec.utf8()).put("a", "1"));
 
         assertThat(await(viewer.map("billing/rates", Codec.utf8()).get("a")).value())

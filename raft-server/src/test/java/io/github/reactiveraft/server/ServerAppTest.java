@@ -138,7 +138,7 @@ class ServerAppTest {
     void nodeThatMayBeRolledBackKeepsTheCommandsOfTheLastRelease() {
         var service = start(new NodeCommand(), node(0, "--max-feature-level=0"));
 
-        assertThat(service.node().commandVersions().block(PATIENCE)).isEqualTo(CommandVersions.parse("1 n1=1"));
+        assertThat(service.node().admin().commandVersions().block(PATIENCE)).isEqualTo(CommandVersions.parse("1 n1=1"));
     }
 
     @Test

@@ -25,7 +25,7 @@ final class HealthChecks {
                             Map.of("readiness", health.readiness(), "reason", health.reason())));
         }
         // Not leaders(), which keeps the last leader when all members are gone.
-        return Mono.defer(client::members)
+        return Mono.defer(client.admin()::members)
                 .map(members -> new Report("UP", Map.of("members", members.toString())))
                 .take(LEADER_WAIT)
                 .defaultIfEmpty(new Report("DOWN", Map.of("reason", "No leader answers: see /actuator/raft")))

@@ -32,7 +32,7 @@ public final class RaftEndpoint {
     /** Asks all members. If none can be asked, the answer has the {@code problem} instead of them. */
     @ReadOperation
     public Mono<Map<String, Object>> raft() {
-        return Mono.zip(client.diagnose(), client.cluster(), this::describe)
+        return Mono.zip(client.admin().diagnose(), client.admin().memberStatuses(), this::describe)
                 .onErrorResume(RaftException.class, failure -> {
                     Map<String, Object> answer = names();
                     answer.put("problem", String.valueOf(failure.getMessage()));

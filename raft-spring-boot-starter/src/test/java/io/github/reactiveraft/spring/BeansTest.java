@@ -82,7 +82,7 @@ class BeansTest extends ApplicationFixture {
         var held = start(node(1, 1) + " raft.max-feature-level=0");
         assertThat(held.getBean(Recipes.class).lock("job").acquire().block(LIMIT))
                 .isNotNull();
-        assertThat(nodeOf(held).commandVersions().block(LIMIT)).hasToString("1 n1=1");
+        assertThat(nodeOf(held).admin().commandVersions().block(LIMIT)).hasToString("1 n1=1");
         held.close();
 
         var free = start(node(1, 1) + " raft.max-feature-level=1");
@@ -97,7 +97,7 @@ class BeansTest extends ApplicationFixture {
     private static int versionInForce(ApplicationContext application) {
         application.getBean(Recipes.class).counter("c").add(1).block(LIMIT);
         return nodeOf(application)
-                .commandVersions()
+                .admin().commandVersions()
                 .blockOptional(LIMIT)
                 .orElseThrow()
                 .inForce();
@@ -110,7 +110,7 @@ class BeansTest extends ApplicationFixture {
         var joining = start(node(2, 2) + " raft.join=true", Total.class);
         assertThat(nodeOf(joining).diagnosis().cause()).isEqualTo(Diagnosis.Cause.NOT_ADDED);
 
-        founder.members(Members.of("n1", "n2").at("n2", address(2))).blockLast(LIMIT);
+        founder.admin().changeMembers(Members.of("n1", "n2").at("n2", address(2))).blockLast(LIMIT);
 
         assertThat(totalOf(joining).read("").block(LIMIT)).isEqualTo(5);
     }

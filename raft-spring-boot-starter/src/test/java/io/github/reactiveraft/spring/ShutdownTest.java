@@ -147,7 +147,7 @@ class ShutdownTest extends ApplicationFixture {
         var application = start(node(1, 2), Total.class, Draining.class);
         RaftNode<?, ?, ?> leader = nodeOf(application);
         await().atMost(LIMIT).until(() -> leader.health().isReady());
-        leader.transferLeadership(leader.id()).block(LIMIT);
+        leader.admin().transferLeadership(leader.id()).block(LIMIT);
         Draining server = application.getBean(Draining.class);
         server.drain = () -> await().atMost(LIMIT).until(() -> leader.status().role() != Role.LEADER);
 
@@ -166,7 +166,7 @@ class ShutdownTest extends ApplicationFixture {
                 Slow.class);
         RaftNode<?, ?, ?> leader = nodeOf(n1);
         await().atMost(LIMIT).until(() -> leader.health().isReady());
-        leader.transferLeadership(leader.id()).block(LIMIT);
+        leader.admin().transferLeadership(leader.id()).block(LIMIT);
         Mono<String> response = http(n1, "POST", "/slow");
         assertThat(n1.getBean(Slow.class).locked).succeedsWithin(LIMIT);
         var successor = leader.leaders()

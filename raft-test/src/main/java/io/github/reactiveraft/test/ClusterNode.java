@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.MemberStep;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftAdmin;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.ReadMode;
@@ -74,12 +75,12 @@ public final class ClusterNode<C, Q, R> {
         return driver.mono(life().flatMap(node -> node.read(query, mode)).publishOn(run.clients()));
     }
 
-    /** Changes the members of the cluster through this node, see {@link RaftNode#members(Members)}. */
+    /** Changes the members of the cluster through this node, see {@link RaftAdmin#changeMembers}. */
     public Flux<MemberStep> members(Members wanted) {
         return driver.flux(life().flatMapMany(node -> node.members(wanted)).publishOn(run.clients()));
     }
 
-    /** The members of the cluster, see {@link RaftNode#members()}. */
+    /** The members of the cluster, see {@link RaftAdmin#members()}. */
     public Mono<Members> members() {
         return driver.mono(life().flatMap(NodeLife::members).publishOn(run.clients()));
     }

@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.MemberStep;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.PlannedStep;
+import io.github.reactiveraft.api.RaftAdmin;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.WatchPosition;
@@ -80,71 +81,11 @@ final class DrivenClient<C, Q, R> implements RaftClient<C, Q, R> {
     }
 
     @Override
-    public Mono<Members> members() {
-        return driven(client.members());
-    }
+ public RaftAdmin admin() {
+ return new DrivenAdmin();
+ }
 
-    @Override
-    public Flux<MemberStep> members(Members wanted) {
-        return driven(client.members(wanted));
-    }
-
-    @Override
-    public Flux<PlannedStep> plan(Members wanted) {
-        return driven(client.plan(wanted));
-    }
-
-    @Override
-    public Mono<List<MemberStatus>> cluster() {
-        return driven(client.cluster());
-    }
-
-    @Override
-    public Mono<Diagnosis> diagnose() {
-        return driven(client.diagnose());
-    }
-
-    @Override
-    public Mono<CommandVersions> commandVersions() {
-        return driven(client.commandVersions());
-    }
-
-    @Override
-    public Mono<NodeId> transferLeadership() {
-        return driven(client.transferLeadership());
-    }
-
-    @Override
-    public Mono<NodeId> transferLeadership(NodeId voter) {
-        return driven(client.transferLeadership(voter));
-    }
-
-    @Override
-    public Mono<Long> snapshot() {
-        return driven(client.snapshot());
-    }
-
-    @Override
-    public Mono<Long> snapshot(NodeId member) {
-        return driven(client.snapshot(member));
-    }
-
-    @Override
-    public Flux<ByteBuffer> backup() {
-        return driven(client.backup());
-    }
-
-    @Override
-    public Flux<ByteBuffer> backup(NodeId member) {
-        return driven(client.backup(member));
-    }
-
-    @Override
-    public Flux<ByteBuffer> unsafeLocalBackup(NodeId member) {
-        return driven(client.unsafeLocalBackup(member));
-    }
-
-    @Override
+ @Override
     public Mono<Void> close() {
         return driven(client.close());
     }
@@ -156,4 +97,75 @@ final class DrivenClient<C, Q, R> implements RaftClient<C, Q, R> {
     private <T> Flux<T> driven(Flux<T> signals) {
         return driver.flux(signals.publishOn(test, 1));
     }
+
+private final class DrivenAdmin implements RaftAdmin {
+
+ private final RaftAdmin admin = client.admin();
+
+    @Override
+    public Mono<Members> members() {
+        return driven(admin.members());
+    }
+
+    @Override
+    public Flux<MemberStep> changeMembers(Members wanted) {
+        return driven(admin.changeMembers(wanted));
+    }
+
+    @Override
+    public Flux<PlannedStep> planChange(Members wanted) {
+        return driven(admin.planChange(wanted));
+    }
+
+    @Override
+    public Mono<List<MemberStatus>> memberStatuses() {
+        return driven(admin.memberStatuses());
+    }
+
+    @Override
+    public Mono<Diagnosis> diagnose() {
+        return driven(admin.diagnose());
+    }
+
+    @Override
+    public Mono<CommandVersions> commandVersions() {
+        return driven(admin.commandVersions());
+    }
+
+    @Override
+    public Mono<NodeId> transferLeadership() {
+        return driven(admin.transferLeadership());
+    }
+
+    @Override
+    public Mono<NodeId> transferLeadership(NodeId voter) {
+        return driven(admin.transferLeadership(voter));
+    }
+
+    @Override
+    public Mono<Long> takeSnapshot() {
+        return driven(admin.takeSnapshot());
+    }
+
+    @Override
+    public Mono<Long> takeSnapshot(NodeId member) {
+        return driven(admin.takeSnapshot(member));
+    }
+
+    @Override
+    public Flux<ByteBuffer> takeBackup() {
+        return driven(admin.takeBackup());
+    }
+
+    @Override
+    public Flux<ByteBuffer> takeBackup(NodeId member) {
+        return driven(admin.takeBackup(member));
+    }
+
+    @Override
+    public Flux<ByteBuffer> unsafeLocalBackup(NodeId member) {
+        return driven(admin.unsafeLocalBackup(member));
+    }
+
+}
 }

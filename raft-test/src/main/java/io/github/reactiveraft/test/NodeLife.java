@@ -52,11 +52,11 @@ record NodeLife<C, Q, R>(RaftNode<C, Q, R> node, Sinks.Empty<Void> crash) {
     }
 
     Flux<MemberStep> members(Members wanted) {
-        return untilCrashed(node.members(wanted));
+        return untilCrashed(node.admin().changeMembers(wanted));
     }
 
     Mono<Members> members() {
-        return node.members().or(crashed(gone()));
+        return node.admin().members().or(crashed(gone()));
     }
 
     private <T> Flux<T> untilCrashed(Flux<T> events) {

@@ -44,7 +44,7 @@ public final class RaftClusterSpec {
 
     /**
      * The number of further nodes that run, but wait to be added to the cluster, 0 to 31; default 0. Their names go on
-     * from those of the {@link #nodes}. See {@link io.github.reactiveraft.api.RaftNode#members}.
+     * from those of the {@link #nodes}. See {@link io.github.reactiveraft.api.RaftAdmin#changeMembers}.
      *
      * @throws IllegalArgumentException from {@link RaftCluster#simulated} if it is out of range
      */

@@ -135,7 +135,7 @@ class MembersTest {
     void preferredLeaderOutlivesTheFirstChangeOfVoters() {
         change(cluster.node(1), now(cluster.node(1)).ledBy("n2"));
         RaftNode<Long, String, Long> node = cluster.node(1).raft().orElseThrow();
-        node.members(now(cluster.node(1)).with("n4")).subscribe();
+        node.admin().changeMembers(now(cluster.node(1)).with("n4")).subscribe();
 
         for (int step = 0; step < 100; step++) {
             cluster.advance(Duration.ofMillis(10));
@@ -193,8 +193,8 @@ class MembersTest {
         cluster.slowLink(cluster.leader(), cluster.node(4), Duration.ofMillis(400));
         RaftNode<Long, String, Long> node = cluster.leader().raft().orElseThrow();
 
-        StepVerifier.create(cluster.drive(node.members(four.ledBy("n2"))
-                        .concatMap(step -> step.kind() == Kind.ADDED ? node.members(four.ledBy("n3")) : Flux.empty())
+        StepVerifier.create(cluster.drive(node.admin().changeMembers(four.ledBy("n2"))
+                        .concatMap(step -> step.kind() == Kind.ADDED ? node.admin().changeMembers(four.ledBy("n3")) : Flux.empty())
                         .then()))
                 .verifyErrorSatisfies(failure -> assertThat(failure)
                         .isInstanceOf(RaftException.Unavailable.class)
@@ -268,7 +268,7 @@ class MembersTest {
         add(1, 1);
         RaftNode<Long, String, Long> node = cluster.node(1).raft().orElseThrow();
 
-        List<String> steps = cluster.drive(node.plan(Members.of("n1", "n4")).map(PlannedStep::toString))
+        List<String> steps = cluster.drive(node.admin().planChange(Members.of("n1", "n4")).map(PlannedStep::toString))
                 .collectList()
                 .block();
 
@@ -278,7 +278,7 @@ class MembersTest {
                         "[n1, n2, n3] and [n1, n4]: survives 0 failures",
                         "[n1, n4], learners [n2, n3]: survives 0 failures",
                         "[n1, n4]: survives 0 failures");
-        assertThat(cluster.drive(node.plan(Members.of("n1", "n2", "n3")))
+        assertThat(cluster.drive(node.admin().planChange(Members.of("n1", "n2", "n3")))
                         .collectList()
                         .block())
                 .isEmpty();
@@ -290,7 +290,7 @@ class MembersTest {
         RaftNode<Long, String, Long> node = cluster.node(1).raft().orElseThrow();
         StepVerifier.create(cluster.stop(cluster.node(1))).verifyComplete();
 
-        StepVerifier.create(node.members()).verifyError(RaftException.Closed.class);
-        StepVerifier.create(node.members(Members.of("n1"))).verifyError(RaftException.Closed.class);
+        StepVerifier.create(node.admin().members()).verifyError(RaftException.Closed.class);
+        StepVerifier.create(node.admin().changeMembers(Members.of("n1"))).verifyError(RaftException.Closed.class);
     }
 }

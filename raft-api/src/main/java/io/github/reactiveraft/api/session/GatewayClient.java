@@ -12,6 +12,7 @@ import io.github.reactiveraft.api.MemberStep;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.PlannedStep;
+import io.github.reactiveraft.api.RaftAdmin;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
@@ -64,12 +65,14 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     private final Duration patience;
     private final Scheduler timers;
     private final Sinks.Empty<Void> closing = Sinks.empty();
-    private final Mono<Void> close;
+    private final Mono<Void> closed = closing.asMono().then(Mono.error(GatewayClient::closedError));
+private final RaftAdmin admin;
+private final Mono<Void> close;
     private volatile @Nullable Attachment<C> latest;
     private volatile boolean isClosed;
 
     /** What belongs to one cluster, and is dropped when another one replaces it. */
-    private record Attachment<C>(
+    record Attachment<C>(
             ClusterTie tie, ClientGateway gateway, CommandSession session, VersionGate<C> versions) {}
 
     /**
@@ -111,7 +114,8 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
                 () -> pauses(FIRST_PAUSE), patience, () -> timers.now(TimeUnit.NANOSECONDS), GatewayClient::mayPass);
         this.payloads = new PayloadCodec(bounds.entryBytes());
         this.admission = new Admission("this client", bounds.maxCount(), bounds.maxBytes());
-        this.close = Mono.defer(() -> closeAll(ways)).cache();
+        this.admin = new GatewayAdmin(this::attachment, retries, closed);
+this.close = Mono.defer(() -> closeAll(ways)).cache();
     }
 
     private Attachment<C> attachment() {
@@ -129,7 +133,7 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
         CommandSession session =
                 new CommandSession(Mono.defer(gateway::openSession), () -> pauses(electionPause()), patience, timers);
         Attachment<C> next =
-                new Attachment<>(tie, gateway, session, new VersionGate<>(codecs, Mono.defer(this::commandVersions)));
+                new Attachment<>(tie, gateway, session, new VersionGate<>(codecs, Mono.defer(admin::commandVersions)));
         latest = next;
         // The next cluster cannot tell what became of a command in this one.
         tie.ended().subscribe(end -> session.close(new RaftException.Unavailable(end.message())));
@@ -274,96 +278,12 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     }
 
     @Override
-    public Mono<CommandVersions> commandVersions() {
-        return UserCodeGuard.around(asked(cluster -> cluster.commandVersions()));
-    }
-
-    @Override
-    public Mono<Members> members() {
-        return UserCodeGuard.around(asked(cluster -> cluster.members()));
-    }
-
-    /** Continues with another member when one is lost. */
-    @Override
-    public Flux<MemberStep> members(Members wanted) {
-        return UserCodeGuard.around(untilClosed(Flux.defer(() -> {
-            Attachment<C> to = attachment();
-            Flux<MemberStep> steps = asked(any -> to.gateway().members())
-                    .flatMapMany(now -> new FollowedChange(to.gateway(), now, wanted)
-                            .remaining()
-                            .retryWhen(retries.whileItMayPass()));
-            return to.tie().within(steps, end -> Mono.just(new RaftException.Rejected(end.message(), null)));
-        })));
-    }
-
-    @Override
-    public Flux<PlannedStep> plan(Members wanted) {
-        return UserCodeGuard.around(
-                asked(cluster -> cluster.plan(wanted).collectList()).flatMapIterable(steps -> steps));
-    }
-
-    @Override
-    public Mono<List<MemberStatus>> cluster() {
-        return UserCodeGuard.around(asked(cluster -> cluster.cluster()));
-    }
-
-    @Override
-    public Mono<Diagnosis> diagnose() {
-        return UserCodeGuard.around(asked(cluster -> cluster.diagnose()));
-    }
-
-    @Override
-    public Mono<NodeId> transferLeadership() {
-        return UserCodeGuard.around(asked(cluster -> cluster.transferLeadership(null)));
-    }
-
-    @Override
-    public Mono<NodeId> transferLeadership(NodeId voter) {
-        return UserCodeGuard.around(asked(cluster -> cluster.transferLeadership(voter)));
-    }
-
-    @Override
-    public Mono<Long> snapshot() {
-        return UserCodeGuard.around(asked(cluster -> cluster.snapshot(null)));
-    }
-
-    @Override
-    public Mono<Long> snapshot(NodeId member) {
-        return UserCodeGuard.around(asked(cluster -> cluster.snapshot(member)));
-    }
-
-    @Override
-    public Flux<ByteBuffer> backup() {
-        return oneFile(Flux.defer(() -> gateway().backup(null)));
-    }
-
-    @Override
-    public Flux<ByteBuffer> backup(NodeId member) {
-        return oneFile(Flux.defer(() -> gateway().backup(member)));
-    }
-
-    @Override
-    public Flux<ByteBuffer> unsafeLocalBackup(NodeId member) {
-        return oneFile(Flux.defer(() -> gateway().unsafeLocalBackup(member)));
-    }
-
-    /** Asks again only until the first piece has come: another attempt would send another file. */
-    private Flux<ByteBuffer> oneFile(Flux<Bytes> once) {
-        Flux<Bytes> pieces = once.switchOnFirst(
-                        (first, all) -> first.hasValue() ? all.materialize() : all.map(Signal::next))
-                .retryWhen(retries.whileItMayPass())
-                .dematerialize();
-        return UserCodeGuard.around(untilClosed(pieces).map(Bytes::buffer));
-    }
-
-    /** For questions, which can be asked again at any member. */
-    private <T> Mono<T> asked(Function<ClientGateway, Mono<T>> question) {
-        Mono<T> once = Mono.defer(() -> question.apply(gateway()));
-        return Mono.defer(() -> retries.work(left -> once, () -> {}, () -> {}));
+    public RaftAdmin admin() {
+        return admin;
     }
 
     private <T> Flux<T> untilClosed(Flux<T> signals) {
-        return TakeUntil.other(signals, closing.asMono().then(Mono.error(GatewayClient::closedError)));
+        return TakeUntil.other(signals, closed);
     }
 
     private static RaftException closedError() {

@@ -58,7 +58,7 @@ final class OursMember implements RunningMember {
     @Override
     public long operate(Operation operation, String argument) {
         return switch (operation) {
-            case SNAPSHOT -> Objects.requireNonNull(node.snapshot().block());
+            case SNAPSHOT -> Objects.requireNonNull(node.admin().takeSnapshot().block());
             case RESTORED_BYTES -> machine.restoredBytes();
             case ADD_LEARNER -> addLearner(argument);
             case CERTIFICATE_EXPIRY ->
@@ -71,10 +71,10 @@ final class OursMember implements RunningMember {
 
     private long addLearner(String learner) {
         String[] parts = learner.split("@", 2);
-        node.members()
-                .flatMapMany(now -> node.members(now.withLearner(parts[0]).at(parts[0], parts[1])))
+        node.admin().members()
+                .flatMapMany(now -> node.admin().changeMembers(now.withLearner(parts[0]).at(parts[0], parts[1])))
                 .blockLast();
-        return Objects.requireNonNull(node.members().block()).learners().size();
+        return Objects.requireNonNull(node.admin().members().block()).learners().size();
     }
 
     private long scrape() {

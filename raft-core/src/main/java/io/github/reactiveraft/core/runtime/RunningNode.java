@@ -13,6 +13,8 @@ import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.NodeMetrics;
 import io.github.reactiveraft.api.PlannedStep;
+import io.github.reactiveraft.api.RaftAdmin;
+import io.github.reactiveraft.core.runtime.node.NodeAdmin;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftStatus;
@@ -155,75 +157,13 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
     }
 
     @Override
-    public Mono<List<MemberStatus>> cluster() {
-        return UserCodeGuard.around(Mono.defer(() -> {
-            RaftStatus now = status();
-            return now.hasEnded()
-                    ? Mono.error(StatusPublisher.ended(now.problem().orElseThrow()))
-                    : runtime.survey().ask();
-        }));
-    }
-
-    @Override
-    public Mono<CommandVersions> commandVersions() {
-        return UserCodeGuard.around(runtime.memberships().commandVersions());
-    }
-
-    @Override
-    public Mono<Members> members() {
-        return UserCodeGuard.around(runtime.memberships().current());
-    }
-
-    @Override
     public Mono<Members> targetMembers() {
         return UserCodeGuard.around(runtime.memberships().target());
     }
 
     @Override
-    public Flux<MemberStep> members(Members wanted) {
-        return UserCodeGuard.around(runtime.memberships().change(wanted));
-    }
-
-    @Override
-    public Flux<PlannedStep> plan(Members wanted) {
-        return UserCodeGuard.around(runtime.memberships().plan(wanted));
-    }
-
-    @Override
-    public Mono<NodeId> transferLeadership() {
-        return UserCodeGuard.around(runtime.administration().transfer(null, Caller.LOCAL));
-    }
-
-    @Override
-    public Mono<NodeId> transferLeadership(NodeId voter) {
-        return UserCodeGuard.around(runtime.administration().transfer(voter, Caller.LOCAL));
-    }
-
-    @Override
-    public Mono<Long> snapshot() {
-        return UserCodeGuard.around(runtime.administration().snapshot(null, Caller.LOCAL));
-    }
-
-    @Override
-    public Mono<Long> snapshot(NodeId member) {
-        return UserCodeGuard.around(runtime.administration().snapshot(member, Caller.LOCAL));
-    }
-
-    @Override
-    public Flux<ByteBuffer> backup() {
-        return UserCodeGuard.around(
-                runtime.administration().backup(null, Caller.LOCAL).map(Bytes::buffer));
-    }
-
-    @Override
-    public Flux<ByteBuffer> backup(NodeId member) {
-        return UserCodeGuard.around(
-                runtime.administration().backup(member, Caller.LOCAL).map(Bytes::buffer));
-    }
-
-    @Override
-    public Flux<ByteBuffer> unsafeLocalBackup(NodeId member) {
-        return UserCodeGuard.around(runtime.administration().localBackup(member).map(Bytes::buffer));
+    public RaftAdmin admin() {
+        return new NodeAdmin(runtime);
     }
 
     @Override

@@ -232,7 +232,7 @@ class RunningNodeTest extends NodeFixture {
         assertThat(statuses).last().isEqualTo(closed.status());
         assertThat(roles).as("it leads nobody").containsExactly(Role.LEADER, Role.FOLLOWER);
         assertThat(leaders).containsExactly(Optional.of(N1), Optional.empty());
-        StepVerifier.create(closed.cluster()).verifyError(Closed.class);
+        StepVerifier.create(closed.admin().memberStatuses()).verifyError(Closed.class);
     }
 
     /** Whoever blocks on an exception adds to it. */
@@ -247,7 +247,7 @@ class RunningNodeTest extends NodeFixture {
                 () -> node.read(1L, ReadMode.local(ReadToken.start())),
                 () -> node.watch(),
                 () -> node.watch(1),
-                () -> node.cluster(),
+                () -> node.admin().memberStatuses(),
                 () -> node.terminated());
 
         for (int i = 0; i < 2; i++) {
@@ -366,7 +366,7 @@ class RunningNodeTest extends NodeFixture {
         RaftNode<Long, Long, Long> node = start();
         List<List<MemberStatus>> surveys = new ArrayList<>();
 
-        node.cluster().subscribe(surveys::add);
+        node.admin().memberStatuses().subscribe(surveys::add);
         bench.pass(Words.MAX);
 
         assertThat(surveys).singleElement().satisfies(survey -> {

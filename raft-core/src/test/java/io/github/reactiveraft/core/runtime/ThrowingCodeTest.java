@@ -170,7 +170,7 @@ class ThrowingCodeTest extends NodeFixture {
                 () -> node.statuses(),
                 () -> node.roles(),
                 () -> node.leaders(),
-                () -> node.cluster(),
+                () -> node.admin().memberStatuses(),
                 () -> client.submit(1L),
                 () -> client.submitAll(Flux.just(1L, 1L)),
                 () -> client.read(1L),

@@ -32,6 +32,7 @@ import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 /** A cluster of one without log and disk: applies at once, on a loop of its own, and can be told to fail. */
+@SuppressWarnings("deprecation") // Like an implementation for release 0.2, it has no admin() of its own.
 public final class FakeNode implements RaftNode<Long, CounterQuery, CounterResult> {
 
     private static final NodeId ID = NodeId.of("n1");

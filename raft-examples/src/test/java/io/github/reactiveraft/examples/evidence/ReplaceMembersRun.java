@@ -71,7 +71,7 @@ final class ReplaceMembersRun {
         }
         cluster.awaitViews();
         load.client()
-                .members(wanted)
+                .admin().changeMembers(wanted)
                 .doOnNext(step -> progress.accept("  " + step))
                 .blockLast(MaintenanceRun.LIMIT);
         load.awaitMore();

@@ -80,7 +80,7 @@ final class UpgradeCommand extends EvidenceCommand {
 
     /** The directories were made by the first release. */
     private void change(Members wanted, RemoteLoad load) {
-        load.client().members(wanted).blockLast(MaintenanceRun.LIMIT);
+        load.client().admin().changeMembers(wanted).blockLast(MaintenanceRun.LIMIT);
         tell("     members " + wanted);
         load.awaitMore();
     }

@@ -45,11 +45,11 @@ class BackupsTest {
 
     private void save(RaftClient<Long, String, Long> client, Path file, Path directory) {
         // snippet: save
-        Mono<Backup> saved = Backups.save(client.backup(), file, BackupProgress.NONE);
+        Mono<Backup> saved = Backups.save(client.admin().takeBackup(), file, BackupProgress.NONE);
         // end
         // snippet: schedule
         Flux<Backup> hourly =
-                Backups.schedule(client.backup(), client.clusterIds(), directory, Duration.ofHours(1), 24, this::alert);
+                Backups.schedule(client.admin().takeBackup(), client.clusterIds(), directory, Duration.ofHours(1), 24, this::alert);
         // end
         assertThat(hourly.map(Backup::checksum).blockFirst(LIMIT))
                 .isEqualTo(saved.map(Backup::checksum).block(LIMIT));

@@ -77,15 +77,15 @@ class RemoteMembersTest {
         Members three = Members.of("n1", "n2", "n3").at("n2", address(2)).at("n3", address(3));
 
         assertThat(client.submit(5L)
-                        .thenMany(client.members(three))
+                        .thenMany(client.admin().changeMembers(three))
                         .collectList()
                         .block(LIMIT))
                 .extracting(MemberStep::toString)
                 .contains("n2 votes now", "n3 votes now");
-        assertThat(client.cluster().block(LIMIT)).hasSize(3).allMatch(MemberStatus::isReachable);
-        assertThat(client.members()
+        assertThat(client.admin().memberStatuses().block(LIMIT)).hasSize(3).allMatch(MemberStatus::isReachable);
+        assertThat(client.admin().members()
                         .flatMapMany(now ->
-                                client.members(now.without("n1").with("n4").at("n4", address(4))))
+                                client.admin().changeMembers(now.without("n1").with("n4").at("n4", address(4))))
                         .collectList()
                         .block(LIMIT))
                 .extracting(MemberStep::toString)
@@ -93,6 +93,6 @@ class RemoteMembersTest {
         founder.close().block(LIMIT);
 
         assertThat(client.submit(1L).block(LIMIT)).isEqualTo(6);
-        assertThat(client.members().block(LIMIT)).hasToString("[n2, n3, n4]");
+        assertThat(client.admin().members().block(LIMIT)).hasToString("[n2, n3, n4]");
     }
 }

@@ -88,8 +88,8 @@ class ClientAccessTest extends SecuredFixture {
         var reader = connect(withoutCertificate(member).token(guide.token()));
 
         assertDenied(reader.submit(1L), Reason.FORBIDDEN);
-        assertDenied(reader.plan(Members.of("n1")), Reason.FORBIDDEN);
-        assertDenied(reader.members(Members.of("n1")), Reason.FORBIDDEN);
+        assertDenied(reader.admin().planChange(Members.of("n1")), Reason.FORBIDDEN);
+        assertDenied(reader.admin().changeMembers(Members.of("n1")), Reason.FORBIDDEN);
         assertThat(reader.read("a large query".repeat(50_000)).block(LIMIT)).isZero();
         assertThat(member.security().refusals(Reason.FORBIDDEN))
                 .as("none was retried")
@@ -106,7 +106,7 @@ class ClientAccessTest extends SecuredFixture {
         assertRefused(member, withoutCertificate(member), Reason.NO_CREDENTIALS);
         assertRefused(member, withoutCertificate(member).token(guide.token()), Reason.INVALID_TOKEN);
         assertThat(client.submit(1L).block(LIMIT)).isOne();
-        assertDenied(client.members(Members.of("n1")), Reason.FORBIDDEN);
+        assertDenied(client.admin().changeMembers(Members.of("n1")), Reason.FORBIDDEN);
     }
 
     @Test
@@ -120,7 +120,7 @@ class ClientAccessTest extends SecuredFixture {
         assertThat(answered(() -> client.read(""))).isZero();
         assertDenied(client.watch(), Reason.FORBIDDEN);
         assertDenied(client.watch("topic", 1), Reason.FORBIDDEN);
-        assertDenied(client.cluster(), Reason.FORBIDDEN);
+        assertDenied(client.admin().memberStatuses(), Reason.FORBIDDEN);
         only.set(Access.READ);
         assertThat(answered(() -> client.submit(1L))).isZero();
         assertThat(answered(() -> client.read(""))).isEqualTo(200);

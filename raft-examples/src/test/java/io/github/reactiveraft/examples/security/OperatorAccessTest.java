@@ -19,14 +19,14 @@ class OperatorAccessTest extends SecuredFixture {
                 .tls(guide.tls("n1"))
                 .authorizer((caller, access) -> isOperator.get() == (access == Authorizer.Access.ADMIN)));
         var client = connect(clientOf(member).tls(guide.tls("admin")));
-        assertDenied(client.transferLeadership(), Reason.FORBIDDEN);
-        assertDenied(client.snapshot(), Reason.FORBIDDEN);
-        assertDenied(client.backup(), Reason.FORBIDDEN);
+        assertDenied(client.admin().transferLeadership(), Reason.FORBIDDEN);
+        assertDenied(client.admin().takeSnapshot(), Reason.FORBIDDEN);
+        assertDenied(client.admin().takeBackup(), Reason.FORBIDDEN);
 
         isOperator.set(true);
         NodeId n1 = NodeId.of("n1");
-        assertThat(client.transferLeadership(n1).block(LIMIT)).isEqualTo(n1);
-        assertThat(client.snapshot(n1).block(LIMIT)).isPositive();
-        assertThat(client.backup(n1).count().block(LIMIT)).isPositive();
+        assertThat(client.admin().transferLeadership(n1).block(LIMIT)).isEqualTo(n1);
+        assertThat(client.admin().takeSnapshot(n1).block(LIMIT)).isPositive();
+        assertThat(client.admin().takeBackup(n1).count().block(LIMIT)).isPositive();
     }
 }

@@ -100,7 +100,7 @@ class SecuredClusterTest extends SecuredFixture {
         var n2 = start("n2", secured("n2"));
         var n3 = start("n3", secured("n3"));
         var client = connect(client().tls(guide.tls("admin")));
-        client.members(allMembers()).blockLast(LIMIT);
+        client.admin().changeMembers(allMembers()).blockLast(LIMIT);
         n3.close().block(LIMIT);
         transports.remove("n3");
         Load load = new Load(List.of(client, n1, n2, start("n3", secured("n3"))));

@@ -53,12 +53,12 @@ class AdministrationTest {
         for (ClusterNode<Long, String, Long> asked : cluster.nodes()) {
             for (int number : List.of(1, 2, 2, 3)) {
                 ClusterNode<Long, String, Long> wanted = cluster.node(number);
-                assertThat(await(cluster.drive(raft(asked).transferLeadership(wanted.id()))))
+                assertThat(await(cluster.drive(raft(asked).admin().transferLeadership(wanted.id()))))
                         .isEqualTo(wanted.id());
                 assertThat(wanted.isLeader()).isTrue();
             }
         }
-        assertThat(await(cluster.client("operator").transferLeadership()))
+        assertThat(await(cluster.client("operator").admin().transferLeadership()))
                 .isEqualTo(cluster.leader().id())
                 .isNotEqualTo(cluster.node(3).id());
     }
@@ -69,10 +69,10 @@ class AdministrationTest {
         RaftNode<Long, String, Long> other = raft(cluster.followers().get(1));
         cluster.crash(down);
         cluster.advance(Duration.ofSeconds(5));
-        isRejected(other.transferLeadership(NodeId.of("n9")), "is no voter");
-        isRejected(other.transferLeadership(down.id()), "silent or far behind");
-        isRejected(other.snapshot(down.id()), "ask that member");
-        assertThat(await(cluster.drive(other.transferLeadership()))).isEqualTo(other.id());
+        isRejected(other.admin().transferLeadership(NodeId.of("n9")), "is no voter");
+        isRejected(other.admin().transferLeadership(down.id()), "silent or far behind");
+        isRejected(other.admin().takeSnapshot(down.id()), "ask that member");
+        assertThat(await(cluster.drive(other.admin().transferLeadership()))).isEqualTo(other.id());
     }
 
     @Test
@@ -81,7 +81,7 @@ class AdministrationTest {
         ClusterNode<Long, String, Long> lost = cluster.followers().get(0);
         cluster.crash(lost);
         await(leader.submit(1L));
-        isRejected(raft(leader).transferLeadership(lost.id()), "not seen to take over");
+        isRejected(raft(leader).admin().transferLeadership(lost.id()), "not seen to take over");
         assertThat(await(leader.submit(1L))).isEqualTo(3);
     }
 
@@ -89,13 +89,13 @@ class AdministrationTest {
     void backupOfALaggingMemberHasAllThatWasAcknowledged(@TempDir Path directory) {
         ClusterNode<Long, String, Long> slow = cluster.followers().get(0);
         RaftClient<Long, String, Long> client = cluster.client("operator");
-        long before = await(client.snapshot(slow.id()));
-        assertThat(await(client.snapshot(slow.id()))).isEqualTo(before);
+        long before = await(client.admin().takeSnapshot(slow.id()));
+        assertThat(await(client.admin().takeSnapshot(slow.id()))).isEqualTo(before);
         cluster.slowLink(cluster.leader(), slow, Duration.ofMillis(100));
         await(cluster.leader().submit(1L));
         long acknowledged = raft(cluster.leader()).status().commitIndex();
 
-        List<ByteBuffer> pieces = await(client.backup(slow.id()).collectList());
+        List<ByteBuffer> pieces = await(client.admin().takeBackup(slow.id()).collectList());
 
         assertThat(await(Backups.save(Flux.fromIterable(pieces), directory.resolve("b"), NONE))
                         .index())
@@ -107,20 +107,20 @@ class AdministrationTest {
     void leaderThatIsCutOffGivesNoBackup() {
         RaftNode<Long, String, Long> former = raft(cluster.leader());
         cluster.isolate(cluster.leader());
-        StepVerifier.create(cluster.drive(former.backup())).verifyError(RaftException.Unavailable.class);
+        StepVerifier.create(cluster.drive(former.admin().takeBackup())).verifyError(RaftException.Unavailable.class);
     }
 
     @Test
     void memberWithoutALeaderGivesAMarkedBackupOfWhatItHasApplied(@TempDir Path directory) {
         RaftClient<Long, String, Long> client = cluster.client("operator");
-        Backup whole = saved(client.backup(), directory.resolve("whole"));
+        Backup whole = saved(client.admin().takeBackup(), directory.resolve("whole"));
         await(cluster.submit(1L));
         cluster.awaitConverged().block();
         ClusterNode<Long, String, Long> left = cluster.followers().get(0);
         cluster.nodes().stream().filter(node -> !node.equals(left)).forEach(cluster::crash);
         cluster.advance(Duration.ofSeconds(5));
 
-        Backup local = saved(client.unsafeLocalBackup(left.id()), directory.resolve("local"));
+        Backup local = saved(client.admin().unsafeLocalBackup(left.id()), directory.resolve("local"));
 
         assertThat(local.index()).isEqualTo(raft(left).status().lastApplied()).isGreaterThan(whole.index());
         assertThat(Backups.isLocal(local)).isTrue();
@@ -134,8 +134,8 @@ class AdministrationTest {
         cluster.restart(left);
         cluster.advance(Duration.ofSeconds(5));
 
-        isRejected(raft(left).unsafeLocalBackup(left.id()).then(), "unsafe-recover");
-        isRejected(raft(left).unsafeLocalBackup(cluster.node(2).id()).then(), "ask that member itself");
+        isRejected(raft(left).admin().unsafeLocalBackup(left.id()).then(), "unsafe-recover");
+        isRejected(raft(left).admin().unsafeLocalBackup(cluster.node(2).id()).then(), "ask that member itself");
     }
 
     private static Backup saved(Flux<ByteBuffer> source, Path file) {
@@ -146,7 +146,7 @@ class AdministrationTest {
     void clientNeverJoinsTwoFiles() {
         ClusterNode<Long, String, Long> source = cluster.followers().get(0);
         AtomicBoolean isFirst = new AtomicBoolean(true);
-        Flux<ByteBuffer> pieces = cluster.client("operator").backup(source.id()).doOnNext(piece -> {
+        Flux<ByteBuffer> pieces = cluster.client("operator").admin().takeBackup(source.id()).doOnNext(piece -> {
             if (isFirst.getAndSet(false)) {
                 cluster.restart(source);
             }
@@ -158,20 +158,20 @@ class AdministrationTest {
     void stalledBackupsAreLimitedHoldUpNothingAndEndWithTheNode() {
         RaftNode<Long, String, Long> node = raft(cluster.leader());
         List<Throwable> ends = new ArrayList<>();
-        Flux<Object> stalled = node.backup().concatMap(piece -> Mono.never(), 0);
+        Flux<Object> stalled = node.admin().takeBackup().concatMap(piece -> Mono.never(), 0);
         Disposable first = stalled.subscribe(piece -> {}, ends::add);
         for (int i = 0; i < 3; i++) {
             stalled.subscribe(piece -> {}, ends::add);
         }
         cluster.advance(Duration.ofSeconds(1));
         assertThat(await(cluster.submit(1L))).isEqualTo(2);
-        StepVerifier.create(cluster.drive(node.backup())).verifyError(RaftException.Overloaded.class);
+        StepVerifier.create(cluster.drive(node.admin().takeBackup())).verifyError(RaftException.Overloaded.class);
         first.dispose();
-        assertThat(await(cluster.drive(node.backup().count()))).isGreaterThan(2);
+        assertThat(await(cluster.drive(node.admin().takeBackup().count()))).isGreaterThan(2);
 
         cluster.stop(cluster.leader()).block();
         assertThat(ends).hasSize(3).hasOnlyElementsOfType(RaftException.Closed.class);
-        StepVerifier.create(node.snapshot()).verifyError(RaftException.Closed.class);
+        StepVerifier.create(node.admin().takeSnapshot()).verifyError(RaftException.Closed.class);
     }
 
     @Test
@@ -181,12 +181,12 @@ class AdministrationTest {
         await(alone.submit(1L));
         RaftClient<Long, String, Long> client = alone.client("operator");
         alone.fullDisk(alone.node(1));
-        assertThatThrownBy(() -> await(client.snapshot()))
+        assertThatThrownBy(() -> await(client.admin().takeSnapshot()))
                 .isInstanceOf(RaftException.Rejected.class)
                 .hasMessageContaining("no room");
         alone.freeDisk(alone.node(1));
-        assertThat(await(client.snapshot()))
+        assertThat(await(client.admin().takeSnapshot()))
                 .isEqualTo(raft(alone.node(1)).status().lastApplied());
-        assertThatThrownBy(() -> await(client.transferLeadership())).hasMessageContaining("only voter");
+        assertThatThrownBy(() -> await(client.admin().transferLeadership())).hasMessageContaining("only voter");
     }
 }

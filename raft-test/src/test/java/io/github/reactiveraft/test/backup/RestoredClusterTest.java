@@ -174,15 +174,15 @@ class RestoredClusterTest {
     void backupUnderLoadIsRestoredIntoFiveNodes() {
         startAll("old", THREE);
         entries("n2", 1);
-        assertThat(await(client.transferLeadership(NodeId.of("n2")))).hasToString("n2");
-        assertThatThrownBy(() -> await(client.snapshot(NodeId.of("n9")))).isInstanceOf(RaftException.Rejected.class);
+        assertThat(await(client.admin().transferLeadership(NodeId.of("n2")))).hasToString("n2");
+        assertThatThrownBy(() -> await(client.admin().takeSnapshot(NodeId.of("n9")))).isInstanceOf(RaftException.Rejected.class);
         Mono<Void> watcher = Mono.fromFuture(client.watch(1).then().toFuture());
         Flux<Long> load = Flux.range(0, Integer.MAX_VALUE)
                 .flatMap(entry -> client.submit((long) entry), 16)
                 .share();
         Disposable running = load.subscribe();
         long acknowledged = await(load.take(1000).reduce(Math::max));
-        Backup backup = await(Backups.save(client.backup(NodeId.of("n3")), root.resolve("backup"), NONE));
+        Backup backup = await(Backups.save(client.admin().takeBackup(NodeId.of("n3")), root.resolve("backup"), NONE));
         running.dispose();
         Change<Long> lost = write(-1);
         List<Change<Long>> saved = await(client.watch(1)
@@ -212,7 +212,7 @@ class RestoredClusterTest {
     void membersThatWereAllRestoredWithOneMomentMayBeSetToJoin() {
         startAll("old", "n1");
         write(1);
-        Backup backup = await(Backups.save(node("n1").backup(), root.resolve("backup"), NONE));
+        Backup backup = await(Backups.save(node("n1").admin().takeBackup(), root.resolve("backup"), NONE));
         stopAll();
 
         Instant moment = Instant.now();
@@ -228,7 +228,7 @@ class RestoredClusterTest {
     void secondRestoreEndsSessionsAndPositionsOfTheFirstOnLaterMembersToo() {
         startAll("old", "n1");
         write(1);
-        Backup backup = await(Backups.save(node("n1").backup(), root.resolve("backup"), NONE));
+        Backup backup = await(Backups.save(node("n1").admin().takeBackup(), root.resolve("backup"), NONE));
         stopAll();
         restore(backup, "first", "n1");
         startAll("first", "n1");
@@ -244,9 +244,9 @@ class RestoredClusterTest {
         restore(backup, "second", "n1");
         startAll("second", "n1");
         long index = write(3).index();
-        assertThat(await(client.snapshot())).isGreaterThanOrEqualTo(index);
+        assertThat(await(client.admin().takeSnapshot())).isGreaterThanOrEqualTo(index);
         start("second", "n2");
-        await(client.members(Members.of("n1", "n2").at("n2", address("n2"))).count());
+        await(client.admin().changeMembers(Members.of("n1", "n2").at("n2", address("n2"))).count());
 
         assertThat(entries("n2", index)).containsExactly(1L, 3L);
         isCompacted(node("n1"), ofFirst);
@@ -256,7 +256,7 @@ class RestoredClusterTest {
     @Test
     void membersThatWereRestoredWithDifferentMomentsSaySo() {
         startAll("old", "n1");
-        Backup backup = await(Backups.save(client.backup(), root.resolve("backup"), NONE));
+        Backup backup = await(Backups.save(client.admin().takeBackup(), root.resolve("backup"), NONE));
         stopAll();
         Instant moment = Instant.now();
         restoreAt(moment, backup, "n1", "n1", "n2");
@@ -275,8 +275,8 @@ class RestoredClusterTest {
     void oneRestoredMemberDoesNotDisturbTheRunningCluster() {
         startAll("old", THREE);
         entries("n3", write(1).index());
-        Backup backup = await(Backups.save(client.backup(), root.resolve("backup"), NONE));
-        await(client.transferLeadership(NodeId.of("n1")));
+        Backup backup = await(Backups.save(client.admin().takeBackup(), root.resolve("backup"), NONE));
+        await(client.admin().transferLeadership(NodeId.of("n1")));
         await(node("n3").close().thenReturn(true));
         restoreAt(Instant.now(), backup, "n3", THREE);
 
@@ -292,7 +292,7 @@ class RestoredClusterTest {
     void nodeThatWasRestoredForAllServesOnlyOnceTheOthersHaveLeftTheOldCluster() {
         startAll("old", THREE);
         write(1);
-        Backup backup = await(Backups.save(client.backup(), root.resolve("backup"), NONE));
+        Backup backup = await(Backups.save(client.admin().takeBackup(), root.resolve("backup"), NONE));
         await(node("n1").close().thenReturn(true));
         restore(backup, "new", THREE);
 
@@ -334,7 +334,7 @@ class RestoredClusterTest {
     void memberOfTheOldClusterStaysApart() {
         startAll("old", THREE);
         write(1);
-        Backup backup = await(Backups.save(client.backup(), root.resolve("backup"), NONE));
+        Backup backup = await(Backups.save(client.admin().takeBackup(), root.resolve("backup"), NONE));
         entries("n3", write(2).index());
         stopAll();
         restore(backup, "new", THREE);

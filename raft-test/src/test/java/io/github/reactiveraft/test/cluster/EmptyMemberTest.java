@@ -33,11 +33,11 @@ class EmptyMemberTest {
                 last.statuses().filter(status -> status.problem().isPresent()).blockFirst(PATIENCE);
                 last.statuses().filter(status -> status.problem().isEmpty()).blockFirst(PATIENCE);
                 // Completes when all three vote again.
-                last.members(Members.of("n1", "n2", "n3")).blockLast(PATIENCE);
+                last.admin().changeMembers(Members.of("n1", "n2", "n3")).blockLast(PATIENCE);
             }
 
             assertThat(last.read("last").block(PATIENCE)).isEqualTo(5L);
-            assertThat(last.members().block(PATIENCE)).hasToString("[n1, n2, n3]");
+            assertThat(last.admin().members().block(PATIENCE)).hasToString("[n1, n2, n3]");
         }
     }
 }

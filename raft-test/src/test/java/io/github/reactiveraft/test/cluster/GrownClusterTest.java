@@ -17,8 +17,8 @@ class GrownClusterTest {
         try (RealCluster cluster = new RealCluster()) {
             RaftNode<Long, String, Long> founder = cluster.startAlone("n1");
             RaftNode<Long, String, Long> second = cluster.startJoining("n2");
-            founder.members(cluster.members("n1", "n2")).blockLast(PATIENCE);
-            founder.members(Members.of("n1")).blockLast(PATIENCE);
+            founder.admin().changeMembers(cluster.members("n1", "n2")).blockLast(PATIENCE);
+            founder.admin().changeMembers(Members.of("n1")).blockLast(PATIENCE);
             long term = founder.status().term();
 
             second.read("last").onErrorComplete(RaftException.class).block(PATIENCE);
@@ -36,7 +36,7 @@ class GrownClusterTest {
             founder.submit(7L).block(PATIENCE);
             RaftNode<Long, String, Long> second = cluster.startJoining("n2");
             cluster.startJoining("n3");
-            founder.members(cluster.members("n1", "n2", "n3")).blockLast(PATIENCE);
+            founder.admin().changeMembers(cluster.members("n1", "n2", "n3")).blockLast(PATIENCE);
 
             cluster.stop("n1");
             cluster.wipe("n1");
@@ -47,7 +47,7 @@ class GrownClusterTest {
             founder.statuses()
                     .filter(status -> status.lastApplied() >= second.status().commitIndex())
                     .blockFirst(PATIENCE);
-            second.members(Members.of("n1", "n2", "n3")).blockLast(PATIENCE);
+            second.admin().changeMembers(Members.of("n1", "n2", "n3")).blockLast(PATIENCE);
             assertThat(founder.read("last").block(PATIENCE)).isEqualTo(9L);
         }
     }

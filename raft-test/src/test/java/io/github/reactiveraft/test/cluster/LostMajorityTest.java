@@ -164,7 +164,7 @@ class LostMajorityTest {
         RaftNode<Long, String, Long> first = start(survivor);
         StepVerifier.create(add(first, 100)).expectNext(101L).verifyComplete();
         Members three = Members.of(survivor, "n6", "n7");
-        first.members(three.at("n6", address("n6")).at("n7", address("n7"))).blockLast(PATIENCE);
+        first.admin().changeMembers(three.at("n6", address("n6")).at("n7", address("n7"))).blockLast(PATIENCE);
         stop(survivor, "n6", "n7");
 
         // While nobody tells them, the lost members are a cluster of their own, with a longer log.
@@ -186,7 +186,7 @@ class LostMajorityTest {
                         back.stream().anyMatch(node -> node.diagnosis().cause() == Diagnosis.Cause.OTHER_CLUSTER))
                 .blockFirst(PATIENCE);
         StepVerifier.create(add(n6, 10_000)).expectNext(10_101L).verifyComplete();
-        assertThat(Objects.requireNonNull(n6.members().block(PATIENCE)).voters())
+        assertThat(Objects.requireNonNull(n6.admin().members().block(PATIENCE)).voters())
                 .isEqualTo(three.voters());
         assertThat(problems).as("what lost members say of others").isEmpty();
     }
@@ -202,7 +202,7 @@ class LostMajorityTest {
                 List.of(Proposal.membership(new Membership(alone.navigableKeySet(), alone))));
         start("n6");
 
-        StepVerifier.create(start("n7").members(Members.of("n6", "n7").at("n6", address("n6"))))
+        StepVerifier.create(start("n7").admin().changeMembers(Members.of("n6", "n7").at("n6", address("n6"))))
                 .expectErrorSatisfies(refusal -> assertThat(refusal)
                         .isInstanceOf(RaftException.Rejected.class)
                         .hasMessageContaining("n6 cannot be added, because it has the data of a cluster without an id"))

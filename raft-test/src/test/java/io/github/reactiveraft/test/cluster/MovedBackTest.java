@@ -23,7 +23,7 @@ class MovedBackTest {
             cluster.start("n2").submit(1L).block(PATIENCE);
             cluster.move("n3");
             cluster.start("n3").read("last").block(PATIENCE);
-            first.members(cluster.members("n1", "n2", "n3")).blockLast(PATIENCE);
+            first.admin().changeMembers(cluster.members("n1", "n2", "n3")).blockLast(PATIENCE);
             cluster.stop("n3");
             // The others forget that it has moved, and it cannot lead without this entry.
             first.submit(2L).block(PATIENCE);
@@ -34,7 +34,7 @@ class MovedBackTest {
             cluster.start("n3");
             cluster.start("n2");
             Flux<Members> seen = cluster.start("n1")
-                    .members()
+                    .admin().members()
                     .delayElement(Duration.ofMillis(50))
                     .repeat();
 

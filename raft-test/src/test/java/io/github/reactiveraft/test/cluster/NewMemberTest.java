@@ -19,7 +19,7 @@ import reactor.test.StepVerifier;
 class NewMemberTest {
 
     private static String address(RaftNode<?, ?, ?> node) {
-        return Objects.requireNonNull(node.cluster()
+        return Objects.requireNonNull(node.admin().memberStatuses()
                 .flatMapIterable(members -> members)
                 .filter(member -> member.node().equals(node.id()))
                 .map(MemberStatus::address)
@@ -36,14 +36,14 @@ class NewMemberTest {
                     cluster.startNewcomer("n4", RSocketRaftTransport.listening("127.0.0.1:0"));
             Members four = Members.of("n1", "n2", "n3", "n4");
 
-            n1.members(four.at("n4", address(n4))).blockLast(PATIENCE);
+            n1.admin().changeMembers(four.at("n4", address(n4))).blockLast(PATIENCE);
             cluster.stop("n4");
             n1.submit(7L).block(PATIENCE);
             RaftNode<Long, String, Long> moved =
                     cluster.startNewcomer("n4", RSocketRaftTransport.listening("127.0.0.1:0"));
             String elsewhere = address(moved);
             // It tells its address by itself, and the leader writes it down.
-            n3.members()
+            n3.admin().members()
                     .repeat()
                     .takeUntil(now -> elsewhere.equals(now.addresses().get(NodeId.of("n4"))))
                     .blockLast(PATIENCE);
@@ -65,7 +65,7 @@ class NewMemberTest {
             cluster.start("n2");
             cluster.start("n3");
 
-            StepVerifier.create(n1.members(Members.of("n1", "n2", "n3").at("n2", "nowhere")))
+            StepVerifier.create(n1.admin().changeMembers(Members.of("n1", "n2", "n3").at("n2", "nowhere")))
                     .expectErrorSatisfies(failure -> assertThat(failure)
                             .isInstanceOf(RaftException.Rejected.class)
                             .hasMessageContaining("'nowhere' has no port"))

@@ -19,7 +19,7 @@ class RemovedMemberTest {
             cluster.start("n3");
             n1.submit(7L).block(PATIENCE);
             cluster.stop("n3");
-            n1.members(Members.of("n1", "n2")).blockLast(PATIENCE);
+            n1.admin().changeMembers(Members.of("n1", "n2")).blockLast(PATIENCE);
             long term = n1.status().term();
 
             RaftNode<Long, String, Long> back = cluster.start("n3");
@@ -28,7 +28,7 @@ class RemovedMemberTest {
             assertThat(back.diagnosis().cause()).isEqualTo(Diagnosis.Cause.REMOVED);
             assertThat(n1.status().term()).isEqualTo(term);
 
-            n1.members(Members.of("n1", "n2", "n3")).blockLast(PATIENCE);
+            n1.admin().changeMembers(Members.of("n1", "n2", "n3")).blockLast(PATIENCE);
             back.statuses().filter(status -> status.problem().isEmpty()).blockFirst(PATIENCE);
             assertThat(back.read("last").block(PATIENCE)).isEqualTo(7L);
         }

@@ -34,7 +34,7 @@ class WipedMemberTest {
                     .as("it says so itself")
                     .asString()
                     .contains("n3 does not count", "it lost its data");
-            assertThat(first.cluster().block(RealCluster.PATIENCE))
+            assertThat(first.admin().memberStatuses().block(RealCluster.PATIENCE))
                     .filteredOn(member -> member.problem().isPresent())
                     .extracting(member -> member.node().value())
                     .containsExactly("n3");

@@ -58,7 +58,7 @@ class MembersInTroubleTest {
         cluster.assertNamed(leader, Cause.UNREACHABLE, follower)
                 .startsWith(leader + " leads, but " + follower + " at sim://" + follower);
         assertThat(cluster.diagnosis(third).cause()).isEqualTo(Cause.HEALTHY);
-        cluster.node(third).cluster().subscribe();
+        cluster.node(third).admin().memberStatuses().subscribe();
         cluster.advance(Duration.ofMillis(500));
         assertThat(cluster.diagnosis(third).sentence())
                 .startsWith(third + " follows " + leader + ", but " + follower + " at sim://" + follower);
@@ -68,7 +68,7 @@ class MembersInTroubleTest {
     void changeSaysWhomItWaitsFor() {
         cluster.members = new String[0];
         cluster.start("n4", RaftSettings.Spec::joining);
-        cluster.node(leader).members(Members.of("n1", "n2", "n3", "n4")).subscribe();
+        cluster.node(leader).admin().changeMembers(Members.of("n1", "n2", "n3", "n4")).subscribe();
         cluster.await(() -> !cluster.diagnosis(leader).isHealthy());
         assertThat(cluster.diagnosis(leader).cause()).isEqualTo(Cause.CHANGING_MEMBERS);
         assertThat(cluster.diagnosis(leader).sentence())

@@ -41,7 +41,7 @@ class FalseAlarmTest {
         for (Host host : List.of(n2, n3, n2, n3, n1)) {
             host.stop().start();
             hosts.awaitReady(host.id.value());
-            hosts.result(host.node().cluster());
+            hosts.result(host.node().admin().memberStatuses());
         }
         hosts.advance(Duration.ofSeconds(3));
 
@@ -74,7 +74,7 @@ class FalseAlarmTest {
             n3.wipe();
         }
         CompletableFuture<Void> change =
-                n1.node().members(n1.members().with("n3")).then().toFuture();
+                n1.node().admin().changeMembers(n1.members().with("n3")).then().toFuture();
 
         n3.start();
         hosts.await(() -> isEmpty || n3.membership().target() != null);

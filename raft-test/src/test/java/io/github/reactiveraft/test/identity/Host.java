@@ -166,11 +166,11 @@ final class Host {
     }
 
     Members members() {
-        return hosts.result(node().members());
+        return hosts.result(node().admin().members());
     }
 
     void change(Members wanted) {
-        hosts.complete(node().members(wanted).then());
+        hosts.complete(node().admin().changeMembers(wanted).then());
     }
 
     @Override

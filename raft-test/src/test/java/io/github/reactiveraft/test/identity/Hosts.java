@@ -69,7 +69,7 @@ final class Hosts {
 
     void lead(String name) {
         if (!host(name).isLeader()) {
-            result(leader().node().transferLeadership(NodeId.of(name)));
+            result(leader().node().admin().transferLeadership(NodeId.of(name)));
         }
         await(host(name)::isLeader);
         advance(Duration.ofSeconds(1));

@@ -140,7 +140,7 @@ class OtherClusterTest {
     }
 
     private Backup backup(Host host, Path directory) throws IOException {
-        ByteBuffer whole = hosts.result(Chunks.join(host.node().backup()));
+        ByteBuffer whole = hosts.result(Chunks.join(host.node().admin().takeBackup()));
         byte[] bytes = new byte[whole.remaining()];
         whole.get(bytes);
         Path file = Files.write(directory.resolve("orders.backup"), bytes);

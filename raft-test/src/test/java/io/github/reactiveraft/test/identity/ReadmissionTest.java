@@ -56,7 +56,7 @@ class ReadmissionTest {
         hosts.bootstrap("n1", "n2", "n3");
         n2.kill();
         CompletableFuture<Void> change =
-                n1.node().members(Members.of("n1", "n2")).then().toFuture();
+                n1.node().admin().changeMembers(Members.of("n1", "n2")).then().toFuture();
         hosts.advance(Duration.ofSeconds(3));
         assertThat(change).isNotDone();
 

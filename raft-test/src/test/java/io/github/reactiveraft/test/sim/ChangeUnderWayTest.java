@@ -54,7 +54,7 @@ class ChangeUnderWayTest {
     void start() {
         cluster.startAll();
         cluster.advance(Duration.ofSeconds(3));
-        result(node(0).members(members().ledBy("n1")).then(node(0).submit(1L)));
+        result(node(0).admin().changeMembers(members().ledBy("n1")).then(node(0).submit(1L)));
         await(() -> cluster.isLeader(0));
     }
 
@@ -73,7 +73,7 @@ class ChangeUnderWayTest {
     }
 
     private Members members() {
-        return result(node(0).members());
+        return result(node(0).admin().members());
     }
 
     private Membership committed() {
@@ -103,7 +103,7 @@ class ChangeUnderWayTest {
     void memberThatWasAwayFollowsALeaderThatWasTakenInAgain() {
         cluster.kill(4);
         readmit(1);
-        result(node(0).members(members().ledBy("n2")).then());
+        result(node(0).admin().changeMembers(members().ledBy("n2")).then());
         await(() -> cluster.isLeader(1));
         result(node(1).submit(2L));
 
@@ -139,34 +139,34 @@ class ChangeUnderWayTest {
         Members read = members();
 
         if (featureLevel == 0) {
-            assertThatThrownBy(() -> result(node(0).members(read.without("n5")).then()))
+            assertThatThrownBy(() -> result(node(0).admin().changeMembers(read.without("n5")).then()))
                     .hasCauseInstanceOf(RaftException.Rejected.class)
                     .hasMessageContaining("[n2] would stay without a vote");
         } else {
             assertThat(read.voters()).contains(cluster.id(1));
         }
-        result(node(0).members(read.without("n2")).then());
+        result(node(0).admin().changeMembers(read.without("n2")).then());
         assertThat(members()).hasToString("[n1, n3, n4, n5] led by [n1]");
     }
 
     /** The first entry of a change names only its target: voters and learners are still the same. */
     @Test
     void secondOperatorIsToldThoughTheFirstHasOnlyBegun() {
-        result(node(0).members(members().withLearner("n5")).then());
+        result(node(0).admin().changeMembers(members().withLearner("n5")).then());
         cluster.kill(4);
         cluster.advance(Duration.ofSeconds(1));
         Members read = members();
-        node(0).members(read.with("n5")).subscribe();
+        node(0).admin().changeMembers(read.with("n5")).subscribe();
         cluster.advance(Duration.ofSeconds(1));
 
-        assertThatThrownBy(() -> result(node(0).members(read.without("n5")).then()))
+        assertThatThrownBy(() -> result(node(0).admin().changeMembers(read.without("n5")).then()))
                 .hasMessageContaining("have been changed since they were read");
     }
 
     /** The leader hands over after five seconds, and has not missed n2 by then. */
     @Test
     void leaderGoesOnIfThePreferredOneDiesBeforeItHasTheWholeLog() {
-        result(node(0).members(members().ledBy("n2")).then());
+        result(node(0).admin().changeMembers(members().ledBy("n2")).then());
         cluster.advance(Duration.ofMillis(4_700));
         cluster.kill(1);
         result(node(0).submit(2L));
@@ -180,7 +180,7 @@ class ChangeUnderWayTest {
     void removedMemberIsForgottenWithWhatItSaid() {
         wipe(1);
         cluster.kill(4);
-        result(node(0).members(Members.of("n1", "n2", "n3", "n4")).then());
+        result(node(0).admin().changeMembers(Members.of("n1", "n2", "n3", "n4")).then());
         cluster.advance(Duration.ofSeconds(3));
         List<NodeId> asked = new ArrayList<>();
         cluster.network().observe(new NetworkObserver() {
@@ -199,7 +199,7 @@ class ChangeUnderWayTest {
     /** Whoever is told that it is done may stop the former voters. */
     @Test
     void changeIsDoneOnlyWhenItsLastStepIsCommitted() {
-        CompletableFuture<Void> done = node(0).members(
+        CompletableFuture<Void> done = node(0).admin().changeMembers(
                         members().withLearner("n4").withLearner("n5"))
                 .then()
                 .toFuture();
@@ -239,7 +239,7 @@ class ChangeUnderWayTest {
         RaftClient<Long, String, Long> client = cluster.client("c1", LIMIT);
         Members wanted = Members.of("n1", "n2", "n3").ledBy("n3");
         Mono<List<String>> steps = Mono.fromFuture(
-                client.members(wanted).map(MemberStep::toString).collectList().toFuture());
+                client.admin().changeMembers(wanted).map(MemberStep::toString).collectList().toFuture());
         await(() -> committed().target() != null);
 
         IntStream.range(0, cluster.size()).forEach(cluster::kill);
@@ -247,9 +247,9 @@ class ChangeUnderWayTest {
 
         assertThat(result(steps))
                 .containsOnlyOnce("n4 votes no more", "n5 votes no more", "n4 was removed", "n5 was removed");
-        assertThat(result(client.members())).hasToString(wanted.toString());
-        assertThat(result(client.plan(wanted).collectList())).isEmpty();
-        assertThat(result(client.cluster())).isNotEmpty();
-        assertThat(result(client.diagnose()).sentence()).startsWith("n");
+        assertThat(result(client.admin().members())).hasToString(wanted.toString());
+        assertThat(result(client.admin().planChange(wanted).collectList())).isEmpty();
+        assertThat(result(client.admin().memberStatuses())).isNotEmpty();
+        assertThat(result(client.admin().diagnose()).sentence()).startsWith("n");
     }
 }

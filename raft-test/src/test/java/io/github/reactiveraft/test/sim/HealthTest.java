@@ -174,10 +174,10 @@ class HealthTest {
     @Test
     void learnerIsReadyWhileItIsAMember() {
         requireLive(3, Readiness.STARTING, "waits to be added");
-        finish(node(0).members(Members.of("n1", "n2", "n3").withLearner("n4")));
+        finish(node(0).admin().changeMembers(Members.of("n1", "n2", "n3").withLearner("n4")));
         awaitReady(3);
 
-        finish(node(0).members(Members.of("n1")));
+        finish(node(0).admin().changeMembers(Members.of("n1")));
         cluster.advance(Duration.ofSeconds(10));
 
         requireLive(3, Readiness.DEGRADED, "removed");

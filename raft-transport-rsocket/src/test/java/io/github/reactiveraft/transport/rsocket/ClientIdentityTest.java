@@ -231,7 +231,7 @@ class ClientIdentityTest {
                 clients.connect(TextClients.describe(peers.start("n1", gateway)).clusterId(OWN));
 
         for (Mono<?> call : List.of(
-                client.submit("a"), client.read("a"), client.watch(1).next(), client.diagnose(), client.snapshot())) {
+                client.submit("a"), client.read("a"), client.watch(1).next(), client.admin().diagnose(), client.admin().takeSnapshot())) {
             assertThatThrownBy(() -> call.block(Peers.SOON))
                     .isInstanceOf(RaftException.Rejected.class)
                     .hasMessageContainingAll(OWN.toString(), OTHER.toString());
@@ -245,11 +245,11 @@ class ClientIdentityTest {
         RSocketRaftTransport member = peers.start("n1", member(OWN, 1, null));
         RaftClient<String, String, String> client = clients.connect(TextClients.describe(waiting, member));
 
-        Diagnosis withMember = client.diagnose().block(Peers.SOON);
+        Diagnosis withMember = client.admin().diagnose().block(Peers.SOON);
         member.stop().block(Peers.SOON);
 
         assertThat(withMember).isEqualTo(MembersTextTest.DIAGNOSIS);
-        assertThat(client.diagnose().map(Diagnosis::cause).block(Peers.SOON)).isEqualTo(Diagnosis.Cause.NOT_ADDED);
+        assertThat(client.admin().diagnose().map(Diagnosis::cause).block(Peers.SOON)).isEqualTo(Diagnosis.Cause.NOT_ADDED);
     }
 
     @Test

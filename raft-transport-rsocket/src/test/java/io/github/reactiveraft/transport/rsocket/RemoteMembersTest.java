@@ -51,11 +51,11 @@ class RemoteMembersTest {
         RaftClient<String, String, String> client =
                 connect(peers.start("n1", gateway.changing(BEFORE, any -> Flux.empty())));
 
-        assertThat(client.members().block(Peers.SOON)).isEqualTo(BEFORE);
-        assertThat(client.plan(BEFORE.without("n2")).collectList().block(Peers.SOON))
+        assertThat(client.admin().members().block(Peers.SOON)).isEqualTo(BEFORE);
+        assertThat(client.admin().planChange(BEFORE.without("n2")).collectList().block(Peers.SOON))
                 .containsExactly(new PlannedStep("[n1]", 1), new PlannedStep("[n1] and [n2]", 0));
-        assertThat(client.cluster().block(Peers.SOON)).isEqualTo(MembersTextTest.STATUSES);
-        assertThat(client.diagnose().block(Peers.SOON)).isEqualTo(MembersTextTest.DIAGNOSIS);
+        assertThat(client.admin().memberStatuses().block(Peers.SOON)).isEqualTo(MembersTextTest.STATUSES);
+        assertThat(client.admin().diagnose().block(Peers.SOON)).isEqualTo(MembersTextTest.DIAGNOSIS);
     }
 
     /** The first member fails after two steps, and the second one tells only what comes after two more. */
@@ -70,7 +70,7 @@ class RemoteMembersTest {
                 .changing(BEFORE, any -> Flux.just(step("n3", Kind.ADDED, 0), step("n1", Kind.REMOVED, 0)));
         RaftClient<String, String, String> client = connect(peers.start("n1", gateway), peers.start("n2", next));
 
-        StepVerifier.create(client.members(wanted))
+        StepVerifier.create(client.admin().changeMembers(wanted))
                 .expectNext(step("n3", Kind.ADDED, 0), step("n3", Kind.CATCHING_UP, 50), step("n1", Kind.REMOVED, 0))
                 .expectNext(step("n3", Kind.PROMOTED, 100), step("n1", Kind.DEMOTED, 0))
                 .expectComplete()
@@ -89,7 +89,7 @@ class RemoteMembersTest {
         RaftClient<String, String, String> client = connect(peers.start("n1", gateway), peers.start("n2", other));
 
         for (int i = 0; i < 2; i++) {
-            StepVerifier.create(client.members(BEFORE.with("n3")))
+            StepVerifier.create(client.admin().changeMembers(BEFORE.with("n3")))
                     .expectErrorSatisfies(failure ->
                             assertThat(failure).isInstanceOf(Rejected.class).hasMessageContaining("n3 does not answer"))
                     .verify(Peers.SOON);
@@ -103,10 +103,10 @@ class RemoteMembersTest {
     void invalidAddressIsRefusedBeforeItIsSent() {
         RaftClient<String, String, String> client = connect(peers.start("n1", gateway));
 
-        StepVerifier.create(client.members(BEFORE.at("n2", "two words")))
+        StepVerifier.create(client.admin().changeMembers(BEFORE.at("n2", "two words")))
                 .expectError(Rejected.class)
                 .verify(Peers.SOON);
-        StepVerifier.create(client.plan(BEFORE.at("n2", "two words")))
+        StepVerifier.create(client.admin().planChange(BEFORE.at("n2", "two words")))
                 .expectError(Rejected.class)
                 .verify(Peers.SOON);
 

@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.MemberStep;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.PlannedStep;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftAdmin;
 import io.github.reactiveraft.api.RaftNode;
 import java.time.Duration;
 import java.util.Optional;
@@ -38,28 +39,28 @@ final class ClusterMembers {
     Mono<Votes> votes() {
         return Mono.justOrEmpty(nodes.get())
                 .filter(node -> node.status().leader().isPresent())
-                .flatMap(node -> node.members().doOnNext(known::set).then(node.targetMembers()))
+                .flatMap(node -> node.admin().members().doOnNext(known::set).then(node.targetMembers()))
                 .timeout(PATIENCE, lane)
                 .onErrorComplete()
                 .map(target -> new Votes(known.get(), target))
                 .switchIfEmpty(Mono.fromSupplier(() -> new Votes(known.get(), null)));
     }
 
-    /** Changes the members; see {@link RaftNode#members(Members)}. */
+    /** Changes the members; see {@link RaftAdmin#changeMembers}. */
     Flux<MemberStep> change(WantedMembers to) {
-        return through(to, RaftNode::members);
+        return through(to, RaftAdmin::changeMembers);
     }
 
-    /** The steps of such a change; see {@link RaftNode#plan}. */
+    /** The steps of such a change; see {@link RaftAdmin#planChange}. */
     Flux<PlannedStep> plan(WantedMembers to) {
-        return through(to, RaftNode::plan);
+        return through(to, RaftAdmin::planChange);
     }
 
-    private <T> Flux<T> through(WantedMembers to, BiFunction<RaftNode<?, ?, ?>, Members, Flux<T>> call) {
+    private <T> Flux<T> through(WantedMembers to, BiFunction<RaftAdmin, Members, Flux<T>> call) {
         return Mono.fromSupplier(() ->
                         nodes.get().orElseThrow(() -> new RaftException.Unavailable("No node runs here: start one")))
-                .flatMapMany(node -> node.members()
-                        .flatMapMany(now -> call.apply(node, to.inPlaceOf(now)))
+                .flatMapMany(node -> node.admin().members()
+                        .flatMapMany(now -> call.apply(node.admin(), to.inPlaceOf(now)))
                         .onErrorMap(RaftException.Unavailable.class, failure -> explained(node, failure)))
                 .onErrorMap(
                         IllegalArgumentException.class,

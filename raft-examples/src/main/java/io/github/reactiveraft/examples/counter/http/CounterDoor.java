@@ -91,7 +91,7 @@ public final class CounterDoor {
             ClusterMembers members = new ClusterMembers(() -> Optional.of(node), requests.lane());
             // The diagnosis comes last: the members' answers are a part of what the node concludes from.
             Mono<Json.Cluster> cluster = Mono.zip(
-                    node.cluster(),
+                    node.admin().memberStatuses(),
                     members.votes(),
                     (statuses, votes) -> Json.Cluster.of(statuses, Optional.of(node.diagnosis()), votes));
             new ClusterRoutes(cluster, requests).addTo(routes);

@@ -54,7 +54,7 @@ class NodeTlsTest {
                 .connect();
         return Mono.usingWhen(
                         node,
-                        running -> Mono.usingWhen(client, RaftClient::members, RaftClient::close),
+                        running -> Mono.usingWhen(client, made -> made.admin().members(), RaftClient::close),
                         CounterService::close)
                 .block(LIMIT);
     }
@@ -93,7 +93,7 @@ class NodeTlsTest {
                 .tls(Tls.trusting(directory.resolve("ca1.pem")))
                 .token(token)
                 .connect();
-        return Flux.usingWhen(client, RaftClient::backup, RaftClient::close)
+        return Flux.usingWhen(client, made -> made.admin().takeBackup(), RaftClient::close)
                 .collectList()
                 .block(LIMIT);
     }

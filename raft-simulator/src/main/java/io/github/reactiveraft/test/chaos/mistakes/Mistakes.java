@@ -168,7 +168,7 @@ final class Mistakes<C, Q, R> {
         site.note(asked + " is told to add " + stranger);
         Mono<Void> added = Mono.fromRunnable(() -> site.require(
                 !stranger.clusterId().equals(own), () -> asked + " has added " + stranger + " of another cluster"));
-        site.complete(asked.node().orElseThrow().members(wanted).then(added), SHORT_WAIT);
+        site.complete(asked.node().orElseThrow().admin().changeMembers(wanted).then(added), SHORT_WAIT);
     }
 
     private void restoreOne() {
@@ -219,7 +219,7 @@ final class Mistakes<C, Q, R> {
         intent.leader().flatMap(Host::node).ifPresent(leader -> {
             site.note(leader.id() + " is told to change the members to " + wanted);
             intent.onAskedFor(wanted);
-            underWay.add(site.begin(leader.members(wanted)));
+            underWay.add(site.begin(leader.admin().changeMembers(wanted)));
         });
     }
 

@@ -146,7 +146,7 @@ final class Repairs<C, Q, R> {
             intent.onAskedFor(wanted);
             change = site.begin(leader.node()
                     .orElseThrow()
-                    .members(wanted)
+                    .admin().changeMembers(wanted)
                     .doOnError(refusal -> lastRefusal = String.valueOf(refusal.getMessage())));
         }
     }
@@ -233,7 +233,7 @@ final class Repairs<C, Q, R> {
     /** Takes a backup of a cluster that is in order. */
     void backUp(RaftNode<C, Q, R> node) {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
-        Flux<ByteBuffer> chunks = node.backup()
+        Flux<ByteBuffer> chunks = node.admin().takeBackup()
                 .doOnNext(chunk -> {
                     byte[] bytes = new byte[chunk.remaining()];
                     chunk.get(bytes);
