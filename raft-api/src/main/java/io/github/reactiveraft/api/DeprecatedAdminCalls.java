@@ -6,8 +6,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * The {@link RaftAdmin} of a client that was written for release 0.1 or 0.2, such as an application's wrapper. It has no
- * {@code admin()}, but may implement the calls that this has replaced.
+ * The {@link RaftAdmin} of a client that was written for release 0.1 or 0.2, such as an application's wrapper. It has
+ * no {@code admin()}, but may implement the calls that this has replaced.
  */
 @SuppressWarnings("deprecation")
 record DeprecatedAdminCalls(RaftClient<?, ?, ?> client) implements RaftAdmin {

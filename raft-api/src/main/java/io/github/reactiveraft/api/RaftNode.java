@@ -1,6 +1,5 @@
 package io.github.reactiveraft.api;
 
-
 import java.util.Optional;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -109,28 +108,22 @@ public interface RaftNode<C, Q, R> extends RaftClient<C, Q, R> {
     /** The node's role with its term, now and at every change; a slow subscriber gets only the latest. */
     Flux<RoleChange> roles();
 
-    
-
     /** The members that the change under way leads to, whoever began it; empty if none is under way. */
     default Mono<Members> targetMembers() {
         return Mono.empty();
     }
 
-    
-
     /**
      * Why the node has no leader, does not serve, or what else is wrong with the cluster: one sentence with the
      * members, the cause and the next step. The node concludes this from the requests that it sends and receives
-     * anyway, so a follower with a leader knows little of the other members, unless {@link RaftAdmin#diagnose} has just asked
-     * them. Callable on any thread, even if the node's own is blocked; never blocks, and takes microseconds.
+     * anyway, so a follower with a leader knows little of the other members, unless {@link RaftAdmin#diagnose} has just
+     * asked them. Callable on any thread, even if the node's own is blocked; never blocks, and takes microseconds.
      *
      * <p>This default, for implementations other than the framework's own, knows no more than {@link #status}.
      */
     default Diagnosis diagnosis() {
         return Diagnosis.of(status());
     }
-
-    
 
     /**
      * Whether the node is ready and live, and why. It is ready when it has a leader, has applied what that had

@@ -204,8 +204,8 @@ public record RaftSettings(
 
         /**
          * Makes the node join a running cluster instead of founding one: it waits until somebody adds it with
-         * {@link RaftAdmin#changeMembers}. Set no members then. A founder may be set to join once it has run: then it founds
-         * nothing anew if it loses its data.
+         * {@link RaftAdmin#changeMembers}. Set no members then. A founder may be set to join once it has run: then it
+         * founds nothing anew if it loses its data.
          */
         public Spec joining() {
             this.isJoining = true;

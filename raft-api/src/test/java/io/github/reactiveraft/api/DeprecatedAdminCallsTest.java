@@ -38,13 +38,29 @@ class DeprecatedAdminCallsTest {
     static Stream<Call> calls() {
         return Stream.of(
                 new Call("members[]", RaftClient::members, "members[]", RaftAdmin::members),
-                new Call("members[Members]", c -> c.members(WANTED), "changeMembers[Members]", a -> a.changeMembers(WANTED)),
+                new Call(
+                        "members[Members]",
+                        c -> c.members(WANTED),
+                        "changeMembers[Members]",
+                        a -> a.changeMembers(WANTED)),
                 new Call("plan[Members]", c -> c.plan(WANTED), "planChange[Members]", a -> a.planChange(WANTED)),
                 new Call("cluster[]", RaftClient::cluster, "memberStatuses[]", RaftAdmin::memberStatuses),
                 new Call("diagnose[]", RaftClient::diagnose, "diagnose[]", RaftAdmin::diagnose),
-                new Call("commandVersions[]", RaftClient::commandVersions, "commandVersions[]", RaftAdmin::commandVersions),
-                new Call("transferLeadership[]", RaftClient::transferLeadership, "transferLeadership[]", RaftAdmin::transferLeadership),
-                new Call("transferLeadership[NodeId]", c -> c.transferLeadership(N1), "transferLeadership[NodeId]", a -> a.transferLeadership(N1)),
+                new Call(
+                        "commandVersions[]",
+                        RaftClient::commandVersions,
+                        "commandVersions[]",
+                        RaftAdmin::commandVersions),
+                new Call(
+                        "transferLeadership[]",
+                        RaftClient::transferLeadership,
+                        "transferLeadership[]",
+                        RaftAdmin::transferLeadership),
+                new Call(
+                        "transferLeadership[NodeId]",
+                        c -> c.transferLeadership(N1),
+                        "transferLeadership[NodeId]",
+                        a -> a.transferLeadership(N1)),
                 new Call("snapshot[]", RaftClient::snapshot, "takeSnapshot[]", RaftAdmin::takeSnapshot),
                 new Call("snapshot[NodeId]", c -> c.snapshot(N1), "takeSnapshot[NodeId]", a -> a.takeSnapshot(N1)),
                 new Call("backup[]", RaftClient::backup, "takeBackup[]", RaftAdmin::takeBackup),
@@ -92,7 +108,9 @@ class DeprecatedAdminCallsTest {
     }
 
     private static Publisher<?> reached(Method method) {
-        List<String> types = Arrays.stream(method.getParameterTypes()).map(Class::getSimpleName).toList();
+        List<String> types = Arrays.stream(method.getParameterTypes())
+                .map(Class::getSimpleName)
+                .toList();
         Mono<?> failure = Mono.error(new IllegalStateException(method.getName() + types));
         return method.getReturnType() == Flux.class ? failure.flux() : failure;
     }

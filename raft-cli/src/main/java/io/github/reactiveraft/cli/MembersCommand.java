@@ -77,7 +77,8 @@ final class MembersCommand extends ClusterCommand {
                 && Stream.of(voters, added, learners, removed).allMatch(List::isEmpty)) {
             show(client, now);
         } else {
-            client.admin().changeMembers(wanted)
+            client.admin()
+                    .changeMembers(wanted)
                     .toIterable()
                     .forEach(step ->
                             print(new Step(step.member().value(), step.kind(), step.percent()), step.toString()));

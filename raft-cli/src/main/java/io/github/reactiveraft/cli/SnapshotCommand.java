@@ -16,7 +16,8 @@ final class SnapshotCommand extends ClusterCommand {
     @Override
     int run(RaftClient<?, ?, byte[]> client) {
         tell("Waiting until the snapshot is on disk");
-        long index = await(node == null ? client.admin().takeSnapshot() : client.admin().takeSnapshot(NodeId.of(node)));
+        long index = await(
+                node == null ? client.admin().takeSnapshot() : client.admin().takeSnapshot(NodeId.of(node)));
         print(Map.of("index", index), "The snapshot has everything up to index " + index);
         return RaftApp.DONE;
     }

@@ -52,7 +52,8 @@ final class StatusCommand extends ClusterCommand {
 
     @Override
     int run(RaftClient<?, ?, byte[]> client) {
-        List<Row> rows = await(client.admin().memberStatuses()).stream().map(Row::of).toList();
+        List<Row> rows =
+                await(client.admin().memberStatuses()).stream().map(Row::of).toList();
         Table table = new Table("NODE", "ADDRESS", "ROLE", "TERM", "LAST", "COMMITTED", "APPLIED", "PROBLEM");
         rows.forEach(row -> table.add(
                 row.node(),

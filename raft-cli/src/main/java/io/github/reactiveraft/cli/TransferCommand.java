@@ -15,7 +15,10 @@ final class TransferCommand extends ClusterCommand {
 
     @Override
     int run(RaftClient<?, ?, byte[]> client) {
-        NodeId leader = await(node == null ? client.admin().transferLeadership() : client.admin().transferLeadership(NodeId.of(node)));
+        NodeId leader = await(
+                node == null
+                        ? client.admin().transferLeadership()
+                        : client.admin().transferLeadership(NodeId.of(node)));
         print(Map.of("leader", leader.value()), leader + " leads");
         return RaftApp.DONE;
     }

@@ -67,7 +67,8 @@ class RecipeCommandsTest {
                 .transport(RSocketRaftTransport.listening(ADDRESS))
                 .directory(directory.resolve("data"))
                 .start());
-        until(() -> await(Objects.requireNonNull(node).admin().commandVersions()).inForce() > 1);
+        until(() ->
+                await(Objects.requireNonNull(node).admin().commandVersions()).inForce() > 1);
     }
 
     @AfterEach

@@ -111,8 +111,8 @@ public final class Backups {
     }
 
     /**
-     * Whether a backup is from {@link io.github.reactiveraft.api.RaftAdmin#unsafeLocalBackup}, and so may lack
-     * commands that were acknowledged before it was taken. Reads the start of the file, and blocks.
+     * Whether a backup is from {@link io.github.reactiveraft.api.RaftAdmin#unsafeLocalBackup}, and so may lack commands
+     * that were acknowledged before it was taken. Reads the start of the file, and blocks.
      */
     public static boolean isLocal(Backup backup) {
         return BackupFiles.isLocal(backup.file());

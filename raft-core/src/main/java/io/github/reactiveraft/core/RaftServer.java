@@ -20,6 +20,8 @@ import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.runtime.StepObserver;
 import io.github.reactiveraft.core.runtime.compat.SnapshotMembersGuard;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
+import io.github.reactiveraft.core.runtime.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.identity.StoredBinding;
 import io.github.reactiveraft.core.runtime.log.LogMemberships;
 import io.github.reactiveraft.core.storage.RaftStorage;
@@ -186,7 +188,8 @@ public final class RaftServer<C, Q, R> {
         Mono<Void> rehearsed = setup.lanes == null ? parts.runOnIo(() -> {}).then(REHEARSAL) : Mono.empty();
         return rehearsed
                 .then(parts.onIo(() -> LogMemberships.complete(parts.storage().open(identity), parts.storage())))
-                .flatMap(found -> ForcedRecovery.complete(parts, found, machine, options))
+                .flatMap(found -> ForcedRecovery.complete(
+                        GroupContext.of(parts), GroupStorage.of(parts), found, machine, options))
                 .flatMap(recovered -> parts.onIo(() -> StoredBinding.read(parts, recovered, options))
                         .flatMap(binding -> start(parts, recovered, binding)));
     }

@@ -127,7 +127,8 @@ public final class RecipeQuota {
 
     private Mono<?> announce(RaftNode<?, ?, ?> node, RecipeClient client) {
         QuotaRules.Share own = new QuotaRules.Share(node.id().value(), bytes);
-        return node.admin().members()
+        return node.admin()
+                .members()
                 .map(members -> Stream.concat(members.voters().stream(), members.learners().stream())
                         .map(NodeId::value)
                         .sorted()

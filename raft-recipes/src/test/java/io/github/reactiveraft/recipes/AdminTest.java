@@ -191,7 +191,8 @@ class AdminTest extends RecipesFixture {
             run(cluster.leader()
                     .raft()
                     .orElseThrow()
-                    .admin().transferLeadership(cluster.followers().get(0).id()));
+                    .admin()
+                    .transferLeadership(cluster.followers().get(0).id()));
             cluster.advance(TIMEOUT.dividedBy(2));
         }
 

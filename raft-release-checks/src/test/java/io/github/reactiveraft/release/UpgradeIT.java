@@ -115,7 +115,8 @@ class UpgradeIT {
 
             ask(nodes, client -> client.clusterIds().next());
             assertThat(finish(load)).isEqualTo(value(nodes));
-            assertThat(ask(nodes, client -> client.admin().members()).addresses()).hasSize(COUNT);
+            assertThat(ask(nodes, client -> client.admin().members()).addresses())
+                    .hasSize(COUNT);
         }
     }
 
@@ -126,7 +127,8 @@ class UpgradeIT {
             ask(nodes, client -> client.submit(42L));
             Backup backup = ask(
                     nodes,
-                    client -> Backups.save(client.admin().takeBackup(), directory.resolve("0.2.backup"), BackupProgress.NONE));
+                    client -> Backups.save(
+                            client.admin().takeBackup(), directory.resolve("0.2.backup"), BackupProgress.NONE));
             for (int node = 0; node < COUNT; node++) {
                 nodes.wipe(node);
             }

@@ -67,8 +67,8 @@ final class ScheduledBackups {
     Disposable start(RaftNode<?, ?, ?> node, MeterRegistry registry, Tags tags, Scheduler timers) {
         Counter saved = registry.counter("raft.backups", tags.and("outcome", "saved"));
         Counter failed = registry.counter("raft.backups", tags.and("outcome", "failed"));
-        Flux<Backup> schedule =
-                Backups.schedule(node.admin().takeBackup(), node.clusterIds(), directory, interval, keepCount, failure -> {
+        Flux<Backup> schedule = Backups.schedule(
+                node.admin().takeBackup(), node.clusterIds(), directory, interval, keepCount, failure -> {
                     failed.increment();
                     LOG.warn("No backup this time, the next is due in {}: {}", interval, failure.getMessage());
                 });

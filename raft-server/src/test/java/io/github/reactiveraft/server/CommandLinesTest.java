@@ -113,7 +113,9 @@ class CommandLinesTest {
         start(2, "n2", "--peers n1=@1,n2=@2");
         RaftNode<?, ?, ?> n3 = start(3, "n3", "--peers n1=@1");
         ClusterId id = awaitVoters(n1, "n1", "n2");
-        n1.admin().changeMembers(Members.of("n1", "n2", "n3").at("n3", address(3))).blockLast(TIMEOUT);
+        n1.admin()
+                .changeMembers(Members.of("n1", "n2", "n3").at("n3", address(3)))
+                .blockLast(TIMEOUT);
         awaitVoters(n3, "n1", "n2", "n3");
 
         RaftNode<?, ?, ?> restarted = start(3, "n3", "--peers n1=@1");
@@ -163,7 +165,8 @@ class CommandLinesTest {
     @Test
     void featureLevelHoldsBackTheClusterId() {
         RaftNode<?, ?, ?> held = start(1, "n1", "--peers n1=@1 --max-feature-level 0");
-        Backup backup = await(Backups.save(held.admin().takeBackup(), directory.resolve("backup"), BackupProgress.NONE));
+        Backup backup =
+                await(Backups.save(held.admin().takeBackup(), directory.resolve("backup"), BackupProgress.NONE));
         assertThat(Backups.clusterIdentity(backup)).isEmpty();
 
         ClusterId id = awaitVoters(start(1, "n1", "--peers n1=@1"), "n1");

@@ -74,7 +74,8 @@ class RolesTest {
                 .start());
         closing.push(service.close());
         await(service.node()
-                .admin().commandVersions()
+                .admin()
+                .commandVersions()
                 .repeat()
                 .filter(now -> now.inForce() > 1)
                 .next());

@@ -42,7 +42,8 @@ final class Shutdown implements ApplicationListener<ContextClosedEvent>, Ordered
     /** The process may be killed before it gets to close the node, if something else holds up the shutdown. */
     private static void handOver(RaftNode<?, ?, ?> node) {
         if (node.status().role() == Role.LEADER) {
-            node.admin().transferLeadership()
+            node.admin()
+                    .transferLeadership()
                     .subscribe(
                             leader -> {},
                             failure -> LOG.debug("node={} leads until it closes: {}", node.id(), failure.toString()));

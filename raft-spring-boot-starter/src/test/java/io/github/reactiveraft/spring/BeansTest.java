@@ -97,7 +97,8 @@ class BeansTest extends ApplicationFixture {
     private static int versionInForce(ApplicationContext application) {
         application.getBean(Recipes.class).counter("c").add(1).block(LIMIT);
         return nodeOf(application)
-                .admin().commandVersions()
+                .admin()
+                .commandVersions()
                 .blockOptional(LIMIT)
                 .orElseThrow()
                 .inForce();
@@ -110,7 +111,9 @@ class BeansTest extends ApplicationFixture {
         var joining = start(node(2, 2) + " raft.join=true", Total.class);
         assertThat(nodeOf(joining).diagnosis().cause()).isEqualTo(Diagnosis.Cause.NOT_ADDED);
 
-        founder.admin().changeMembers(Members.of("n1", "n2").at("n2", address(2))).blockLast(LIMIT);
+        founder.admin()
+                .changeMembers(Members.of("n1", "n2").at("n2", address(2)))
+                .blockLast(LIMIT);
 
         assertThat(totalOf(joining).read("").block(LIMIT)).isEqualTo(5);
     }

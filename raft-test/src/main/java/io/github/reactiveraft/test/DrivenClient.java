@@ -81,11 +81,11 @@ final class DrivenClient<C, Q, R> implements RaftClient<C, Q, R> {
     }
 
     @Override
- public RaftAdmin admin() {
- return new DrivenAdmin();
- }
+    public RaftAdmin admin() {
+        return new DrivenAdmin();
+    }
 
- @Override
+    @Override
     public Mono<Void> close() {
         return driven(client.close());
     }
@@ -98,74 +98,73 @@ final class DrivenClient<C, Q, R> implements RaftClient<C, Q, R> {
         return driver.flux(signals.publishOn(test, 1));
     }
 
-private final class DrivenAdmin implements RaftAdmin {
+    private final class DrivenAdmin implements RaftAdmin {
 
- private final RaftAdmin admin = client.admin();
+        private final RaftAdmin admin = client.admin();
 
-    @Override
-    public Mono<Members> members() {
-        return driven(admin.members());
+        @Override
+        public Mono<Members> members() {
+            return driven(admin.members());
+        }
+
+        @Override
+        public Flux<MemberStep> changeMembers(Members wanted) {
+            return driven(admin.changeMembers(wanted));
+        }
+
+        @Override
+        public Flux<PlannedStep> planChange(Members wanted) {
+            return driven(admin.planChange(wanted));
+        }
+
+        @Override
+        public Mono<List<MemberStatus>> memberStatuses() {
+            return driven(admin.memberStatuses());
+        }
+
+        @Override
+        public Mono<Diagnosis> diagnose() {
+            return driven(admin.diagnose());
+        }
+
+        @Override
+        public Mono<CommandVersions> commandVersions() {
+            return driven(admin.commandVersions());
+        }
+
+        @Override
+        public Mono<NodeId> transferLeadership() {
+            return driven(admin.transferLeadership());
+        }
+
+        @Override
+        public Mono<NodeId> transferLeadership(NodeId voter) {
+            return driven(admin.transferLeadership(voter));
+        }
+
+        @Override
+        public Mono<Long> takeSnapshot() {
+            return driven(admin.takeSnapshot());
+        }
+
+        @Override
+        public Mono<Long> takeSnapshot(NodeId member) {
+            return driven(admin.takeSnapshot(member));
+        }
+
+        @Override
+        public Flux<ByteBuffer> takeBackup() {
+            return driven(admin.takeBackup());
+        }
+
+        @Override
+        public Flux<ByteBuffer> takeBackup(NodeId member) {
+            return driven(admin.takeBackup(member));
+        }
+
+        @Override
+        public Flux<ByteBuffer> unsafeLocalBackup(NodeId member) {
+            return driven(admin.unsafeLocalBackup(member));
+        }
     }
-
-    @Override
-    public Flux<MemberStep> changeMembers(Members wanted) {
-        return driven(admin.changeMembers(wanted));
-    }
-
-    @Override
-    public Flux<PlannedStep> planChange(Members wanted) {
-        return driven(admin.planChange(wanted));
-    }
-
-    @Override
-    public Mono<List<MemberStatus>> memberStatuses() {
-        return driven(admin.memberStatuses());
-    }
-
-    @Override
-    public Mono<Diagnosis> diagnose() {
-        return driven(admin.diagnose());
-    }
-
-    @Override
-    public Mono<CommandVersions> commandVersions() {
-        return driven(admin.commandVersions());
-    }
-
-    @Override
-    public Mono<NodeId> transferLeadership() {
-        return driven(admin.transferLeadership());
-    }
-
-    @Override
-    public Mono<NodeId> transferLeadership(NodeId voter) {
-        return driven(admin.transferLeadership(voter));
-    }
-
-    @Override
-    public Mono<Long> takeSnapshot() {
-        return driven(admin.takeSnapshot());
-    }
-
-    @Override
-    public Mono<Long> takeSnapshot(NodeId member) {
-        return driven(admin.takeSnapshot(member));
-    }
-
-    @Override
-    public Flux<ByteBuffer> takeBackup() {
-        return driven(admin.takeBackup());
-    }
-
-    @Override
-    public Flux<ByteBuffer> takeBackup(NodeId member) {
-        return driven(admin.takeBackup(member));
-    }
-
-    @Override
-    public Flux<ByteBuffer> unsafeLocalBackup(NodeId member) {
-        return driven(admin.unsafeLocalBackup(member));
-    }
-
-}
 }

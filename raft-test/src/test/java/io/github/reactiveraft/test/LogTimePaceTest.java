@@ -123,7 +123,8 @@ class LogTimePaceTest {
     }
 
     private static void handOver(RaftCluster<Long, String, Long> cluster, ClusterNode<Long, String, Long> next) {
-        StepVerifier.create(cluster.drive(cluster.leader().raft().orElseThrow().admin().transferLeadership(next.id()))
+        StepVerifier.create(cluster.drive(
+                                cluster.leader().raft().orElseThrow().admin().transferLeadership(next.id()))
                         .then())
                 .verifyComplete();
         cluster.advance(Duration.ofSeconds(1));

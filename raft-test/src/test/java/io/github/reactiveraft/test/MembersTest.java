@@ -193,8 +193,10 @@ class MembersTest {
         cluster.slowLink(cluster.leader(), cluster.node(4), Duration.ofMillis(400));
         RaftNode<Long, String, Long> node = cluster.leader().raft().orElseThrow();
 
-        StepVerifier.create(cluster.drive(node.admin().changeMembers(four.ledBy("n2"))
-                        .concatMap(step -> step.kind() == Kind.ADDED ? node.admin().changeMembers(four.ledBy("n3")) : Flux.empty())
+        StepVerifier.create(cluster.drive(node.admin()
+                        .changeMembers(four.ledBy("n2"))
+                        .concatMap(step ->
+                                step.kind() == Kind.ADDED ? node.admin().changeMembers(four.ledBy("n3")) : Flux.empty())
                         .then()))
                 .verifyErrorSatisfies(failure -> assertThat(failure)
                         .isInstanceOf(RaftException.Unavailable.class)
@@ -268,7 +270,8 @@ class MembersTest {
         add(1, 1);
         RaftNode<Long, String, Long> node = cluster.node(1).raft().orElseThrow();
 
-        List<String> steps = cluster.drive(node.admin().planChange(Members.of("n1", "n4")).map(PlannedStep::toString))
+        List<String> steps = cluster.drive(
+                        node.admin().planChange(Members.of("n1", "n4")).map(PlannedStep::toString))
                 .collectList()
                 .block();
 

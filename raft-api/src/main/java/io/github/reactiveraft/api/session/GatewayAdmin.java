@@ -46,14 +46,16 @@ final class GatewayAdmin implements RaftAdmin {
     /** Continues with another member when one is lost. */
     @Override
     public Flux<MemberStep> changeMembers(Members wanted) {
-        return UserCodeGuard.around(TakeUntil.other(Flux.defer(() -> {
-            GatewayClient.Attachment<?> to = attachment.get();
-            Flux<MemberStep> steps = asked(any -> to.gateway().members())
-                    .flatMapMany(now -> new FollowedChange(to.gateway(), now, wanted)
-                            .remaining()
-                            .retryWhen(retries.whileItMayPass()));
-            return to.tie().within(steps, end -> Mono.just(new RaftException.Rejected(end.message(), null)));
-        }), closed));
+        return UserCodeGuard.around(TakeUntil.other(
+                Flux.defer(() -> {
+                    GatewayClient.Attachment<?> to = attachment.get();
+                    Flux<MemberStep> steps = asked(any -> to.gateway().members())
+                            .flatMapMany(now -> new FollowedChange(to.gateway(), now, wanted)
+                                    .remaining()
+                                    .retryWhen(retries.whileItMayPass()));
+                    return to.tie().within(steps, end -> Mono.just(new RaftException.Rejected(end.message(), null)));
+                }),
+                closed));
     }
 
     @Override
@@ -121,5 +123,4 @@ final class GatewayAdmin implements RaftAdmin {
         Mono<T> once = Mono.defer(() -> question.apply(attachment.get().gateway()));
         return Mono.defer(() -> retries.work(left -> once, () -> {}, () -> {}));
     }
-
 }

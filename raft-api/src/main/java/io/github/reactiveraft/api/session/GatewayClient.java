@@ -4,14 +4,7 @@ import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.Codecs;
-import io.github.reactiveraft.api.CommandVersions;
-import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.LeaderChange;
-import io.github.reactiveraft.api.MemberStatus;
-import io.github.reactiveraft.api.MemberStep;
-import io.github.reactiveraft.api.Members;
-import io.github.reactiveraft.api.NodeId;
-import io.github.reactiveraft.api.PlannedStep;
 import io.github.reactiveraft.api.RaftAdmin;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
@@ -20,9 +13,7 @@ import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.ClientGateway;
-import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -30,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.publisher.Signal;
 import reactor.core.publisher.Sinks;
 import reactor.core.publisher.Sinks.EmitFailureHandler;
 import reactor.core.scheduler.Scheduler;
@@ -66,14 +56,13 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     private final Scheduler timers;
     private final Sinks.Empty<Void> closing = Sinks.empty();
     private final Mono<Void> closed = closing.asMono().then(Mono.error(GatewayClient::closedError));
-private final RaftAdmin admin;
-private final Mono<Void> close;
+    private final RaftAdmin admin;
+    private final Mono<Void> close;
     private volatile @Nullable Attachment<C> latest;
     private volatile boolean isClosed;
 
     /** What belongs to one cluster, and is dropped when another one replaces it. */
-    record Attachment<C>(
-            ClusterTie tie, ClientGateway gateway, CommandSession session, VersionGate<C> versions) {}
+    record Attachment<C>(ClusterTie tie, ClientGateway gateway, CommandSession session, VersionGate<C> versions) {}
 
     /**
      * @param codecs called on any thread
@@ -115,7 +104,7 @@ private final Mono<Void> close;
         this.payloads = new PayloadCodec(bounds.entryBytes());
         this.admission = new Admission("this client", bounds.maxCount(), bounds.maxBytes());
         this.admin = new GatewayAdmin(this::attachment, retries, closed);
-this.close = Mono.defer(() -> closeAll(ways)).cache();
+        this.close = Mono.defer(() -> closeAll(ways)).cache();
     }
 
     private Attachment<C> attachment() {

@@ -71,8 +71,10 @@ final class OursMember implements RunningMember {
 
     private long addLearner(String learner) {
         String[] parts = learner.split("@", 2);
-        node.admin().members()
-                .flatMapMany(now -> node.admin().changeMembers(now.withLearner(parts[0]).at(parts[0], parts[1])))
+        node.admin()
+                .members()
+                .flatMapMany(now ->
+                        node.admin().changeMembers(now.withLearner(parts[0]).at(parts[0], parts[1])))
                 .blockLast();
         return Objects.requireNonNull(node.admin().members().block()).learners().size();
     }

@@ -17,7 +17,8 @@ import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.api.spi.SnapshotWriter;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.ClusterOptions;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
+import io.github.reactiveraft.core.runtime.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.loop.Throttle;
 import io.github.reactiveraft.core.runtime.state.SnapshotCatalog;
 import java.nio.ByteBuffer;
@@ -43,20 +44,27 @@ public final class ForcedRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(ForcedRecovery.class);
     private static final int PART_BYTES = 1024 * 1024;
 
-    private final NodeParts parts;
+    private final GroupContext group;
+    private final GroupStorage storage;
     private final Recovered old;
     private final ClusterIdentityStorage identities;
     private final Replica<?, ?> replica;
     private final SnapshotMeta first;
     private long lastApplied;
 
-    private ForcedRecovery(NodeParts parts, Recovered old, ClusterIdentityStorage identities, Replica<?, ?> replica) {
-        this.parts = parts;
+    private ForcedRecovery(
+            GroupContext group,
+            GroupStorage storage,
+            Recovered old,
+            ClusterIdentityStorage identities,
+            Replica<?, ?> replica) {
+        this.group = group;
+        this.storage = storage;
         this.old = old;
         this.identities = identities;
         this.replica = replica;
         this.lastApplied = old.snapshot() == null ? 0 : old.snapshot().index();
-        long now = Math.max(parts.time().wallMillis(), old.lastTimestamp());
+        long now = Math.max(group.time().wallMillis(), old.lastTimestamp());
         this.first = new SnapshotMeta(
                 new EntryId(lastRun(old).term(), NewHistory.indexAfter(old.lastIndex(), now)),
                 old.lastTimestamp(),
@@ -71,22 +79,26 @@ public final class ForcedRecovery {
      * @return what the storage holds afterwards, on the io thread if anything was done
      */
     public static Mono<Recovered> complete(
-            NodeParts parts, Recovered found, StateMachine<?, ?, ?> machine, ClusterOptions options) {
-        if (!isDue(parts, found)) {
+            GroupContext group,
+            GroupStorage storage,
+            Recovered found,
+            StateMachine<?, ?, ?> machine,
+            ClusterOptions options) {
+        if (!isDue(group, found)) {
             return Mono.just(found);
         }
-        return parts.onIo(() -> parts.storage()
+        return storage.onIo(() -> storage.log()
                         .clusterIdentity()
                         .filter(ids ->
                                 options.maxFeatureLevel() > 0 || ids.read().isPresent()))
                 .flatMap(Mono::justOrEmpty)
-                .publishOn(parts.loop())
-                .flatMap(ids -> new ForcedRecovery(parts, found, ids, new Replica<>(machine)).run())
-                .switchIfEmpty(parts.onIo(() -> found));
+                .publishOn(group.loop())
+                .flatMap(ids -> new ForcedRecovery(group, storage, found, ids, new Replica<>(machine)).run())
+                .switchIfEmpty(storage.onIo(() -> found));
     }
 
     /** A member that was added later may have received the log up to the same entry, but is not its only voter. */
-    private static boolean isDue(NodeParts parts, Recovered found) {
+    private static boolean isDue(GroupContext group, Recovered found) {
         Membership last = memberships(found).get(found.lastIndex());
         if (last == null || found.isDoubtful()) {
             return false;
@@ -94,8 +106,8 @@ public final class ForcedRecovery {
         long term = lastRun(found).term();
         return Era.of(term).number() > 0
                 && term == Era.of(term).firstTerm()
-                && List.copyOf(last.voters()).equals(List.of(parts.self()))
-                && last.dataOf(parts.self()) == found.incarnation().drawn();
+                && List.copyOf(last.voters()).equals(List.of(group.self()))
+                && last.dataOf(group.self()) == found.incarnation().drawn();
     }
 
     private static SortedMap<Long, Membership> memberships(Recovered found) {
@@ -108,8 +120,8 @@ public final class ForcedRecovery {
 
     private Mono<Recovered> run() {
         return restoreSnapshot()
-                .thenMany(parts.onIo(() -> parts.storage().read(lastApplied + 1, PART_BYTES))
-                        .publishOn(parts.loop())
+                .thenMany(storage.onIo(() -> storage.log().read(lastApplied + 1, PART_BYTES))
+                        .publishOn(group.loop())
                         .doOnNext(this::apply)
                         .repeat(() -> lastApplied < old.lastIndex()))
                 .then(Mono.defer(this::startHistory));
@@ -119,7 +131,8 @@ public final class ForcedRecovery {
         SnapshotMeta snapshot = old.snapshot();
         return snapshot == null
                 ? Mono.empty()
-                : new SnapshotCatalog(parts, snapshot, new Throttle(parts, () -> 0)).restore(snapshot, replica);
+                : new SnapshotCatalog(group, storage, snapshot, new Throttle(group, storage, () -> 0))
+                        .restore(snapshot, replica);
     }
 
     private void apply(EntryBatch entries) {
@@ -132,17 +145,17 @@ public final class ForcedRecovery {
     private Mono<Recovered> startHistory() {
         ClusterIdentity parent = replica.cluster();
         ClusterIdentity identity =
-                ClusterIdentity.restored(ClusterId.random(parts.random()), parent == null ? null : parent.id());
+                ClusterIdentity.restored(ClusterId.random(group.random()), parent == null ? null : parent.id());
         Flux<ByteBuffer> state = Flux.from(replica.snapshot());
-        return parts.onIo(() -> parts.storage().snapshots().create(first))
+        return storage.onIo(() -> storage.log().snapshots().create(first))
                 .flatMap(writer -> stage(state, new NewHistory(identity, writer), writer))
-                .then(parts.onIo(() -> adopt(identity)));
+                .then(storage.onIo(() -> adopt(identity)));
     }
 
     /** If this fails, the node does not start, and its next start deletes the staged file. */
     private Mono<Void> stage(Flux<ByteBuffer> state, NewHistory history, SnapshotWriter writer) {
-        return state.concatMap(chunk -> parts.runOnIo(() -> history.write(chunk.duplicate())), 0)
-                .then(parts.runOnIo(() -> {
+        return state.concatMap(chunk -> storage.runOnIo(() -> history.write(chunk.duplicate())), 0)
+                .then(storage.runOnIo(() -> {
                     history.finish();
                     writer.finish();
                 }));
@@ -153,11 +166,11 @@ public final class ForcedRecovery {
         // The directories that the old members had mean nothing in the new cluster.
         HardState state = new HardState(old.hardState().term(), old.hardState().votedFor(), new TreeMap<>());
         identities.write(identity);
-        parts.storage()
+        storage.log()
                 .write(List.of(new LogWrite(state, new SnapshotAdoption(first, last, true), 0, EntryBatch.empty())));
         LOG.warn(
                 "node={} has completed a forced recovery: cluster {} begins at index={} with the state of index={}",
-                parts.self(),
+                group.self(),
                 identity,
                 last.index(),
                 old.lastIndex());

@@ -18,7 +18,7 @@ import io.github.reactiveraft.core.runtime.ClusterOptions;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.StepObserver;
 import io.github.reactiveraft.core.runtime.identity.StoredBinding;
-import io.github.reactiveraft.core.runtime.node.NodeRuntime;
+import io.github.reactiveraft.core.runtime.node.NodeHost;
 import io.github.reactiveraft.core.storage.MemoryStorage;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -85,7 +85,7 @@ public final class Rehearsal {
                 RaftLimits.MOST_ENTRY_BYTES));
         NodeParts parts =
                 new NodeParts(settings, network.transport(node), storage, lane, lane, lane, random, StepObserver.NONE);
-        return new NodeRuntime<>(
+        return new NodeHost<>(
                         parts,
                         recovered,
                         StoredBinding.read(parts, recovered, ClusterOptions.DEFAULTS),

@@ -3,18 +3,13 @@ package io.github.reactiveraft.core.runtime;
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.ClusterIdentity;
-import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.Health;
 import io.github.reactiveraft.api.LeaderChange;
-import io.github.reactiveraft.api.MemberStatus;
-import io.github.reactiveraft.api.MemberStep;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.NodeMetrics;
-import io.github.reactiveraft.api.PlannedStep;
 import io.github.reactiveraft.api.RaftAdmin;
-import io.github.reactiveraft.core.runtime.node.NodeAdmin;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftStatus;
@@ -22,18 +17,17 @@ import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.RoleChange;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.WatchPosition;
-import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.core.protocol.Binding;
-import io.github.reactiveraft.core.runtime.admin.Administration.Caller;
 import io.github.reactiveraft.core.runtime.client.ClientFrontend;
 import io.github.reactiveraft.core.runtime.client.StaleWatchGuard;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.identity.StoredBinding;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
+import io.github.reactiveraft.core.runtime.node.NodeAdmin;
+import io.github.reactiveraft.core.runtime.node.NodeHost;
 import io.github.reactiveraft.core.runtime.node.NodeRuntime;
-import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Optional;
 import org.reactivestreams.Publisher;
 import org.slf4j.LoggerFactory;
@@ -44,6 +38,7 @@ import reactor.core.publisher.Mono;
 public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
 
     private final NodeId id;
+    private final NodeHost<C, Q, R> host;
     private final NodeRuntime<C, Q, R> runtime;
     private final ClientFrontend<C, Q, R> frontend;
     private final StaleWatchGuard staleWatches;
@@ -56,14 +51,15 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
     /** Builds a node from what its storage held; nothing runs yet. */
     public RunningNode(NodeParts parts, Recovered recovered, Binding binding, StateMachine<C, Q, R> machine) {
         id = parts.self();
-        runtime = new NodeRuntime<>(parts, recovered, binding, machine, LoggerFactory.getILoggerFactory());
+        host = new NodeHost<>(parts, recovered, binding, machine, LoggerFactory.getILoggerFactory());
+        runtime = host.group();
         frontend = runtime.frontend();
-        staleWatches = new StaleWatchGuard(parts, runtime.publisher());
+        staleWatches = new StaleWatchGuard(GroupContext.of(parts), runtime.publisher());
     }
 
     /** Starts the transport, then the node. If the transport cannot start, this fails and nothing runs. */
     public Mono<RaftNode<C, Q, R>> start() {
-        return runtime.start().thenReturn(this);
+        return host.start().thenReturn(this);
     }
 
     @Override

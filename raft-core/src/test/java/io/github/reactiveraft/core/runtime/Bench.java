@@ -2,25 +2,31 @@ package io.github.reactiveraft.core.runtime;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftLimits;
+import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.SnapshotPolicy;
+import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.api.spi.RaftPeer;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.api.spi.RequestHandler;
 import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
+import io.github.reactiveraft.core.runtime.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.log.LogCache;
 import io.github.reactiveraft.core.runtime.loop.Throttle;
 import io.github.reactiveraft.core.runtime.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
 import io.github.reactiveraft.core.runtime.peer.RequestSize;
 import io.github.reactiveraft.core.runtime.role.ReplicationCursor;
+import io.github.reactiveraft.core.runtime.state.SnapshotCatalog;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
@@ -54,33 +60,38 @@ public final class Bench {
     };
 
     public NodeParts parts() {
-        return parts(n2, n3);
+        return new NodeParts(group().settings(), transport(), storage, loop, io, time, random, observer);
     }
 
-    private NodeParts parts(RaftPeer... peers) {
-        return new NodeParts(
-                Words.settings(
-                        spec -> spec.limits(limits).snapshots(policy).digests(digestEntryCount),
-                        "n1",
-                        "n1",
-                        "n2",
-                        "n3"),
-                new Peers(List.of(peers)),
-                storage,
-                loop,
-                io,
-                time,
-                random,
-                observer);
+    public GroupContext group() {
+        RaftSettings settings = Words.settings(
+                spec -> spec.limits(limits).snapshots(policy).digests(digestEntryCount), "n1", "n1", "n2", "n3");
+        return new GroupContext(settings, loop, time, random, observer);
+    }
+
+    public GroupStorage groupStorage() {
+        return new GroupStorage(storage, io);
+    }
+
+    public RaftTransport transport() {
+        return new Peers(List.of(n2, n3));
+    }
+
+    public LogCache logCache(int maxBytes) {
+        return new LogCache(group(), groupStorage(), maxBytes);
+    }
+
+    public SnapshotCatalog catalog(@Nullable SnapshotMeta newest) {
+        return new SnapshotCatalog(group(), groupStorage(), newest, throttle());
     }
 
     public PeerClient peer(NodeId id) {
-        return new PeerClient(parts(), id, verdict -> {});
+        return new PeerClient(group(), transport(), id, verdict -> {});
     }
 
     /** The client of a peer that is none of the scripted ones. */
     public PeerClient peer(RaftPeer other) {
-        return new PeerClient(parts(other), other.id(), verdict -> {});
+        return new PeerClient(group(), new Peers(List.of(other)), other.id(), verdict -> {});
     }
 
     public List<PeerClient> peers() {
@@ -89,14 +100,13 @@ public final class Bench {
 
     /** The same two, as long as these views name them. */
     public PeerClients clients(Supplier<RaftView> views) {
-        return new PeerClients(parts(), views, verdict -> {}, null);
+        return new PeerClients(group(), transport(), views, verdict -> {}, null);
     }
 
     /** A cursor in front of so much of a log. */
     public ReplicationCursor cursor(LogCache tail, RaftView view) {
-        NodeParts parts = parts();
-        RequestSize size = new RequestSize(
-                limits.batchBytes(), limits.windowCount(), parts.settings().timing(), time);
+
+        RequestSize size = new RequestSize(limits.batchBytes(), limits.windowCount(), group().timing(), time);
         return new ReplicationCursor(limits, size, tail, view);
     }
 
@@ -141,6 +151,6 @@ public final class Bench {
 
     /** A throttle that sees {@link #appliedBytes}. */
     public Throttle throttle() {
-        return new Throttle(parts(), () -> appliedBytes);
+        return new Throttle(group(), groupStorage(), () -> appliedBytes);
     }
 }

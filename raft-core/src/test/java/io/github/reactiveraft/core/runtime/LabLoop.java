@@ -64,8 +64,7 @@ public final class LabLoop implements Effect.Handler {
         HardState met = HardState.INITIAL.knowing(N2, Incarnation.of(2)).knowing(N3, Incarnation.of(3));
         RaftCore core =
                 new RaftCore(N1, new Recovered(Incarnation.of(1), met, List.of(), 0, 0, Words.members(N1, N2, N3)));
-        loop = new RaftLoop(core, lane, StepObserver.NONE);
-        loop.connect(this, failures::add);
+        loop = new RaftLoop(core, lane, StepObserver.NONE, () -> this, failures::add);
     }
 
     public void connect(ProposalQueue<Long> room) {

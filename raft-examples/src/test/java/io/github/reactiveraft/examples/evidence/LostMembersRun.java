@@ -88,10 +88,11 @@ final class LostMembersRun {
         cluster.await(
                 EvidenceCluster.name(node) + " as a voter again",
                 VOTES_WITHIN,
-                client.admin().members()
+                client.admin()
+                        .members()
                         .filter(members -> isVoterAt(members, EvidenceCluster.name(node), address))
-                        .filterWhen(
-                                members -> client.admin().planChange(members).hasElements().map(isUnderWay -> !isUnderWay)));
+                        .filterWhen(members ->
+                                client.admin().planChange(members).hasElements().map(isUnderWay -> !isUnderWay)));
         Duration absence = Duration.ofNanos(System.nanoTime() - startedAt);
         longestAbsence = absence.compareTo(longestAbsence) > 0 ? absence : longestAbsence;
         run.stepDone(

@@ -71,7 +71,8 @@ final class ReplaceMembersRun {
         }
         cluster.awaitViews();
         load.client()
-                .admin().changeMembers(wanted)
+                .admin()
+                .changeMembers(wanted)
                 .doOnNext(step -> progress.accept("  " + step))
                 .blockLast(MaintenanceRun.LIMIT);
         load.awaitMore();

@@ -48,8 +48,8 @@ class BackupsTest {
         Mono<Backup> saved = Backups.save(client.admin().takeBackup(), file, BackupProgress.NONE);
         // end
         // snippet: schedule
-        Flux<Backup> hourly =
-                Backups.schedule(client.admin().takeBackup(), client.clusterIds(), directory, Duration.ofHours(1), 24, this::alert);
+        Flux<Backup> hourly = Backups.schedule(
+                client.admin().takeBackup(), client.clusterIds(), directory, Duration.ofHours(1), 24, this::alert);
         // end
         assertThat(hourly.map(Backup::checksum).blockFirst(LIMIT))
                 .isEqualTo(saved.map(Backup::checksum).block(LIMIT));

@@ -21,8 +21,10 @@ class MembersTest {
     /** Replaces n3 by n4. */
     private static Mono<Members> replace(RaftNode<Long, String, Long> node) {
         // snippet: replace
-        Flux<String> steps = node.admin().members()
-                .flatMapMany(now -> node.admin().changeMembers(now.without("n3").with("n4").at("n4", "10.0.0.4:7001")))
+        Flux<String> steps = node.admin()
+                .members()
+                .flatMapMany(now ->
+                        node.admin().changeMembers(now.without("n3").with("n4").at("n4", "10.0.0.4:7001")))
                 .map(step -> step.toString());
         // end
         return steps.then(node.admin().members());

@@ -83,9 +83,10 @@ class RemoteMembersTest {
                 .extracting(MemberStep::toString)
                 .contains("n2 votes now", "n3 votes now");
         assertThat(client.admin().memberStatuses().block(LIMIT)).hasSize(3).allMatch(MemberStatus::isReachable);
-        assertThat(client.admin().members()
-                        .flatMapMany(now ->
-                                client.admin().changeMembers(now.without("n1").with("n4").at("n4", address(4))))
+        assertThat(client.admin()
+                        .members()
+                        .flatMapMany(now -> client.admin()
+                                .changeMembers(now.without("n1").with("n4").at("n4", address(4))))
                         .collectList()
                         .block(LIMIT))
                 .extracting(MemberStep::toString)

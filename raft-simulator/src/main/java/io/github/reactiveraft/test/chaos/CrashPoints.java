@@ -75,8 +75,8 @@ public final class CrashPoints {
     }
 
     private static ChaosReport run(CrashScript script, long step) {
-        String reproduction = "java -jar raft-simulator/target/raft-simulator.jar crash-points --script '" + script.name()
-                + "' --step " + step;
+        String reproduction = "java -jar raft-simulator/target/raft-simulator.jar crash-points --script '"
+                + script.name() + "' --step " + step;
         return ChaosRun.of(
                 script.plan(),
                 reproduction,

@@ -73,7 +73,8 @@ final class Operators {
     /** Orders a change once, and listens for a while. It goes on if nobody listens. */
     private void order(Fault fault, UnaryOperator<Members> change) {
         Duration patience = Duration.ofMillis(random.nextLong(100, 8_000));
-        door().ifPresent(node -> orders.add(node.admin().members()
+        door().ifPresent(node -> orders.add(node.admin()
+                .members()
                 .map(change)
                 .filter(this::isSafe)
                 .flatMapMany(node.admin()::changeMembers)
@@ -92,11 +93,13 @@ final class Operators {
     private void cancel() {
         long pause = random.nextLong(1_500);
         boolean isDeadly = random.nextBoolean();
-        door().ifPresent(node -> orders.add(node.admin().members()
+        door().ifPresent(node -> orders.add(node.admin()
+                .members()
                 .subscribe(
                         former -> {
                             Members wanted = any(former);
-                            orders.add(node.admin().changeMembers(wanted)
+                            orders.add(node.admin()
+                                    .changeMembers(wanted)
                                     .take(1)
                                     .subscribe(
                                             begun -> timer.run(pause, () -> {
@@ -143,7 +146,8 @@ final class Operators {
     Mono<Void> untilDone(UnaryOperator<Members> change) {
         return Mono.defer(() -> Mono.justOrEmpty(door()))
                 .switchIfEmpty(Mono.error(() -> new RaftException.Unavailable("Nobody is up")))
-                .flatMap(node -> node.admin().members()
+                .flatMap(node -> node.admin()
+                        .members()
                         .map(change)
                         .filter(this::isSafe)
                         .flatMapMany(node.admin()::changeMembers)

@@ -37,7 +37,6 @@ class PackagesTest {
 
     private static final String TEST_KIT_WIRE = PROJECT + ".test.wire..";
     private static final String TEST_KIT_CLI = PROJECT + ".test.cli..";
-    
 
     private static final String JSPECIFY = "org.jspecify..";
     private static final String[] REACTOR = {"reactor.core..", "reactor.util..", "org.reactivestreams.."};
@@ -151,8 +150,6 @@ class PackagesTest {
             .dependOnClassesThat()
             .resideInAPackage(TRANSPORT)
             .allowEmptyShould(true);
-
-    
 
     @ArchTest
     static final ArchRule testKitNeedsTheCommandLineNowhere = noClasses()

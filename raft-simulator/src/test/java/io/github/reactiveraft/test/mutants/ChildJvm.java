@@ -60,7 +60,7 @@ final class ChildJvm {
                 RECIPES.toString(),
                 testsOf("raft-api"),
                 testsOf("raft-core"),
- testsOf("raft-test")));
+                testsOf("raft-test")));
         line.addAll(command);
         return line;
     }

@@ -146,11 +146,14 @@ class AdministrationTest {
     void clientNeverJoinsTwoFiles() {
         ClusterNode<Long, String, Long> source = cluster.followers().get(0);
         AtomicBoolean isFirst = new AtomicBoolean(true);
-        Flux<ByteBuffer> pieces = cluster.client("operator").admin().takeBackup(source.id()).doOnNext(piece -> {
-            if (isFirst.getAndSet(false)) {
-                cluster.restart(source);
-            }
-        });
+        Flux<ByteBuffer> pieces = cluster.client("operator")
+                .admin()
+                .takeBackup(source.id())
+                .doOnNext(piece -> {
+                    if (isFirst.getAndSet(false)) {
+                        cluster.restart(source);
+                    }
+                });
         StepVerifier.create(pieces.then()).verifyError(RaftException.Unavailable.class);
     }
 

@@ -175,7 +175,8 @@ class RestoredClusterTest {
         startAll("old", THREE);
         entries("n2", 1);
         assertThat(await(client.admin().transferLeadership(NodeId.of("n2")))).hasToString("n2");
-        assertThatThrownBy(() -> await(client.admin().takeSnapshot(NodeId.of("n9")))).isInstanceOf(RaftException.Rejected.class);
+        assertThatThrownBy(() -> await(client.admin().takeSnapshot(NodeId.of("n9"))))
+                .isInstanceOf(RaftException.Rejected.class);
         Mono<Void> watcher = Mono.fromFuture(client.watch(1).then().toFuture());
         Flux<Long> load = Flux.range(0, Integer.MAX_VALUE)
                 .flatMap(entry -> client.submit((long) entry), 16)
@@ -246,7 +247,9 @@ class RestoredClusterTest {
         long index = write(3).index();
         assertThat(await(client.admin().takeSnapshot())).isGreaterThanOrEqualTo(index);
         start("second", "n2");
-        await(client.admin().changeMembers(Members.of("n1", "n2").at("n2", address("n2"))).count());
+        await(client.admin()
+                .changeMembers(Members.of("n1", "n2").at("n2", address("n2")))
+                .count());
 
         assertThat(entries("n2", index)).containsExactly(1L, 3L);
         isCompacted(node("n1"), ofFirst);

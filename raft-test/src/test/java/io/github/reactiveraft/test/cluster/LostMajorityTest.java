@@ -164,7 +164,9 @@ class LostMajorityTest {
         RaftNode<Long, String, Long> first = start(survivor);
         StepVerifier.create(add(first, 100)).expectNext(101L).verifyComplete();
         Members three = Members.of(survivor, "n6", "n7");
-        first.admin().changeMembers(three.at("n6", address("n6")).at("n7", address("n7"))).blockLast(PATIENCE);
+        first.admin()
+                .changeMembers(three.at("n6", address("n6")).at("n7", address("n7")))
+                .blockLast(PATIENCE);
         stop(survivor, "n6", "n7");
 
         // While nobody tells them, the lost members are a cluster of their own, with a longer log.
@@ -202,7 +204,8 @@ class LostMajorityTest {
                 List.of(Proposal.membership(new Membership(alone.navigableKeySet(), alone))));
         start("n6");
 
-        StepVerifier.create(start("n7").admin().changeMembers(Members.of("n6", "n7").at("n6", address("n6"))))
+        StepVerifier.create(
+                        start("n7").admin().changeMembers(Members.of("n6", "n7").at("n6", address("n6"))))
                 .expectErrorSatisfies(refusal -> assertThat(refusal)
                         .isInstanceOf(RaftException.Rejected.class)
                         .hasMessageContaining("n6 cannot be added, because it has the data of a cluster without an id"))

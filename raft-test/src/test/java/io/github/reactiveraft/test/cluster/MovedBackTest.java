@@ -34,7 +34,8 @@ class MovedBackTest {
             cluster.start("n3");
             cluster.start("n2");
             Flux<Members> seen = cluster.start("n1")
-                    .admin().members()
+                    .admin()
+                    .members()
                     .delayElement(Duration.ofMillis(50))
                     .repeat();
 

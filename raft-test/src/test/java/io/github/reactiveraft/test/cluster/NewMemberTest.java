@@ -19,7 +19,8 @@ import reactor.test.StepVerifier;
 class NewMemberTest {
 
     private static String address(RaftNode<?, ?, ?> node) {
-        return Objects.requireNonNull(node.admin().memberStatuses()
+        return Objects.requireNonNull(node.admin()
+                .memberStatuses()
                 .flatMapIterable(members -> members)
                 .filter(member -> member.node().equals(node.id()))
                 .map(MemberStatus::address)
@@ -43,7 +44,8 @@ class NewMemberTest {
                     cluster.startNewcomer("n4", RSocketRaftTransport.listening("127.0.0.1:0"));
             String elsewhere = address(moved);
             // It tells its address by itself, and the leader writes it down.
-            n3.admin().members()
+            n3.admin()
+                    .members()
                     .repeat()
                     .takeUntil(now -> elsewhere.equals(now.addresses().get(NodeId.of("n4"))))
                     .blockLast(PATIENCE);
@@ -65,7 +67,8 @@ class NewMemberTest {
             cluster.start("n2");
             cluster.start("n3");
 
-            StepVerifier.create(n1.admin().changeMembers(Members.of("n1", "n2", "n3").at("n2", "nowhere")))
+            StepVerifier.create(n1.admin()
+                            .changeMembers(Members.of("n1", "n2", "n3").at("n2", "nowhere")))
                     .expectErrorSatisfies(failure -> assertThat(failure)
                             .isInstanceOf(RaftException.Rejected.class)
                             .hasMessageContaining("'nowhere' has no port"))

@@ -68,7 +68,10 @@ class MembersInTroubleTest {
     void changeSaysWhomItWaitsFor() {
         cluster.members = new String[0];
         cluster.start("n4", RaftSettings.Spec::joining);
-        cluster.node(leader).admin().changeMembers(Members.of("n1", "n2", "n3", "n4")).subscribe();
+        cluster.node(leader)
+                .admin()
+                .changeMembers(Members.of("n1", "n2", "n3", "n4"))
+                .subscribe();
         cluster.await(() -> !cluster.diagnosis(leader).isHealthy());
         assertThat(cluster.diagnosis(leader).cause()).isEqualTo(Cause.CHANGING_MEMBERS);
         assertThat(cluster.diagnosis(leader).sentence())

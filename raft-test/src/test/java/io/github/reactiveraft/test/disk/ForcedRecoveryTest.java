@@ -31,6 +31,8 @@ import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.ClusterOptions;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.StepObserver;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
+import io.github.reactiveraft.core.runtime.group.GroupStorage;
 import io.github.reactiveraft.core.storage.LostMajority;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.test.Sum;
@@ -102,7 +104,7 @@ class ForcedRecoveryTest {
                 StepObserver.NONE);
         try {
             Recovered found = storage.open(StorageModel.IDENTITY);
-            return ForcedRecovery.complete(parts, found, new Sum(), options)
+            return ForcedRecovery.complete(GroupContext.of(parts), GroupStorage.of(parts), found, new Sum(), options)
                     .blockOptional()
                     .orElseThrow();
         } finally {

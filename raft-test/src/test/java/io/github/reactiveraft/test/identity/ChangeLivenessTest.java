@@ -26,7 +26,11 @@ class ChangeLivenessTest {
         hosts.bootstrap("n1");
         n1.add(1);
         n2.start();
-        n1.node().admin().changeMembers(Members.of("n1", "n2")).onErrorComplete().subscribe();
+        n1.node()
+                .admin()
+                .changeMembers(Members.of("n1", "n2"))
+                .onErrorComplete()
+                .subscribe();
         hosts.await(() -> n1.membership().isJoint());
         n2.kill();
 
@@ -60,7 +64,11 @@ class ChangeLivenessTest {
         slow.host("n4").start();
         slow.host("n5").start();
         slow.all().forEach(host -> slow.slow(host.id.value(), Duration.ofMillis(150)));
-        slow.host("n1").node().admin().changeMembers(Members.of("n3", "n4", "n5")).subscribe();
+        slow.host("n1")
+                .node()
+                .admin()
+                .changeMembers(Members.of("n3", "n4", "n5"))
+                .subscribe();
         slow.await(() -> slow.host("n3").membership().isJoint());
 
         slow.host("n1").kill();
@@ -98,15 +106,16 @@ class ChangeLivenessTest {
         hosts.advance(Duration.ofSeconds(3));
         Members before = n2.members();
 
-        assertThatThrownBy(() ->
-                        hosts.complete(n2.node().admin().planChange(before.without("n1")).then()))
+        assertThatThrownBy(() -> hosts.complete(
+                        n2.node().admin().planChange(before.without("n1")).then()))
                 .isInstanceOf(RaftException.Rejected.class)
                 .hasMessageContaining("[n3] do not answer");
         assertThatThrownBy(() -> n2.change(before.without("n1")))
                 .isInstanceOf(RaftException.Rejected.class)
                 .hasMessageContaining("[n3] do not answer");
 
-        assertThat(hosts.result(n2.node().admin().planChange(before.without("n3")).collectList()))
+        assertThat(hosts.result(
+                        n2.node().admin().planChange(before.without("n3")).collectList()))
                 .isNotEmpty();
         assertThat(n2.members()).isEqualTo(before);
     }

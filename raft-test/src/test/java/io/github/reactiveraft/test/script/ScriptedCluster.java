@@ -146,7 +146,8 @@ final class ScriptedCluster {
 
     private void change(String node, UnaryOperator<Members> change) {
         running(node)
-                .admin().members()
+                .admin()
+                .members()
                 .flatMapMany(now -> running(node).admin().changeMembers(change.apply(now)))
                 .filter(step -> step.kind() != MemberStep.Kind.CATCHING_UP)
                 .subscribe(
@@ -157,7 +158,8 @@ final class ScriptedCluster {
     private void plan(List<String> wanted) {
         String node = wanted.get(0);
         running(node)
-                .admin().planChange(Members.of(wanted.toArray(new String[0])))
+                .admin()
+                .planChange(Members.of(wanted.toArray(new String[0])))
                 .subscribe(step -> transcript.add(node + " plans " + step), cluster.simulation()::fail);
     }
 

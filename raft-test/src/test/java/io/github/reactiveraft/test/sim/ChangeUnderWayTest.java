@@ -139,7 +139,8 @@ class ChangeUnderWayTest {
         Members read = members();
 
         if (featureLevel == 0) {
-            assertThatThrownBy(() -> result(node(0).admin().changeMembers(read.without("n5")).then()))
+            assertThatThrownBy(() -> result(
+                            node(0).admin().changeMembers(read.without("n5")).then()))
                     .hasCauseInstanceOf(RaftException.Rejected.class)
                     .hasMessageContaining("[n2] would stay without a vote");
         } else {
@@ -159,7 +160,8 @@ class ChangeUnderWayTest {
         node(0).admin().changeMembers(read.with("n5")).subscribe();
         cluster.advance(Duration.ofSeconds(1));
 
-        assertThatThrownBy(() -> result(node(0).admin().changeMembers(read.without("n5")).then()))
+        assertThatThrownBy(() ->
+                        result(node(0).admin().changeMembers(read.without("n5")).then()))
                 .hasMessageContaining("have been changed since they were read");
     }
 
@@ -199,8 +201,8 @@ class ChangeUnderWayTest {
     /** Whoever is told that it is done may stop the former voters. */
     @Test
     void changeIsDoneOnlyWhenItsLastStepIsCommitted() {
-        CompletableFuture<Void> done = node(0).admin().changeMembers(
-                        members().withLearner("n4").withLearner("n5"))
+        CompletableFuture<Void> done = node(0).admin()
+                .changeMembers(members().withLearner("n4").withLearner("n5"))
                 .then()
                 .toFuture();
         await(() -> committed().isJoint());
@@ -238,8 +240,11 @@ class ChangeUnderWayTest {
     void clientGoesOnWithTheWholeChangeOnAnotherMember() {
         RaftClient<Long, String, Long> client = cluster.client("c1", LIMIT);
         Members wanted = Members.of("n1", "n2", "n3").ledBy("n3");
-        Mono<List<String>> steps = Mono.fromFuture(
-                client.admin().changeMembers(wanted).map(MemberStep::toString).collectList().toFuture());
+        Mono<List<String>> steps = Mono.fromFuture(client.admin()
+                .changeMembers(wanted)
+                .map(MemberStep::toString)
+                .collectList()
+                .toFuture());
         await(() -> committed().target() != null);
 
         IntStream.range(0, cluster.size()).forEach(cluster::kill);

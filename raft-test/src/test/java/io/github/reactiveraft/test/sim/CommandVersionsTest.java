@@ -194,7 +194,8 @@ class CommandVersionsTest {
 
         assertThatThrownBy(() -> result(cluster.node(0)
                         .orElseThrow()
-                        .admin().changeMembers(Members.of("n1", "n2", "n3", "n4"))
+                        .admin()
+                        .changeMembers(Members.of("n1", "n2", "n3", "n4"))
                         .then()))
                 .hasMessageContaining("n4 cannot be added");
     }
@@ -204,7 +205,8 @@ class CommandVersionsTest {
         start(2, 2, 1, 1);
         result(cluster.node(0)
                 .orElseThrow()
-                .admin().changeMembers(Members.of("n1", "n2").withLearner("n4"))
+                .admin()
+                .changeMembers(Members.of("n1", "n2").withLearner("n4"))
                 .then());
 
         assertRefused(0, "(n4 understands 1)");
@@ -226,7 +228,8 @@ class CommandVersionsTest {
 
         assertThatThrownBy(() -> result(cluster.node(0)
                         .orElseThrow()
-                        .admin().changeMembers(Members.of("n1", "n2", "n3", "n4"))
+                        .admin()
+                        .changeMembers(Members.of("n1", "n2", "n3", "n4"))
                         .then()))
                 .hasMessageContaining(
                         "n4 cannot be added, because it understands command version 1, and 2 is in force");

@@ -231,7 +231,11 @@ class ClientIdentityTest {
                 clients.connect(TextClients.describe(peers.start("n1", gateway)).clusterId(OWN));
 
         for (Mono<?> call : List.of(
-                client.submit("a"), client.read("a"), client.watch(1).next(), client.admin().diagnose(), client.admin().takeSnapshot())) {
+                client.submit("a"),
+                client.read("a"),
+                client.watch(1).next(),
+                client.admin().diagnose(),
+                client.admin().takeSnapshot())) {
             assertThatThrownBy(() -> call.block(Peers.SOON))
                     .isInstanceOf(RaftException.Rejected.class)
                     .hasMessageContainingAll(OWN.toString(), OTHER.toString());
@@ -249,7 +253,8 @@ class ClientIdentityTest {
         member.stop().block(Peers.SOON);
 
         assertThat(withMember).isEqualTo(MembersTextTest.DIAGNOSIS);
-        assertThat(client.admin().diagnose().map(Diagnosis::cause).block(Peers.SOON)).isEqualTo(Diagnosis.Cause.NOT_ADDED);
+        assertThat(client.admin().diagnose().map(Diagnosis::cause).block(Peers.SOON))
+                .isEqualTo(Diagnosis.Cause.NOT_ADDED);
     }
 
     @Test

@@ -4,7 +4,8 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.SnapshotMeta;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
+import io.github.reactiveraft.core.runtime.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
@@ -25,7 +26,8 @@ public final class Administration {
     /** For a client that can ask another member, this node waits for a leader for so many election timeouts. */
     private static final int BRIEF_TIMEOUTS = 2;
 
-    private final NodeParts parts;
+    private final GroupContext group;
+    private final GroupStorage storage;
     private final StatusPublisher publisher;
     private final Mono<Void> caughtUp;
     private final SnapshotRequests snapshots;
@@ -37,18 +39,20 @@ public final class Administration {
      * @param caughtUp completes once this replica has everything that was acknowledged before the subscription
      */
     public Administration(
-            NodeParts parts,
+            GroupContext group,
+            GroupStorage storage,
             RaftLoop loop,
             StatusPublisher publisher,
             PeerClients peers,
             Predicate<NodeId> isReady,
             Mono<Void> caughtUp,
             SnapshotRequests snapshots) {
-        this.parts = parts;
+        this.group = group;
+        this.storage = storage;
         this.publisher = publisher;
         this.caughtUp = caughtUp;
         this.snapshots = snapshots;
-        this.handovers = new Handovers(parts, loop, publisher, peers, isReady);
+        this.handovers = new Handovers(group, loop, publisher, peers, isReady);
     }
 
     /** Who asks: the application waits for a leader with the node's patience, a remote client has its own. */
@@ -76,30 +80,32 @@ public final class Administration {
     }
 
     public Flux<Bytes> backup(@Nullable NodeId member, Caller caller) {
-        return limited(freshSnapshot(member, caller).flatMapMany(snapshot -> BackupStream.of(parts, snapshot, false)));
+        return limited(freshSnapshot(member, caller)
+                .flatMapMany(snapshot -> BackupStream.of(group, storage, snapshot, false)));
     }
 
     /** A backup of what this member has applied, which needs no leader. */
     public Flux<Bytes> localBackup(NodeId member) {
-        if (!member.equals(parts.self())) {
+        if (!member.equals(group.self())) {
             return Flux.error(() -> wrongMember(member));
         }
-        return limited(snapshots.ofPresentState().flatMapMany(snapshot -> BackupStream.of(parts, snapshot, true)));
+        return limited(
+                snapshots.ofPresentState().flatMapMany(snapshot -> BackupStream.of(group, storage, snapshot, true)));
     }
 
     private Flux<Bytes> limited(Flux<Bytes> backup) {
-        Flux<Bytes> pieces = backup.publishOn(parts.loop(), 1);
+        Flux<Bytes> pieces = backup.publishOn(group.loop(), 1);
         return publisher.untilEnded(Flux.using(
                 backupCount::incrementAndGet,
                 count -> count <= MAX_BACKUPS
                         ? pieces
-                        : Flux.error(new RaftException.Overloaded(parts.self() + " sends " + MAX_BACKUPS
+                        : Flux.error(new RaftException.Overloaded(group.self() + " sends " + MAX_BACKUPS
                                 + " backups already: wait, or ask another member")),
                 count -> backupCount.decrementAndGet()));
     }
 
     private Mono<SnapshotMeta> freshSnapshot(@Nullable NodeId member, Caller caller) {
-        if (member != null && !member.equals(parts.self())) {
+        if (member != null && !member.equals(group.self())) {
             return Mono.error(() -> wrongMember(member));
         }
         return caughtUp(caller).then(snapshots.ofPresentState());
@@ -107,16 +113,16 @@ public final class Administration {
 
     private RaftException wrongMember(NodeId member) {
         return new RaftException.Rejected(
-                "This is " + parts.self() + ", not " + member + ": ask that member itself", null);
+                "This is " + group.self() + ", not " + member + ": ask that member itself", null);
     }
 
     private Mono<Void> caughtUp(Caller caller) {
-        Duration brief = parts.timing().electionTimeoutMax().multipliedBy(BRIEF_TIMEOUTS);
-        Duration patience = parts.settings().sessions().patience();
+        Duration brief = group.timing().electionTimeoutMax().multipliedBy(BRIEF_TIMEOUTS);
+        Duration patience = group.settings().sessions().patience();
         return caughtUp.timeout(
                 caller == Caller.LOCAL && patience.compareTo(brief) > 0 ? patience : brief,
                 Mono.error(() -> new RaftException.Unavailable(
-                        parts.self() + " reaches no leader, or is far behind it: ask another member, or again later")),
-                parts.loop());
+                        group.self() + " reaches no leader, or is far behind it: ask another member, or again later")),
+                group.loop());
     }
 }

@@ -7,7 +7,8 @@ import io.github.reactiveraft.api.spi.SnapshotReader;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.backup.format.BackupEncoder;
 import io.github.reactiveraft.core.backup.format.BackupHead;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
+import io.github.reactiveraft.core.runtime.group.GroupStorage;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,7 +23,8 @@ final class BackupStream {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupStream.class);
 
-    private final NodeParts parts;
+    private final GroupContext group;
+    private final GroupStorage storage;
     private final SnapshotMeta snapshot;
     private final boolean isLocal;
 
@@ -31,23 +33,24 @@ final class BackupStream {
     private @Nullable SnapshotReader reader;
     private boolean hasEnded;
 
-    private BackupStream(NodeParts parts, SnapshotMeta snapshot, boolean isLocal) {
-        this.parts = parts;
+    private BackupStream(GroupContext group, GroupStorage storage, SnapshotMeta snapshot, boolean isLocal) {
+        this.group = group;
+        this.storage = storage;
         this.snapshot = snapshot;
         this.isLocal = isLocal;
     }
 
     /** @param isLocal whether no leader has confirmed that the snapshot is recent */
-    static Flux<Bytes> of(NodeParts parts, SnapshotMeta snapshot, boolean isLocal) {
+    static Flux<Bytes> of(GroupContext group, GroupStorage storage, SnapshotMeta snapshot, boolean isLocal) {
         return Flux.usingWhen(
-                parts.onIo(() -> new BackupStream(parts, snapshot, isLocal)),
+                storage.onIo(() -> new BackupStream(group, storage, snapshot, isLocal)),
                 BackupStream::pieces,
                 // If the lane has ended, the storage has closed its readers.
-                stream -> parts.runOnIo(stream::close).onErrorComplete(RejectedExecutionException.class));
+                stream -> storage.runOnIo(stream::close).onErrorComplete(RejectedExecutionException.class));
     }
 
     private Flux<Bytes> pieces() {
-        return parts.onIo(this::next)
+        return storage.onIo(this::next)
                 .repeat()
                 .takeWhile(piece -> piece.length() > 0)
                 .onErrorMap(StorageException.class, this::unreadable);
@@ -58,17 +61,17 @@ final class BackupStream {
             return Bytes.empty();
         }
         if (reader == null) {
-            reader = parts.storage()
+            reader = storage.log()
                     .snapshots()
                     .open(snapshot.lastIncluded())
                     .orElseThrow(() ->
-                            new RaftException.Unavailable(parts.self() + " has just replaced its snapshot: try again"));
+                            new RaftException.Unavailable(group.self() + " has just replaced its snapshot: try again"));
             return encoder.head(new BackupHead(
                     reader.byteCount(),
                     snapshot.lastIncluded(),
                     snapshot.timestamp(),
-                    parts.settings().cluster(),
-                    parts.settings().group(),
+                    group.settings().cluster(),
+                    group.settings().group(),
                     isLocal));
         }
         Bytes chunk = reader.next();
@@ -78,9 +81,9 @@ final class BackupStream {
 
     /** The node goes on: its state is sound, and its next snapshot replaces this one. */
     private RaftException unreadable(StorageException cause) {
-        LOG.warn("node={} cannot read its snapshot for a backup, and goes on", parts.self(), cause);
+        LOG.warn("node={} cannot read its snapshot for a backup, and goes on", group.self(), cause);
         return new RaftException.Rejected(
-                parts.self() + " cannot read its snapshot " + snapshot.lastIncluded() + " (" + cause.reason()
+                group.self() + " cannot read its snapshot " + snapshot.lastIncluded() + " (" + cause.reason()
                         + "): check its disk, and take the backup from another member",
                 cause);
     }

@@ -8,8 +8,8 @@ import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.client.LeaderForwarding;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.peer.MessageType;
@@ -32,7 +32,7 @@ final class Handovers {
     /** In election timeouts: one for the successor to be ready, one for it to stand, and one for messages. */
     private static final int TIMEOUTS = 3;
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final RaftLoop loop;
     private final StatusPublisher publisher;
     private final PeerClients peers;
@@ -42,13 +42,18 @@ final class Handovers {
     /** The epoch in which a transfer is under way, or 0; on the loop only. */
     private long busyEpoch;
 
-    Handovers(NodeParts parts, RaftLoop loop, StatusPublisher publisher, PeerClients peers, Predicate<NodeId> isReady) {
-        this.parts = parts;
+    Handovers(
+            GroupContext group,
+            RaftLoop loop,
+            StatusPublisher publisher,
+            PeerClients peers,
+            Predicate<NodeId> isReady) {
+        this.group = group;
         this.loop = loop;
         this.publisher = publisher;
         this.peers = peers;
         this.isReady = isReady;
-        this.timeout = parts.timing().electionTimeoutMax();
+        this.timeout = group.timing().electionTimeoutMax();
     }
 
     /** On the loop only, when the leader was just confirmed. */
@@ -56,19 +61,19 @@ final class Handovers {
         RaftView view = loop.view();
         NodeId leader = view.leader();
         if (leader == null) {
-            return Mono.error(new RaftException.Unavailable(parts.self() + " knows no leader: try again in a moment"));
+            return Mono.error(new RaftException.Unavailable(group.self() + " knows no leader: try again in a moment"));
         }
         if (leader.equals(wanted)) {
             return Mono.just(leader);
         }
         String name = wanted == null ? "" : wanted.value();
-        Mono<?> begun = leader.equals(parts.self()) ? begin(name) : ask(leader, name);
+        Mono<?> begun = leader.equals(group.self()) ? begin(name) : ask(leader, name);
         return begun.then(publisher
                 .leaders()
                 .filter(change -> change.term() > view.term())
                 .mapNotNull(change -> change.leader().orElse(null))
                 .next()
-                .timeout(timeout.multipliedBy(TIMEOUTS), Mono.empty(), parts.loop())
+                .timeout(timeout.multipliedBy(TIMEOUTS), Mono.empty(), group.loop())
                 .filter(next -> wanted == null ? !next.equals(leader) : next.equals(wanted))
                 .switchIfEmpty(Mono.error(
                         () -> rejected((wanted == null ? "The successor" : name) + " was not seen to take over from "
@@ -100,29 +105,29 @@ final class Handovers {
     private Mono<NodeId> begin(String name) {
         return Mono.defer(() -> Mono.justOrEmpty(successor(name)))
                 .doOnNext(this::handOver)
-                .subscribeOn(parts.loop())
+                .subscribeOn(group.loop())
                 .repeatWhenEmpty(
-                        empties -> empties.take(timeout.dividedBy(parts.timing().heartbeat()))
-                                .delayElements(parts.timing().heartbeat(), parts.loop()))
+                        empties -> empties.take(timeout.dividedBy(group.timing().heartbeat()))
+                                .delayElements(group.timing().heartbeat(), group.loop()))
                 .switchIfEmpty(Mono.error(
                         () -> rejected((name.isEmpty() ? "Every other voter" : name) + " is silent or far behind, so "
-                                + parts.self() + " goes on leading: try again when it has caught up")));
+                                + group.self() + " goes on leading: try again when it has caught up")));
     }
 
     private Optional<NodeId> successor(String name) {
         RaftView view = loop.view();
         if (view.role() != Role.LEADER || view.epoch() == busyEpoch) {
             throw new RaftException.Unavailable(
-                    parts.self() + " leads no more, or is handing over already: try again in a moment");
+                    group.self() + " leads no more, or is handing over already: try again in a moment");
         }
         Membership members = view.membership();
         List<NodeId> candidates = members.voters().stream()
-                .filter(voter -> !voter.equals(parts.self()) && (name.isEmpty() || name.equals(voter.value())))
+                .filter(voter -> !voter.equals(group.self()) && (name.isEmpty() || name.equals(voter.value())))
                 .toList();
         if (candidates.isEmpty()) {
             throw rejected(
                     name.isEmpty()
-                            ? parts.self() + " is the only voter: add another one first"
+                            ? group.self() + " is the only voter: add another one first"
                             : name + " is no voter: name one of " + members.voters());
         }
         return candidates.stream().filter(isReady).max(Comparator.comparing(members::isPreferred));
@@ -133,7 +138,7 @@ final class Handovers {
         long epoch = loop.view().epoch();
         busyEpoch = epoch;
         loop.emit(new Event.HandoverAsked(successor));
-        parts.loop()
+        group.loop()
                 .schedule(
                         () -> {
                             busyEpoch = busyEpoch == epoch ? 0 : busyEpoch;

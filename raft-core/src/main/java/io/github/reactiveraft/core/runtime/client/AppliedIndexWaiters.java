@@ -5,7 +5,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import java.time.Duration;
@@ -28,7 +28,7 @@ public final class AppliedIndexWaiters {
     /** A waiting read is checked this many times within its patience, even if nothing else happens. */
     private static final int CHECKS = 8;
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final Duration patience;
     /** By the index that the state must reach. */
     private final SortedMap<Long, List<Waiter>> waiting = new TreeMap<>();
@@ -42,9 +42,9 @@ public final class AppliedIndexWaiters {
     private long restoringIndex;
     private @Nullable RaftException closed;
 
-    AppliedIndexWaiters(NodeParts parts) {
-        this.parts = parts;
-        this.patience = parts.timing().electionTimeoutMax();
+    AppliedIndexWaiters(GroupContext group) {
+        this.group = group;
+        this.patience = group.timing().electionTimeoutMax();
     }
 
     /** Answers the read once the state has reached the index. */
@@ -55,7 +55,7 @@ public final class AppliedIndexWaiters {
             read.answer(lastApplied);
         } else {
             boolean isFirst = waiting.isEmpty();
-            add(new Waiter(index, parts.time().nanos(), read));
+            add(new Waiter(index, group.time().nanos(), read));
             if (isFirst) {
                 firstWaits.emitNext(true, EmitFailureHandler.FAIL_FAST);
             }
@@ -85,7 +85,7 @@ public final class AppliedIndexWaiters {
 
     /** While reads wait, checks them whenever the core's view has changed, and at intervals. */
     public Flux<RaftView> checks(RaftLoop loop, StatusPublisher publisher) {
-        Flux<RaftView> ticks = Flux.interval(patience.dividedBy(CHECKS), parts.loop())
+        Flux<RaftView> ticks = Flux.interval(patience.dividedBy(CHECKS), group.loop())
                 .onBackpressureDrop()
                 .map(tick -> loop.view());
         return firstWaits
@@ -101,16 +101,16 @@ public final class AppliedIndexWaiters {
         }
         NodeId leader = view.leader();
         if (leader == null) {
-            fail(new RaftException.Unavailable(parts.self() + " knows no leader in term " + view.term()
+            fail(new RaftException.Unavailable(group.self() + " knows no leader in term " + view.term()
                     + ", and its state is behind: try again in a moment"));
             return;
         }
-        RaftException stuck = storage.isWritable() || parts.self().equals(leader)
+        RaftException stuck = storage.isWritable() || group.self().equals(leader)
                 ? null
-                : new RaftException.Unavailable(parts.self() + " is behind, and its disk takes nothing (" + storage
+                : new RaftException.Unavailable(group.self() + " is behind, and its disk takes nothing (" + storage
                         + "): read from another member");
         for (Waiter waiter : takeAll(waiting)) {
-            if (stuck != null || parts.time().nanos() - waiter.since() >= patience.toNanos()) {
+            if (stuck != null || group.time().nanos() - waiter.since() >= patience.toNanos()) {
                 giveUp(waiter, leader, stuck);
             } else {
                 add(waiter);
@@ -125,9 +125,9 @@ public final class AppliedIndexWaiters {
             read.failed(
                     stuck != null
                             ? stuck
-                            : new RaftException.Unavailable(parts.self() + " has not got to index " + waiter.index()
+                            : new RaftException.Unavailable(group.self() + " has not got to index " + waiter.index()
                                     + " in time: read from another member, or again later"));
-        } else if (leader.equals(parts.self())) {
+        } else if (leader.equals(group.self())) {
             // No other member has a later state.
             add(waiter);
         } else {
@@ -137,7 +137,7 @@ public final class AppliedIndexWaiters {
 
     private RaftException ended() {
         RaftException cause = closed;
-        return cause == null ? new RaftException.Closed(parts.self()) : StatusPublisher.ended(cause);
+        return cause == null ? new RaftException.Closed(group.self()) : StatusPublisher.ended(cause);
     }
 
     /** Lets leaders answer; emits nothing and does not end. Its cancellation fails the reads that wait for them. */

@@ -21,7 +21,8 @@ import io.github.reactiveraft.api.session.PayloadCodec;
 import io.github.reactiveraft.api.session.Retries;
 import io.github.reactiveraft.api.session.Submission;
 import io.github.reactiveraft.api.session.VersionGate;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.api.spi.RaftTransport;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import java.time.Duration;
@@ -71,18 +72,21 @@ public final class ClientFrontend<C, Q, R> {
     private final VersionGate<C> versions;
     private final ClientReads<Q, R> reads;
     private final WakeupTimer<C> wakeups;
-    private volatile RequestObserver observer = new RequestObserver() {};
+    private final RequestObserver observer;
 
     /** @param logTime supplies the log's time, if this node leads */
     public ClientFrontend(
             RaftLoop loop,
             StateMachine<C, Q, R> machine,
-            NodeParts parts,
+            GroupContext group,
+            RaftTransport transport,
             StatusPublisher publisher,
             LongSupplier logTime,
-            Mono<CommandVersions> commandVersions) {
+            Mono<CommandVersions> commandVersions,
+            RequestObserver observer) {
+        this.observer = observer;
         this.versions = new VersionGate<>(machine, commandVersions);
-        this.settings = parts.settings();
+        this.settings = group.settings();
         this.commandCodec = machine::commandCodec;
         this.resultCodec = machine::resultCodec;
         this.loop = loop;
@@ -92,17 +96,17 @@ public final class ClientFrontend<C, Q, R> {
         int reserveCount = settings.limits().pendingCount() / 4;
         this.reserve = new Admission(settings.node().value(), reserveCount, Long.MAX_VALUE);
         this.proposals = new ProposalQueue<>(loop, settings.node(), settings.limits(), logTime);
-        this.forwarding = new LeaderForwarding(parts, publisher);
+        this.forwarding = new LeaderForwarding(group, transport, publisher);
         this.opening = Proposal.openSession(settings.sessions().timeout());
         Duration patience = settings.sessions().patience();
         Duration pause = settings.timing().heartbeat();
         // The leader that is known after a loss has probably replaced the one that was asked, so it is tried at once.
         Supplier<Pauses> pauses =
-                () -> new Pauses(pause, pause.multipliedBy(LONGEST_PAUSE), publisher.leaders(), true, parts.loop());
-        this.session = new CommandSession(Mono.defer(this::openOwnSession), pauses, patience, parts.loop());
-        this.retries = new Retries(pauses, patience, parts.time()::nanos, this::isLeaderAwaited);
-        this.reads = new ClientReads<>(loop, machine, parts, this::leaderToAsk, forwarding, retries, this::refusal);
-        this.wakeups = new WakeupTimer<>(parts, loop::view, machine, logTime, this::proposeWakeup, reads.requests());
+                () -> new Pauses(pause, pause.multipliedBy(LONGEST_PAUSE), publisher.leaders(), true, group.loop());
+        this.session = new CommandSession(Mono.defer(this::openOwnSession), pauses, patience, group.loop());
+        this.retries = new Retries(pauses, patience, group.time()::nanos, this::isLeaderAwaited);
+        this.reads = new ClientReads<>(loop, machine, group, this::leaderToAsk, forwarding, retries, this::refusal);
+        this.wakeups = new WakeupTimer<>(group, loop::view, machine, logTime, this::proposeWakeup, reads.requests());
     }
 
     /** Whether a leader will come. Without forwarding, the caller is told at once which leader to ask. */
@@ -110,10 +114,6 @@ public final class ClientFrontend<C, Q, R> {
         return failure instanceof RaftException.Unavailable
                 || (failure instanceof RaftException.NotLeader refused
                         && (settings.forwarding() || refused.leader().isEmpty()));
-    }
-
-    public void observe(RequestObserver newObserver) {
-        observer = newObserver;
     }
 
     private RaftException refusal(RaftException reason) {

@@ -9,7 +9,7 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.session.Admission;
 import io.github.reactiveraft.api.session.PayloadCodec;
 import io.github.reactiveraft.api.session.Retries;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -26,7 +26,7 @@ import reactor.util.retry.Retry;
  */
 public final class ClientReads<Q, R> {
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final RaftLoop loop;
     private final StateMachine<?, Q, R> machine;
     private final PayloadCodec payloads;
@@ -45,22 +45,22 @@ public final class ClientReads<Q, R> {
     ClientReads(
             RaftLoop loop,
             StateMachine<?, Q, R> machine,
-            NodeParts parts,
+            GroupContext group,
             Supplier<@Nullable NodeId> leaderToAsk,
             LeaderForwarding forwarding,
             Retries retries,
             UnaryOperator<RaftException> refusal) {
-        this.parts = parts;
+        this.group = group;
         this.loop = loop;
         this.machine = machine;
-        this.payloads = new PayloadCodec(parts.limits().entryBytes());
+        this.payloads = new PayloadCodec(group.limits().entryBytes());
         this.forwarding = forwarding;
         this.retries = retries;
         this.refusal = refusal;
-        this.admission = new Admission(parts.self(), parts.limits());
+        this.admission = new Admission(group.self(), group.limits());
         this.release = () -> admission.release(0);
-        this.waiters = new AppliedIndexWaiters(parts);
-        this.requests = new ReadIndexRequests(loop, parts.self(), leaderToAsk, waiters);
+        this.waiters = new AppliedIndexWaiters(group);
+        this.requests = new ReadIndexRequests(loop, group.self(), leaderToAsk, waiters);
     }
 
     public ReadIndexRequests requests() {
@@ -73,7 +73,7 @@ public final class ClientReads<Q, R> {
 
     /** Lets leaders answer reads; its elements mean nothing. */
     public Flux<?> answers() {
-        return Flux.merge(requests.answers(forwarding, parts.loop()), waiters.leaderAnswers());
+        return Flux.merge(requests.answers(forwarding, group.loop()), waiters.leaderAnswers());
     }
 
     private void admit() {
@@ -117,8 +117,8 @@ public final class ClientReads<Q, R> {
     /** Completes once the state has everything that was acknowledged before; waits for a leader if necessary. */
     public Mono<Void> caughtUp() {
         return caughtUpOnce()
-                .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, parts.timing().heartbeat())
-                        .scheduler(parts.loop())
+                .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, group.timing().heartbeat())
+                        .scheduler(group.loop())
                         .filter(ClientReads::isTemporary));
     }
 

@@ -11,8 +11,9 @@ import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded.Outcome;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.PeerException;
+import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.core.protocol.Binding;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.peer.PeerRetry;
 import java.nio.ByteBuffer;
@@ -27,11 +28,13 @@ import reactor.core.publisher.Mono;
  */
 public final class LeaderForwarding {
 
-    private final NodeParts parts;
+    private final GroupContext group;
+    private final RaftTransport transport;
     private final StatusPublisher publisher;
 
-    LeaderForwarding(NodeParts parts, StatusPublisher publisher) {
-        this.parts = parts;
+    LeaderForwarding(GroupContext group, RaftTransport transport, StatusPublisher publisher) {
+        this.group = group;
+        this.transport = transport;
         this.publisher = publisher;
     }
 
@@ -56,7 +59,7 @@ public final class LeaderForwarding {
                 attemptCount.incrementAndGet();
                 return answer(leader, request);
             });
-            return write(leader, PeerRetry.askWithBackoff(parts, question))
+            return write(leader, PeerRetry.askWithBackoff(group, question))
                     .onErrorMap(
                             failure -> attemptCount.get() > 1 && !(failure instanceof RaftException.ResultLost),
                             failure -> new RaftException.OutcomeUnknown(
@@ -84,7 +87,7 @@ public final class LeaderForwarding {
 
     /** Reading changes nothing, so a failure never leaves the outcome open. */
     private Mono<Bytes> read(NodeId leader, Forward request) {
-        Mono<Bytes> asked = PeerRetry.askAgain(parts, answer(leader, request));
+        Mono<Bytes> asked = PeerRetry.askAgain(group, answer(leader, request));
         return Mono.firstWithSignal(asked, abandoned(leader))
                 .onErrorMap(
                         failure -> isNoAnswer(failure) || failure instanceof RaftException.OutcomeUnknown,
@@ -100,7 +103,7 @@ public final class LeaderForwarding {
     }
 
     private Mono<Bytes> answer(NodeId leader, Forward request) {
-        RaftTiming timing = parts.timing();
+        RaftTiming timing = group.timing();
         return send(leader, request, timing.electionTimeoutMax().dividedBy(timing.heartbeat()))
                 .map(response -> result(leader, response));
     }
@@ -110,9 +113,9 @@ public final class LeaderForwarding {
      * bring the handshake, and a refused request has changed nothing, so it is sent again.
      */
     private Mono<RaftResponse> send(NodeId leader, Forward request, long repeatsLeft) {
-        return Mono.defer(() -> parts.transport().peer(leader).call(request))
+        return Mono.defer(() -> transport.peer(leader).call(request))
                 .flatMap(reply -> repeatsLeft > 0 && Binding.asksForHandshake(reply.response())
-                        ? Mono.delay(parts.timing().heartbeat(), parts.loop())
+                        ? Mono.delay(group.timing().heartbeat(), group.loop())
                                 .then(send(leader, request, repeatsLeft - 1))
                         : Mono.just(reply.response()));
     }
@@ -126,7 +129,7 @@ public final class LeaderForwarding {
                 .filter(change -> !publisher.status().leader().equals(Optional.of(leader)))
                 .next()
                 .then(Mono.error(() -> new RaftException.OutcomeUnknown(
-                        leader + " no longer leads, as far as " + parts.self() + " knows, and has not answered",
+                        leader + " no longer leads, as far as " + group.self() + " knows, and has not answered",
                         null)));
     }
 

@@ -4,7 +4,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.RaftTiming;
 import io.github.reactiveraft.api.session.TakeUntil;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import java.time.Duration;
 import reactor.core.publisher.Flux;
@@ -27,7 +27,7 @@ public final class StaleWatchGuard {
 
     private final StatusPublisher publisher;
 
-    public StaleWatchGuard(NodeParts parts, StatusPublisher publisher) {
+    public StaleWatchGuard(GroupContext group, StatusPublisher publisher) {
         this.publisher = publisher;
         this.isStale = publisher
                 .statuses()
@@ -36,7 +36,7 @@ public final class StaleWatchGuard {
                 .distinctUntilChanged(StaleWatchGuard::getsTheLog)
                 .switchMap(status -> getsTheLog(status)
                         ? Mono.just(false)
-                        : Mono.delay(timeout(parts.timing(), publisher.hasHadLeader()), parts.loop())
+                        : Mono.delay(timeout(group.timing(), publisher.hasHadLeader()), group.loop())
                                 .thenReturn(true))
                 .concatWith(Mono.never())
                 .cache(1);

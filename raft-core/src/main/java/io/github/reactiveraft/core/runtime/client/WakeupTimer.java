@@ -7,7 +7,7 @@ import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.Wakeup;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -29,7 +29,7 @@ public final class WakeupTimer<C> {
     /** The log's time may run a little faster than timers, so a long wait is checked against it now and then. */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final Supplier<RaftView> view;
     private final StateMachine<C, ?, ?> machine;
     private final LongSupplier logTime;
@@ -50,13 +50,13 @@ public final class WakeupTimer<C> {
     }
 
     WakeupTimer(
-            NodeParts parts,
+            GroupContext group,
             Supplier<RaftView> view,
             StateMachine<C, ?, ?> machine,
             LongSupplier logTime,
             Function<C, Mono<Long>> propose,
             ReadIndexRequests reads) {
-        this.parts = parts;
+        this.group = group;
         this.view = view;
         this.machine = machine;
         this.logTime = logTime;
@@ -100,7 +100,7 @@ public final class WakeupTimer<C> {
             return pause(due.at().isAfter(now.plus(LONGEST_WAIT)) ? LONGEST_WAIT : Duration.between(now, due.at()));
         }
         // A command that is refused, or leaves the wakeup as it is, must not fill the log.
-        return submit(due.term()).then(pause(parts.timing().heartbeat()));
+        return submit(due.term()).then(pause(group.timing().heartbeat()));
     }
 
     /** One at a time, though the next moment changes meanwhile. */
@@ -122,15 +122,15 @@ public final class WakeupTimer<C> {
     }
 
     private Mono<Void> pause(Duration duration) {
-        return Mono.delay(duration, parts.loop()).then();
+        return Mono.delay(duration, group.loop()).then();
     }
 
     private void report(Throwable failure) {
         if (failure instanceof RaftException.Rejected && !hasWarned) {
             hasWarned = true;
-            LOG.warn("node={} cannot submit the command of nextWakeup(): {}", parts.self(), failure.getMessage());
+            LOG.warn("node={} cannot submit the command of nextWakeup(): {}", group.self(), failure.getMessage());
         } else {
-            LOG.debug("node={} wakeup failed: {}", parts.self(), failure.getMessage());
+            LOG.debug("node={} wakeup failed: {}", group.self(), failure.getMessage());
         }
     }
 }

@@ -13,12 +13,13 @@ import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.PeerReply;
+import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.core.protocol.Binding;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Handshake;
 import io.github.reactiveraft.core.protocol.Handshakes;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.log.LogCache;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
@@ -36,7 +37,7 @@ import reactor.core.publisher.Sinks;
  */
 public final class ChecksWithoutId {
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final RaftLoop loop;
     private final StatusPublisher publisher;
     private final EstablishedLogCheck establishedLog;
@@ -50,21 +51,22 @@ public final class ChecksWithoutId {
     private volatile boolean isActive;
 
     public ChecksWithoutId(
-            NodeParts parts,
+            GroupContext group,
+            RaftTransport transport,
             RaftLoop loop,
             LogCache log,
             Recovered recovered,
             StatusPublisher publisher,
             PeerClients peers) {
-        this.parts = parts;
+        this.group = group;
         this.loop = loop;
         this.peers = peers;
         this.publisher = publisher;
         establishedLog = new EstablishedLogCheck(log, recovered);
-        lostData = new LostDataCheck(parts.self(), publisher);
-        founding = new FoundingCheck(parts, loop, recovered.membership(), establishedLog, publisher, peers);
-        removal = new RemovalCheck(parts.self(), loop, publisher);
-        admissions = new MissedAdmissions(parts, peers, loop::view);
+        lostData = new LostDataCheck(group.self(), publisher);
+        founding = new FoundingCheck(group, transport, loop, recovered.membership(), establishedLog, publisher, peers);
+        removal = new RemovalCheck(group.self(), loop, publisher);
+        admissions = new MissedAdmissions(group, peers, loop::view);
     }
 
     /** Reads what it needs of the log; completes before the node runs. */
@@ -103,7 +105,7 @@ public final class ChecksWithoutId {
         return Flux.merge(
                 founding.resignations(),
                 removal.reports().then(Mono.empty()),
-                new Introductions(parts, reachable, this::introduce, loop::view).met(this::gone),
+                new Introductions(group, reachable, this::introduce, loop::view).met(this::gone),
                 refusing.asFlux().onBackpressureDrop().concatMap(this::introduceAgain, 1));
     }
 
@@ -139,10 +141,10 @@ public final class ChecksWithoutId {
 
     /** A member that was away may not know those that have joined since, and forgets them when it restarts. */
     private Flux<Event> introduceAgain(NodeId peer) {
-        Duration pause = parts.timing().electionTimeoutMax();
+        Duration pause = group.timing().electionTimeoutMax();
         return introduce(peers.client(peer))
-                .take(pause, parts.loop())
-                .concatWith(Mono.delay(pause, parts.loop()).then(Mono.empty()));
+                .take(pause, group.loop())
+                .concatWith(Mono.delay(pause, group.loop()).then(Mono.empty()));
     }
 
     /** Answers an introduction; from any thread. One that comes without a handshake is from release 0.2. */
@@ -189,7 +191,7 @@ public final class ChecksWithoutId {
 
     /** The checks that a change of the members needs as long as members of release 0.1 may run. */
     public FirstReleaseCheck firstRelease() {
-        return new FirstReleaseCheck(parts, loop, peers, founding);
+        return new FirstReleaseCheck(group, loop, peers, founding);
     }
 
     /** Why a wrong list of members keeps the node from serving; null if none does. From any thread. */

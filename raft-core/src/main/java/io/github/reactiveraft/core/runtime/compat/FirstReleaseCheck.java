@@ -7,7 +7,7 @@ import io.github.reactiveraft.core.protocol.Event.MembershipProposed;
 import io.github.reactiveraft.core.protocol.MembershipSteps;
 import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
 import java.util.Map;
@@ -24,13 +24,13 @@ import reactor.core.publisher.Mono;
  */
 public final class FirstReleaseCheck {
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final RaftLoop loop;
     private final PeerClients peers;
     private final FoundingCheck founding;
 
-    FirstReleaseCheck(NodeParts parts, RaftLoop loop, PeerClients peers, FoundingCheck founding) {
-        this.parts = parts;
+    FirstReleaseCheck(GroupContext group, RaftLoop loop, PeerClients peers, FoundingCheck founding) {
+        this.group = group;
         this.loop = loop;
         this.peers = peers;
         this.founding = founding;
@@ -47,7 +47,7 @@ public final class FirstReleaseCheck {
         }
         SortedSet<NodeId> all = new TreeSet<>(now.members().keySet());
         all.addAll(wanted.members().keySet());
-        all.remove(parts.self());
+        all.remove(group.self());
         return Flux.fromIterable(all)
                 .flatMap(node -> obstacle(node).map(why -> Map.entry(node, why)), Membership.MAX_MEMBERS)
                 .collect(() -> new TreeMap<NodeId, String>(), (found, one) -> found.put(one.getKey(), one.getValue()))
@@ -83,9 +83,9 @@ public final class FirstReleaseCheck {
             long own = view.binding().directory();
             loop.step(new MembershipProposed(
                     view.epoch(),
-                    MembershipSteps.withMember(view.membership(), parts.self(), member -> member.withData(own))));
+                    MembershipSteps.withMember(view.membership(), group.self(), member -> member.withData(own))));
             if (loop.view().membership().isPlain()) {
-                throw new RaftException.Unavailable(parts.self() + " is handing over its leadership");
+                throw new RaftException.Unavailable(group.self() + " is handing over its leadership");
             }
         }
     }

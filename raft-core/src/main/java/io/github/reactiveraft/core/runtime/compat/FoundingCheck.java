@@ -14,11 +14,12 @@ import io.github.reactiveraft.api.model.RaftResponse.Founded;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.PeerReply;
+import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.QuorumLost;
 import io.github.reactiveraft.core.protocol.Event.RelativeMet;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.peer.PeerClient;
@@ -52,7 +53,8 @@ public final class FoundingCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(FoundingCheck.class);
 
-    private final NodeParts parts;
+    private final GroupContext group;
+    private final RaftTransport transport;
     private final RaftLoop loop;
     private final EstablishedLogCheck establishedLog;
     private final StatusPublisher publisher;
@@ -70,13 +72,15 @@ public final class FoundingCheck {
 
     /** @param founders the members that this node was founded with */
     public FoundingCheck(
-            NodeParts parts,
+            GroupContext group,
+            RaftTransport transport,
             RaftLoop loop,
             Membership founders,
             EstablishedLogCheck establishedLog,
             StatusPublisher publisher,
             PeerClients peers) {
-        this.parts = parts;
+        this.group = group;
+        this.transport = transport;
         this.loop = loop;
         this.founders = founders;
         this.establishedLog = establishedLog;
@@ -86,9 +90,9 @@ public final class FoundingCheck {
 
     /** Tells a node how this one was founded, and its address, until there is an answer; returns that. */
     Mono<PeerReply> introduce(PeerClient peer) {
-        Duration patience = parts.timing().electionTimeoutMax();
+        Duration patience = group.timing().electionTimeoutMax();
         Mono<PeerReply> answer = Mono.defer(
-                        () -> peer.ask(new Introduce(own(), parts.transport().advertisedAddress()), patience))
+                        () -> peer.ask(new Introduce(own(), transport.advertisedAddress()), patience))
                 .filter(FoundingCheck::isAnswer)
                 .doOnNext(reply -> {
                     hasIntroduced = true;
@@ -98,11 +102,11 @@ public final class FoundingCheck {
                         contacted(peer.id());
                     }
                 });
-        if (parts.transport().carriesMessages()) {
-            return PeerRetry.askUntilAnswered(parts, answer);
+        if (transport.carriesMessages()) {
+            return PeerRetry.askUntilAnswered(group, answer);
         }
         // A transport of release 0.1 does not know the request. That shows if it fails while others get through.
-        Mono<PeerReply> attempt = PeerRetry.askUntilAnswered(parts, peer.ask(new GetStatus(), patience))
+        Mono<PeerReply> attempt = PeerRetry.askUntilAnswered(group, peer.ask(new GetStatus(), patience))
                 .then(answer);
         return Mono.defer(() -> isTransportTooOld
                 ? Mono.empty()
@@ -114,15 +118,15 @@ public final class FoundingCheck {
             isTransportTooOld = true;
             LOG.warn(
                     "node={} has a transport that does not carry the requests of release 0.2, so its members cannot be changed",
-                    parts.self());
+                    group.self());
         }
     }
 
     /** Whether a peer and the way to it know the requests of release 0.2. Fails if no answer comes. */
     Mono<Boolean> probe(PeerClient peer) {
         return Mono.defer(() -> peer.call(
-                        new Introduce(own(), parts.transport().advertisedAddress()),
-                        parts.timing().electionTimeoutMax()))
+                        new Introduce(own(), transport.advertisedAddress()),
+                        group.timing().electionTimeoutMax()))
                 .map(reply -> reply.response() instanceof Founded);
     }
 
@@ -139,7 +143,7 @@ public final class FoundingCheck {
                     learn(from.node(), Optional.of(introduction.own()));
                     return new Founded(own(), removedAt(from.node()));
                 })
-                .subscribeOn(parts.loop());
+                .subscribeOn(group.loop());
     }
 
     private long removedAt(NodeId node) {
@@ -198,7 +202,7 @@ public final class FoundingCheck {
             Optional<Founding> before = others.put(node, founding);
             boolean isNews = before == null || !before.map(Founding::members).equals(founding.map(Founding::members));
             if (isNews && founding.isPresent()) {
-                LOG.warn("node={} {}", parts.self(), describe(own, others.subMap(node, true, node, true)));
+                LOG.warn("node={} {}", group.self(), describe(own, others.subMap(node, true, node, true)));
             }
         }
         problem = null;
@@ -248,7 +252,7 @@ public final class FoundingCheck {
     }
 
     private String describe(Founding own, Map<NodeId, Optional<Founding>> different) {
-        StringBuilder lists = new StringBuilder(parts.self() + " with " + own);
+        StringBuilder lists = new StringBuilder(group.self() + " with " + own);
         different.forEach((node, founding) -> lists.append("; " + node + " with ")
                 .append(founding.map(Founding::toString).orElse("a list that it cannot tell")));
         return "Members were founded with different lists, so there may be two clusters of one name (" + lists

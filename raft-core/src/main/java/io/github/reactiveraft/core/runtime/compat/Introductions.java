@@ -7,7 +7,7 @@ import io.github.reactiveraft.api.model.RaftResponse.Status;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.PeerMet;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.peer.PeerRetry;
 import java.time.Duration;
@@ -26,18 +26,18 @@ public final class Introductions {
     /** Between two introductions, while there is no leader. */
     private static final int LEADERLESS_TIMEOUTS = 10;
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final Flux<PeerClient> peers;
     private final Function<PeerClient, Flux<Event>> introduction;
     private final Supplier<RaftView> views;
 
     /** @param peers the other members, and other nodes that can be asked, which may have been founded differently */
     public Introductions(
-            NodeParts parts,
+            GroupContext group,
             Flux<PeerClient> peers,
             Function<PeerClient, Flux<Event>> introduction,
             Supplier<RaftView> views) {
-        this.parts = parts;
+        this.group = group;
         this.peers = peers;
         this.introduction = introduction;
         this.views = views;
@@ -56,8 +56,8 @@ public final class Introductions {
 
     /** Without a leader, also later: the peer may have started anew, or know more by now. */
     private Flux<Event> introductions(PeerClient peer) {
-        Duration interval = parts.timing().electionTimeoutMax().multipliedBy(LEADERLESS_TIMEOUTS);
-        return Flux.interval(interval, parts.loop())
+        Duration interval = group.timing().electionTimeoutMax().multipliedBy(LEADERLESS_TIMEOUTS);
+        return Flux.interval(interval, group.loop())
                 .onBackpressureDrop()
                 .filter(time -> views.get().leader() == null)
                 .startWith(0L)
@@ -66,9 +66,9 @@ public final class Introductions {
 
     /** Only a status proves a running member of this cluster: a refusal may come from any node. */
     private Mono<Event> meet(PeerClient peer) {
-        Mono<Event> met = peer.ask(new GetStatus(), parts.timing().electionTimeoutMax())
+        Mono<Event> met = peer.ask(new GetStatus(), group.timing().electionTimeoutMax())
                 .filter(reply -> reply.response() instanceof Status)
                 .map(reply -> new PeerMet(reply.from()));
-        return PeerRetry.askUntilAnswered(parts, met);
+        return PeerRetry.askUntilAnswered(group, met);
     }
 }

@@ -9,7 +9,7 @@ import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.peer.MessageType;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
 import java.nio.BufferUnderflowException;
@@ -28,12 +28,12 @@ public final class MissedAdmissions {
 
     private static final Logger LOG = LoggerFactory.getLogger(MissedAdmissions.class);
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final PeerClients peers;
     private final Supplier<RaftView> views;
 
-    MissedAdmissions(NodeParts parts, PeerClients peers, Supplier<RaftView> views) {
-        this.parts = parts;
+    MissedAdmissions(GroupContext group, PeerClients peers, Supplier<RaftView> views) {
+        this.group = group;
         this.peers = peers;
         this.views = views;
     }
@@ -66,7 +66,7 @@ public final class MissedAdmissions {
                         .flatMap(
                                 peer -> peer.ask(
                                         MessageType.COMMITTED_MEMBERS.message(),
-                                        parts.timing().electionTimeoutMax()),
+                                        group.timing().electionTimeoutMax()),
                                 Membership.MAX_MEMBERS)
                         .mapNotNull(this::told);
     }
@@ -82,7 +82,7 @@ public final class MissedAdmissions {
         } catch (IllegalArgumentException | BufferUnderflowException malformed) {
             LOG.warn(
                     "node={} cannot read the members that {} tells: {}",
-                    parts.self(),
+                    group.self(),
                     reply.from().node(),
                     malformed.toString());
             return null;

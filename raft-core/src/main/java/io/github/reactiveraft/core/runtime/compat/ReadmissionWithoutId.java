@@ -5,7 +5,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.core.protocol.MembershipSteps;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -23,7 +23,7 @@ public final class ReadmissionWithoutId {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReadmissionWithoutId.class);
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final RaftLoop loop;
     private final FirstReleaseCheck firstRelease;
     private final Function<NodeId, Mono<Sender>> examine;
@@ -34,12 +34,12 @@ public final class ReadmissionWithoutId {
      * @param begin begins a change towards a membership in which one node is new, or throws
      */
     public ReadmissionWithoutId(
-            NodeParts parts,
+            GroupContext group,
             RaftLoop loop,
             FirstReleaseCheck firstRelease,
             Function<NodeId, Mono<Sender>> examine,
             BiConsumer<Membership, NodeId> begin) {
-        this.parts = parts;
+        this.group = group;
         this.loop = loop;
         this.firstRelease = firstRelease;
         this.examine = examine;
@@ -59,7 +59,7 @@ public final class ReadmissionWithoutId {
     /** During a change, only one that has no vote: the change may be waiting for it. */
     private boolean mayBeReadmitted(NodeId node) {
         Membership now = loop.view().membership();
-        return parts.settings().readmitsEmptyMembers()
+        return group.settings().readmitsEmptyMembers()
                 && !loop.view().binding().hasId()
                 && (now.target() == null || !now.hasVoter(node));
     }
@@ -71,16 +71,16 @@ public final class ReadmissionWithoutId {
                         from -> firstRelease.require(loop.view(), loop.view().membership()))
                 .flatMap(from -> loop.call(() -> begin(from)))
                 .doOnNext(begun ->
-                        LOG.warn("node={} {} has lost its data, and is re-added as a new member", parts.self(), node))
+                        LOG.warn("node={} {} has lost its data, and is re-added as a new member", group.self(), node))
                 .onErrorResume(RaftException.class, refused -> {
                     LOG.warn(
                             "node={} {} has other data, and cannot be re-added: {}",
-                            parts.self(),
+                            group.self(),
                             node,
                             refused.getMessage());
                     return Mono.empty();
                 })
-                .then(Mono.delay(parts.timing().electionTimeoutMax(), parts.loop()));
+                .then(Mono.delay(group.timing().electionTimeoutMax(), group.loop()));
     }
 
     private @Nullable Sender begin(Sender from) {

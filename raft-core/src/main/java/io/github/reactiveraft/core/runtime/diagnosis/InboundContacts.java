@@ -10,8 +10,8 @@ import io.github.reactiveraft.core.protocol.Event.InstallReceived;
 import io.github.reactiveraft.core.protocol.Event.PreVoteReceived;
 import io.github.reactiveraft.core.protocol.Event.VoteReceived;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.StepObserver;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
 import java.time.Duration;
@@ -24,7 +24,7 @@ public final class InboundContacts implements StepObserver {
     /** One late heartbeat can be the network's fault, or this node's. */
     private static final int LATE_COUNT = 2;
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final PeerClients peers;
     private final StepObserver next;
     private volatile long leaderHeardAt;
@@ -34,11 +34,11 @@ public final class InboundContacts implements StepObserver {
     private int lateCount;
 
     /** @param next sees every step, too */
-    public InboundContacts(NodeParts parts, PeerClients peers, StepObserver next) {
-        this.parts = parts;
+    public InboundContacts(GroupContext group, PeerClients peers, StepObserver next) {
+        this.group = group;
         this.peers = peers;
         this.next = next;
-        this.leaderHeardAt = parts.time().nanos();
+        this.leaderHeardAt = group.time().nanos();
     }
 
     @Override
@@ -59,11 +59,11 @@ public final class InboundContacts implements StepObserver {
     }
 
     private void leaderHeard(NodeId from, long ofTerm) {
-        long now = parts.time().nanos();
+        long now = group.time().nanos();
         Duration interval = Duration.ofNanos(now - leaderHeardAt);
         boolean isLate = from.equals(leader)
                 && ofTerm == term
-                && interval.compareTo(parts.timing().electionTimeoutMin()) > 0;
+                && interval.compareTo(group.timing().electionTimeoutMin()) > 0;
         lateCount = isLate ? lateCount + 1 : 0;
         lateInterval = lateCount >= LATE_COUNT ? interval : null;
         leader = from;
@@ -91,12 +91,12 @@ public final class InboundContacts implements StepObserver {
     boolean hasLeader(RaftView view) {
         Duration silence = leaderSilence();
         return view.role() == Role.LEADER
-                || (view.leader() != null && silence.compareTo(parts.timing().electionTimeoutMax()) <= 0);
+                || (view.leader() != null && silence.compareTo(group.timing().electionTimeoutMax()) <= 0);
     }
 
     /** How long no leader was heard, since this node started. */
     Duration leaderSilence() {
-        return Duration.ofNanos(parts.time().nanos() - leaderHeardAt);
+        return Duration.ofNanos(group.time().nanos() - leaderHeardAt);
     }
 
     /** How long the leader takes from one heartbeat to the next, if that is always too long; else null. */

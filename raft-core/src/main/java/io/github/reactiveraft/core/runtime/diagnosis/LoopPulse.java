@@ -1,6 +1,6 @@
 package io.github.reactiveraft.core.runtime.diagnosis;
 
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
@@ -12,29 +12,29 @@ final class LoopPulse {
     /** For so many of the longest election timeouts, a stall that is over is still worth a word. */
     private static final int MENTIONED = 10;
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final Duration interval;
     private volatile long beatAt;
     private volatile long stalledAt;
     private volatile @Nullable Duration stall;
 
-    LoopPulse(NodeParts parts) {
-        this.parts = parts;
-        this.interval = parts.timing().electionTimeoutMin().dividedBy(2);
-        this.beatAt = parts.time().nanos();
+    LoopPulse(GroupContext group) {
+        this.group = group;
+        this.interval = group.timing().electionTimeoutMin().dividedBy(2);
+        this.beatAt = group.time().nanos();
     }
 
     /** Beats twice in the shortest election timeout. */
     Flux<Long> beats() {
         return Mono.defer(() -> {
-                    beatAt = parts.time().nanos();
-                    return Mono.delay(interval, parts.loop());
+                    beatAt = group.time().nanos();
+                    return Mono.delay(interval, group.loop());
                 })
                 .doOnNext(waited -> {
                     Duration late = late();
                     if (late != null) {
                         stall = late;
-                        stalledAt = parts.time().nanos();
+                        stalledAt = group.time().nanos();
                     }
                 })
                 .repeat();
@@ -50,13 +50,13 @@ final class LoopPulse {
     @Nullable
     Duration recentStall() {
         long mentioned =
-                parts.timing().electionTimeoutMax().multipliedBy(MENTIONED).toNanos();
-        return parts.time().nanos() - stalledAt <= mentioned ? stall : null;
+                group.timing().electionTimeoutMax().multipliedBy(MENTIONED).toNanos();
+        return group.time().nanos() - stalledAt <= mentioned ? stall : null;
     }
 
     /** Others miss a node that stands still for an election timeout. */
     private @Nullable Duration late() {
-        Duration passed = Duration.ofNanos(parts.time().nanos() - beatAt);
-        return passed.minus(interval).compareTo(parts.timing().electionTimeoutMin()) >= 0 ? passed : null;
+        Duration passed = Duration.ofNanos(group.time().nanos() - beatAt);
+        return passed.minus(interval).compareTo(group.timing().electionTimeoutMin()) >= 0 ? passed : null;
     }
 }

@@ -8,11 +8,12 @@ import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.model.RaftRequest.GetStatus;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.Sender;
+import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.core.protocol.BootstrapRules;
 import io.github.reactiveraft.core.protocol.Handshakes;
 import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.peer.Objections;
 import io.github.reactiveraft.core.runtime.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.peer.PeerFacts;
@@ -42,7 +43,8 @@ public final class NodeDiagnosis {
     /** So many of the longest election timeouts are enough for an election, even if votes are split. */
     private static final int PATIENCE = 5;
 
-    private final NodeParts parts;
+    private final GroupContext group;
+    private final RaftTransport transport;
     private final Supplier<List<PeerClient>> peers;
     private final Supplier<RaftView> views;
     private final InboundContacts contacts;
@@ -61,17 +63,19 @@ public final class NodeDiagnosis {
             Supplier<@Nullable RaftException> removal) {}
 
     public NodeDiagnosis(
-            NodeParts parts,
+            GroupContext group,
+            RaftTransport transport,
             Supplier<List<PeerClient>> peers,
             Supplier<RaftView> views,
             InboundContacts contacts,
             Problems problems) {
-        this.parts = parts;
+        this.group = group;
+        this.transport = transport;
         this.peers = peers;
         this.views = views;
         this.contacts = contacts;
         this.problems = problems;
-        this.pulse = new LoopPulse(parts);
+        this.pulse = new LoopPulse(group);
     }
 
     /** From any thread; never blocks. */
@@ -88,7 +92,7 @@ public final class NodeDiagnosis {
         }
         // Members that are only down come first: with them, nobody may need the lost data.
         boolean isWeighed = identity.cause() == Diagnosis.Cause.DATA_LOST
-                && views.get().membership().hasMember(parts.self());
+                && views.get().membership().hasMember(group.self());
         return isWeighed ? DiagnosisRules.diagnose(facts(status, identity.sentence())) : identity;
     }
 
@@ -119,9 +123,9 @@ public final class NodeDiagnosis {
         boolean hasLeader = contacts.hasLeader(view);
         return new NodeFacts(
                 status,
-                parts.transport().address(),
+                transport.address(),
                 hasLeader ? Duration.ZERO : silence,
-                silence.compareTo(parts.timing().electionTimeoutMax().multipliedBy(PATIENCE)) > 0,
+                silence.compareTo(group.timing().electionTimeoutMax().multipliedBy(PATIENCE)) > 0,
                 pulse.blocked(),
                 pulse.recentStall(),
                 message(problems.wrongMembers().get()),
@@ -157,7 +161,7 @@ public final class NodeDiagnosis {
                 .flatMap(beat -> Flux.fromIterable(peers.get())
                         .filter(peer -> peer.contact().isStatusNeeded())
                         .flatMap(
-                                peer -> peer.ask(new GetStatus(), parts.timing().electionTimeoutMax()))
+                                peer -> peer.ask(new GetStatus(), group.timing().electionTimeoutMax()))
                         .then(Mono.<Diagnosis>empty())
                         .mergeWith(Mono.fromSupplier(this::report)));
     }
@@ -168,7 +172,7 @@ public final class NodeDiagnosis {
         if (obstacle != null
                 && obstacle.kind() == BootstrapRules.Kind.CLUSTER_EXISTS
                 && problems.identity().get() == null
-                && contacts.leaderSilence().compareTo(parts.timing().electionTimeoutMax()) > 0) {
+                && contacts.leaderSilence().compareTo(group.timing().electionTimeoutMax()) > 0) {
             peers.get().stream()
                     .filter(peer -> obstacle.nodes().contains(peer.id()))
                     .forEach(peer -> peer.contact().deniesVote());
@@ -182,7 +186,7 @@ public final class NodeDiagnosis {
         }
         Diagnosis latest = diagnose();
         Diagnosis last = reported;
-        long now = parts.time().nanos();
+        long now = group.time().nanos();
         boolean isDue = last == null
                 || now - reportedAt >= NEXT_REPORT.toNanos()
                 || (now - reportedAt >= FIRST_REPORT.toNanos()
@@ -192,7 +196,7 @@ public final class NodeDiagnosis {
         }
         reported = latest;
         reportedAt = now;
-        LOG.warn("node={} term={} {}", parts.self(), views.get().term(), latest.sentence());
+        LOG.warn("node={} term={} {}", group.self(), views.get().term(), latest.sentence());
         return latest;
     }
 }

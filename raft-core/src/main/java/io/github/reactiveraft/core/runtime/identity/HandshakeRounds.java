@@ -5,7 +5,7 @@ import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.protocol.Handshake;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
@@ -34,7 +34,7 @@ final class HandshakeRounds {
     /** In election timeouts: how often the leader is asked for the log's time. */
     private static final int TIME_PERIOD = 10;
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final RaftLoop loop;
     private final PeerClients peers;
     private final SortedSet<NodeId> underWay = new TreeSet<>();
@@ -42,15 +42,15 @@ final class HandshakeRounds {
 
     private boolean hasAskedAll;
 
-    HandshakeRounds(NodeParts parts, RaftLoop loop, PeerClients peers) {
-        this.parts = parts;
+    HandshakeRounds(GroupContext group, RaftLoop loop, PeerClients peers) {
+        this.group = group;
         this.loop = loop;
         this.peers = peers;
     }
 
     /** Runs as long as the node. */
     Mono<Void> run() {
-        Flux<PeerClient> ticks = Flux.interval(parts.timing().electionTimeoutMax(), parts.loop())
+        Flux<PeerClient> ticks = Flux.interval(group.timing().electionTimeoutMax(), group.loop())
                 .onBackpressureDrop()
                 .doOnNext(tick -> peers.prune())
                 .concatMapIterable(tick -> loop.view().leader() == null ? everybody() : due());
@@ -74,12 +74,12 @@ final class HandshakeRounds {
      * under way may be one that got lost meanwhile.
      */
     private Flux<PeerReply> timeOfLeader() {
-        Duration period = parts.timing().electionTimeoutMax().multipliedBy(TIME_PERIOD);
+        Duration period = group.timing().electionTimeoutMax().multipliedBy(TIME_PERIOD);
         return loop.milestones()
                 .map(view -> Optional.ofNullable(view.binding().isBound() ? view.leader() : null))
                 .distinctUntilChanged()
-                .switchMap(leader -> Mono.justOrEmpty(leader.filter(node -> !node.equals(parts.self())))
-                        .flatMapMany(node -> Flux.interval(Duration.ZERO, period, parts.loop())
+                .switchMap(leader -> Mono.justOrEmpty(leader.filter(node -> !node.equals(group.self())))
+                        .flatMapMany(node -> Flux.interval(Duration.ZERO, period, group.loop())
                                 .onBackpressureDrop()
                                 .mapNotNull(tick -> peers.known(node))
                                 .filter(peer -> !peer.isHandshakeDue())
@@ -122,7 +122,7 @@ final class HandshakeRounds {
     }
 
     private Mono<PeerReply> handshake(PeerClient peer) {
-        return peer.handshake(parts.timing().electionTimeoutMax())
+        return peer.handshake(group.timing().electionTimeoutMax())
                 .doOnError(failure -> LOG.debug("No handshake from {}: {}", peer.id(), failure.toString()))
                 .onErrorComplete();
     }

@@ -10,7 +10,8 @@ import io.github.reactiveraft.core.protocol.Binding;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Handshakes;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
+import io.github.reactiveraft.core.runtime.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
@@ -31,7 +32,8 @@ import reactor.util.retry.Retry;
 public final class NodeIdentity {
 
     private final Logger logger;
-    private final NodeParts parts;
+    private final GroupContext group;
+    private final GroupStorage storage;
     private final RaftLoop loop;
     private final PeerClients peers;
     private final StatusPublisher publisher;
@@ -43,13 +45,19 @@ public final class NodeIdentity {
     private @Nullable IdentityProblem reported;
 
     public NodeIdentity(
-            NodeParts parts, RaftLoop loop, PeerClients peers, StatusPublisher publisher, ILoggerFactory loggers) {
+            GroupContext group,
+            GroupStorage storage,
+            RaftLoop loop,
+            PeerClients peers,
+            StatusPublisher publisher,
+            ILoggerFactory loggers) {
         this.logger = loggers.getLogger(NodeIdentity.class.getName());
-        this.parts = parts;
+        this.group = group;
+        this.storage = storage;
         this.loop = loop;
         this.peers = peers;
         this.publisher = publisher;
-        this.rounds = new HandshakeRounds(parts, loop, peers);
+        this.rounds = new HandshakeRounds(group, loop, peers);
     }
 
     /** Runs as long as the node, and tells the core when the storage has the id. */
@@ -64,13 +72,13 @@ public final class NodeIdentity {
     }
 
     private Mono<Event> write(ClusterIdentity cluster) {
-        return parts.runOnIo(
-                        () -> parts.storage().clusterIdentity().orElseThrow().write(cluster))
-                .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, parts.timing().electionTimeoutMin())
-                        .scheduler(parts.loop())
+        return storage.runOnIo(
+                        () -> storage.log().clusterIdentity().orElseThrow().write(cluster))
+                .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, group.timing().electionTimeoutMin())
+                        .scheduler(group.loop())
                         .filter(failure -> failure instanceof StorageException storage
                                 && storage.reason() == StorageException.Reason.FULL))
-                .then(Mono.fromRunnable(() -> logger.info("node={} belongs to cluster {}", parts.self(), cluster)))
+                .then(Mono.fromRunnable(() -> logger.info("node={} belongs to cluster {}", group.self(), cluster)))
                 .thenReturn(new Event.Bound());
     }
 
@@ -83,10 +91,10 @@ public final class NodeIdentity {
                     && (reported == null
                             || reported.diagnosis().cause()
                                     != lasting.diagnosis().cause())) {
-                logger.warn("node={} {}", parts.self(), lasting.diagnosis().sentence());
+                logger.warn("node={} {}", group.self(), lasting.diagnosis().sentence());
             }
             if (lasting == null) {
-                logger.info("node={} no longer has the problem that it has warned of", parts.self());
+                logger.info("node={} no longer has the problem that it has warned of", group.self());
             }
             reported = lasting;
             publisher.identityProblem(
@@ -108,7 +116,7 @@ public final class NodeIdentity {
                 if (!Objects.equals(other, strangers.get(node))) {
                     logger.warn(
                             "node={} of cluster {} ignores {}, which belongs to cluster {}",
-                            parts.self(),
+                            group.self(),
                             own,
                             node,
                             other);
@@ -120,7 +128,7 @@ public final class NodeIdentity {
     }
 
     private @Nullable IdentityProblem problem(RaftView view) {
-        return IdentityProblem.of(view, parts.settings().readmitsEmptyMembers());
+        return IdentityProblem.of(view, group.settings().readmitsEmptyMembers());
     }
 
     /** Why this node does not serve as a member; null if nothing is known against it. From any thread. */
@@ -144,7 +152,7 @@ public final class NodeIdentity {
     public void offerId() {
         Binding binding = loop.view().binding();
         if (!binding.hasId() && binding.options().allowedLevel() > 0) {
-            loop.emit(new Event.IdentityOffered(ClusterId.random(parts.random()), peers.addresses()));
+            loop.emit(new Event.IdentityOffered(ClusterId.random(group.random()), peers.addresses()));
         }
     }
 

@@ -4,7 +4,7 @@ import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 
 /**
@@ -13,12 +13,13 @@ import io.github.reactiveraft.core.runtime.loop.RaftLoop;
  */
 public final class StaleCopyCheck {
 
-    private final NodeParts parts;
+    private final GroupStorage storage;
     private final RaftLoop loop;
     private boolean isUnderWay;
 
-    public StaleCopyCheck(NodeParts parts, RaftLoop loop) {
-        this.parts = parts;
+    public StaleCopyCheck(GroupStorage storage, RaftLoop loop) {
+
+        this.storage = storage;
         this.loop = loop;
     }
 
@@ -29,7 +30,7 @@ public final class StaleCopyCheck {
                 && loop.view().recognises(reply.from())) {
             isUnderWay = true;
             StorageException failure = new StorageException(Reason.SUPERSEDED, why(reply, refused), null);
-            loop.follow(parts.runOnIo(parts.storage()::supersede).thenReturn(failure), loop::fail);
+            loop.follow(storage.runOnIo(storage.log()::supersede).thenReturn(failure), loop::fail);
         }
     }
 

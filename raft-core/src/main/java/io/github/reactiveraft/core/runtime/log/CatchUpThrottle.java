@@ -1,7 +1,8 @@
 package io.github.reactiveraft.core.runtime.log;
 
 import io.github.reactiveraft.api.model.EntryBatch;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
+import io.github.reactiveraft.core.runtime.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.loop.Throttle;
 import java.time.Duration;
 import java.util.function.LongSupplier;
@@ -20,8 +21,8 @@ public final class CatchUpThrottle {
 
     private final Throttle throttle;
 
-    CatchUpThrottle(NodeParts parts, LongSupplier appliedCount, LongSupplier appliedBytes) {
-        this.throttle = new Throttle(parts, () -> cost(appliedCount.getAsLong(), appliedBytes.getAsLong()));
+    CatchUpThrottle(GroupContext group, GroupStorage storage, LongSupplier appliedCount, LongSupplier appliedBytes) {
+        this.throttle = new Throttle(group, storage, () -> cost(appliedCount.getAsLong(), appliedBytes.getAsLong()));
     }
 
     private static long cost(long count, long bytes) {

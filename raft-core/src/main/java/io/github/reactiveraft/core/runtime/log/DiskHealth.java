@@ -6,7 +6,7 @@ import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.protocol.Event.DiskStalled;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +23,7 @@ public final class DiskHealth {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskHealth.class);
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final Sinks.Many<StorageHealth> changes = Sinks.many().multicast().directBestEffort();
     private StorageHealth health = StorageHealth.OK;
     private long unfinishedCount;
@@ -32,23 +32,23 @@ public final class DiskHealth {
 
     private volatile long checkedAt;
 
-    public DiskHealth(NodeParts parts) {
-        this.parts = parts;
-        this.checkedAt = parts.time().nanos();
+    public DiskHealth(GroupContext group) {
+        this.group = group;
+        this.checkedAt = group.time().nanos();
     }
 
     /** A write was queued. */
     public void writing() {
         if (unfinishedCount++ == 0) {
-            progressAt = parts.time().nanos();
+            progressAt = group.time().nanos();
         }
     }
 
     public void written(int count) {
         unfinishedCount -= count;
-        progressAt = parts.time().nanos();
+        progressAt = group.time().nanos();
         if (health != StorageHealth.OK) {
-            LOG.info("node={} storage={}: the disk takes writes again", parts.self(), StorageHealth.OK);
+            LOG.info("node={} storage={}: the disk takes writes again", group.self(), StorageHealth.OK);
             become(StorageHealth.OK);
         }
     }
@@ -59,7 +59,7 @@ public final class DiskHealth {
             become(StorageHealth.FULL);
             LOG.warn(
                     "node={} storage={}: it takes no entries and does not lead until there is room: {}",
-                    parts.self(),
+                    group.self(),
                     health,
                     cause.getMessage());
         }
@@ -67,15 +67,15 @@ public final class DiskHealth {
 
     /** Updates the health; logs a warning if the disk has stalled. */
     StorageHealth check() {
-        checkedAt = parts.time().nanos();
+        checkedAt = group.time().nanos();
         if (health == StorageHealth.OK && hasStalled()) {
             become(StorageHealth.STALLED);
             LOG.warn(
                     "node={} storage={}: no write was finished for {}, {} wait; it does not lead until the disk works"
                             + " again: check the device and what else uses it",
-                    parts.self(),
+                    group.self(),
                     health,
-                    parts.timing().diskStall(),
+                    group.timing().diskStall(),
                     unfinishedCount);
         }
         return health;
@@ -83,7 +83,7 @@ public final class DiskHealth {
 
     /** The time since the last poll, which only a blocked loop makes long; from any thread. */
     public Duration sinceCheck() {
-        return Duration.ofNanos(parts.time().nanos() - checkedAt);
+        return Duration.ofNanos(group.time().nanos() - checkedAt);
     }
 
     private void become(StorageHealth now) {
@@ -97,7 +97,7 @@ public final class DiskHealth {
     }
 
     private Flux<StorageHealth> polls() {
-        return Flux.interval(parts.timing().electionTimeoutMin().dividedBy(2), parts.loop())
+        return Flux.interval(group.timing().electionTimeoutMin().dividedBy(2), group.loop())
                 .onBackpressureDrop()
                 .map(tick -> check());
     }
@@ -114,7 +114,7 @@ public final class DiskHealth {
 
     private boolean hasStalled() {
         return unfinishedCount > 0
-                && parts.time().nanos() - progressAt
-                        >= parts.timing().diskStall().toNanos();
+                && group.time().nanos() - progressAt
+                        >= group.timing().diskStall().toNanos();
     }
 }

@@ -9,8 +9,8 @@ import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.AppendReceived;
 import io.github.reactiveraft.core.protocol.Event.Proposed;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.StepObserver;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,7 @@ public final class EntryTimestamps implements StepObserver {
     /** Warns at most once in this time, as somebody may set a clock back and forth. */
     private static final long QUIET_NANOS = Duration.ofHours(1).toNanos();
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final LogClock logClock;
     /** How far the log's time is ahead of the wall clock; 0 if they are about the same. */
     private volatile long aheadMillis;
@@ -39,16 +39,16 @@ public final class EntryTimestamps implements StepObserver {
     private long warnedAt;
 
     /** @param lastTimestamp of the last entry, 0 if there is none */
-    public EntryTimestamps(NodeParts parts, long lastTimestamp) {
-        this.parts = parts;
+    public EntryTimestamps(GroupContext group, long lastTimestamp) {
+        this.group = group;
         this.logClock =
-                new LogClock(lastTimestamp, parts.time().nanos(), parts.time().wallMillis());
+                new LogClock(lastTimestamp, group.time().nanos(), group.time().wallMillis());
     }
 
     /** The timestamp for new entries, in milliseconds since the epoch. */
     public long now() {
-        long wallMillis = parts.time().wallMillis();
-        long now = logClock.now(parts.time().nanos(), wallMillis);
+        long wallMillis = group.time().wallMillis();
+        long now = logClock.now(group.time().nanos(), wallMillis);
         compare(now, wallMillis);
         return now;
     }
@@ -56,19 +56,19 @@ public final class EntryTimestamps implements StepObserver {
     /** What to tell other members of the time. A leader tells what a new entry would get. */
     public LogClock.Reading reading(boolean isLeader) {
         if (isLeader) {
-            logClock.now(parts.time().nanos(), parts.time().wallMillis());
+            logClock.now(group.time().nanos(), group.time().wallMillis());
         }
-        return logClock.reading(parts.time().nanos());
+        return logClock.reading(group.time().nanos());
     }
 
     /** A member of the same cluster has just told its time. */
     public void heard(LogClock.Reading other) {
-        logClock.follow(other, parts.time().nanos());
+        logClock.follow(other, group.time().nanos());
     }
 
     /** The current leader has told its time, in answer to a request at this monotonic time. */
     public void heardLeader(LogClock.Reading leader, long askedAt) {
-        logClock.followLeader(leader, askedAt, parts.time().nanos());
+        logClock.followLeader(leader, askedAt, group.time().nanos());
     }
 
     @Override
@@ -78,13 +78,13 @@ public final class EntryTimestamps implements StepObserver {
                 written(event, write);
             }
         }
-        parts.observer().onStep(event, effects, view);
+        group.observer().onStep(event, effects, view);
     }
 
     private void written(Event event, Persist write) {
         SnapshotAdoption adoption = write.adoption();
         if (adoption != null) {
-            logClock.advanceTo(adoption.snapshot().timestamp(), parts.time().nanos());
+            logClock.advanceTo(adoption.snapshot().timestamp(), group.time().nanos());
         }
         if (write.truncateFrom() > 0) {
             logClock.setUncertain();
@@ -106,10 +106,10 @@ public final class EntryTimestamps implements StepObserver {
                 && received.request().term() == entries.term(last)
                 && received.request().commitIndex() < last) {
             // Not committed yet: so the entry is new, and its timestamp is the present time.
-            logClock.followLeader(timestamp, parts.time().nanos());
-            compare(timestamp, parts.time().wallMillis());
+            logClock.followLeader(timestamp, group.time().nanos());
+            compare(timestamp, group.time().wallMillis());
         } else {
-            logClock.advanceTo(timestamp, parts.time().nanos());
+            logClock.advanceTo(timestamp, group.time().nanos());
         }
     }
 
@@ -119,9 +119,9 @@ public final class EntryTimestamps implements StepObserver {
         aheadMillis = isFar ? ahead : 0;
         if (isFar && !hasWarned) {
             hasWarned = true;
-            warnedAt = parts.time().nanos();
-            LOG.warn("node={} {}", parts.self(), problem());
-        } else if (!isFar && parts.time().nanos() - warnedAt > QUIET_NANOS) {
+            warnedAt = group.time().nanos();
+            LOG.warn("node={} {}", group.self(), problem());
+        } else if (!isFar && group.time().nanos() - warnedAt > QUIET_NANOS) {
             hasWarned = false;
         }
     }

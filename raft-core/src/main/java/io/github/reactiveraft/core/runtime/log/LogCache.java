@@ -3,7 +3,8 @@ package io.github.reactiveraft.core.runtime.log;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.SnapshotAdoption;
 import io.github.reactiveraft.core.protocol.Effect.Persist;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
+import io.github.reactiveraft.core.runtime.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.loop.Throttle;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,15 +25,17 @@ public final class LogCache {
     /** Up to so many bytes stay even so: after an election, a peer may lack the last few entries. */
     private static final int RECENT_BYTES = 128 * 1024;
 
-    private final NodeParts parts;
+    private final GroupContext group;
+    private final GroupStorage storage;
     private final int maxBytes;
     private final NavigableMap<Long, EntryBatch> batches = new TreeMap<>();
     private long byteCount;
     private long appliedCount;
     private volatile long appliedBytes;
 
-    public LogCache(NodeParts parts, int maxBytes) {
-        this.parts = parts;
+    public LogCache(GroupContext group, GroupStorage storage, int maxBytes) {
+        this.group = group;
+        this.storage = storage;
         this.maxBytes = maxBytes;
     }
 
@@ -92,12 +95,12 @@ public final class LogCache {
 
     /** A new throttle for work that competes with this log; it may be used on either lane. */
     public Throttle throttle() {
-        return new Throttle(parts, () -> appliedBytes);
+        return new Throttle(group, storage, () -> appliedBytes);
     }
 
     /** A new throttle for a peer that catches up with this log. */
     public CatchUpThrottle catchUpThrottle() {
-        return new CatchUpThrottle(parts, () -> appliedCount, () -> appliedBytes);
+        return new CatchUpThrottle(group, storage, () -> appliedCount, () -> appliedBytes);
     }
 
     /** Whether an index is in memory; others must be read {@link #fromDisk}. */
@@ -147,6 +150,6 @@ public final class LogCache {
 
     /** At least one entry from a durable index on; answers on the loop, fails if the disk does. */
     public Mono<EntryBatch> fromDisk(long index, int maxDiskBytes) {
-        return parts.onIo(() -> parts.storage().read(index, maxDiskBytes)).publishOn(parts.loop());
+        return storage.onIo(() -> storage.log().read(index, maxDiskBytes)).publishOn(group.loop());
     }
 }

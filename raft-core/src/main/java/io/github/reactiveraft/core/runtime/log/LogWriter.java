@@ -38,25 +38,24 @@ public final class LogWriter {
     private final IoLane io;
     private final Scheduler loop;
     private final Consumer<StorageException> onFull;
+    private final Stopwatch stopwatch;
     private final Queue<Persist> queue = new ConcurrentLinkedQueue<>();
     private final DrainLoop drain = new DrainLoop();
-    private Stopwatch stopwatch = Stopwatch.NONE;
+
     private volatile List<Persist> writing = List.of();
 
     /**
      * @param loop measures the pause between two attempts
+     * @param stopwatch times each write
      * @param onFull receives each failure for lack of room, on the io thread
      */
-    public LogWriter(LogStorage storage, IoLane io, Scheduler loop, Consumer<StorageException> onFull) {
+    public LogWriter(
+            LogStorage storage, IoLane io, Scheduler loop, Stopwatch stopwatch, Consumer<StorageException> onFull) {
         this.storage = storage;
         this.io = io;
         this.loop = loop;
+        this.stopwatch = stopwatch;
         this.onFull = onFull;
-    }
-
-    /** Times each group; call it before {@link #durable}. */
-    public void timeWith(Stopwatch groups) {
-        stopwatch = groups;
     }
 
     /** The entries that are queued or being written; from any thread. */

@@ -44,6 +44,8 @@ public final class RaftLoop {
     private final RaftCore core;
     private final Scheduler scheduler;
     private final StepObserver observer;
+    private final Supplier<Effect.Handler> effects;
+    private final Consumer<Throwable> failure;
     private final Queue<Runnable> mailbox =
             Queues.<Runnable>unboundedMultiproducer().get();
     private final AtomicInteger workInProgress = new AtomicInteger();
@@ -56,21 +58,24 @@ public final class RaftLoop {
     private volatile boolean isClosed;
     private boolean isStepping;
     private boolean isMilestoneDue;
-    private Consumer<Throwable> failure = cause -> LOG.error("Failed before the start", cause);
-    private Effect.@Nullable Handler effects;
 
-    public RaftLoop(RaftCore core, Scheduler scheduler, StepObserver observer) {
+    /**
+     * @param effects carries out the effects; asked at each step, because it needs this loop to be built
+     * @param failure stops the node
+     */
+    public RaftLoop(
+            RaftCore core,
+            Scheduler scheduler,
+            StepObserver observer,
+            Supplier<Effect.Handler> effects,
+            Consumer<Throwable> failure) {
+        this.effects = effects;
+        this.failure = failure;
         this.core = core;
         this.scheduler = scheduler;
         this.observer = observer;
         this.view = core.view();
         this.publishedView = view;
-    }
-
-    /** Sets who carries out effects and who handles a failure; call it before the first task. */
-    public void connect(Effect.Handler effectHandler, Consumer<Throwable> failureHandler) {
-        this.effects = effectHandler;
-        this.failure = failureHandler;
     }
 
     /** The core's view after the latest step; from any thread. */
@@ -126,9 +131,9 @@ public final class RaftLoop {
 
     /** Takes one step now; only inside a task. */
     public void step(Event event) {
-        Effect.Handler handler = effects;
-        if (isStepping || handler == null) {
-            throw new IllegalStateException("No step can be taken inside a step or before the start: " + event);
+        Effect.Handler handler = effects.get();
+        if (isStepping) {
+            throw new IllegalStateException("No step can be taken inside a step:  " + event);
         }
         isStepping = true;
         try {

@@ -1,6 +1,6 @@
 package io.github.reactiveraft.core.runtime.loop;
 
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import java.time.Duration;
 import reactor.core.publisher.Mono;
 
@@ -18,12 +18,12 @@ public final class StallDetector {
     /** A delay that is late by this part of a heartbeat was a stall; schedulers are less late otherwise. */
     private static final int STALL_PART = 2;
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final Duration heartbeat;
 
-    public StallDetector(NodeParts parts) {
-        this.parts = parts;
-        this.heartbeat = parts.timing().heartbeat();
+    public StallDetector(GroupContext group) {
+        this.group = group;
+        this.heartbeat = group.timing().heartbeat();
     }
 
     /** Completes after a delay without a stall; repeats the delay after a stall, a few times. */
@@ -46,9 +46,9 @@ public final class StallDetector {
 
     private Mono<Boolean> delayOnce(Duration wait) {
         return Mono.defer(() -> {
-            long due = parts.time().nanos() + wait.toNanos();
-            return Mono.delay(wait, parts.loop())
-                    .map(waited -> parts.time().nanos() - due > heartbeat.toNanos() / STALL_PART);
+            long due = group.time().nanos() + wait.toNanos();
+            return Mono.delay(wait, group.loop())
+                    .map(waited -> group.time().nanos() - due > heartbeat.toNanos() / STALL_PART);
         });
     }
 }

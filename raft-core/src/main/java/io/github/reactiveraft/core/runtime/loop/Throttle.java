@@ -1,6 +1,7 @@
 package io.github.reactiveraft.core.runtime.loop;
 
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
+import io.github.reactiveraft.core.runtime.group.GroupStorage;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import reactor.core.publisher.Mono;
@@ -23,7 +24,8 @@ public final class Throttle {
 
     private static final int LOG_FACTOR = 2;
 
-    private final NodeParts parts;
+    private final GroupContext group;
+    private final GroupStorage storage;
     private final LongSupplier appliedBytes;
     private final double bytesPerNano;
 
@@ -34,18 +36,19 @@ public final class Throttle {
     private long pausedAt;
 
     /** @param appliedBytes the size of all entries that this node has applied */
-    public Throttle(NodeParts parts, LongSupplier appliedBytes) {
-        this.parts = parts;
+    public Throttle(GroupContext group, GroupStorage storage, LongSupplier appliedBytes) {
+        this.group = group;
+        this.storage = storage;
         this.appliedBytes = appliedBytes;
-        this.bytesPerNano = (double) parts.settings().backgroundBytesPerSecond()
+        this.bytesPerNano = (double) group.settings().backgroundBytesPerSecond()
                 / Duration.ofSeconds(1).toNanos();
-        this.spentAt = parts.time().nanos() - REST_NANOS;
+        this.spentAt = group.time().nanos() - REST_NANOS;
         this.pausedAt = spentAt;
     }
 
     /** Counts some work, and returns how long to pause after it. */
     public Duration spend(long byteCount) {
-        long now = parts.time().nanos();
+        long now = group.time().nanos();
         long applied = appliedBytes.getAsLong();
         if (now - spentAt >= REST_NANOS) {
             appliedAt = now - IDLE_NANOS;
@@ -67,7 +70,7 @@ public final class Throttle {
 
     /** Whether the work has had to pause lately. If so, it is gaining on the commands. */
     public boolean isLimiting() {
-        return parts.time().nanos() - pausedAt < REST_NANOS;
+        return group.time().nanos() - pausedAt < REST_NANOS;
     }
 
     /** How many bytes the work is behind what it may do. */
@@ -78,6 +81,6 @@ public final class Throttle {
     /** Counts some work on the io lane, and completes there after the pause. */
     public Mono<Void> pauseAfter(long byteCount) {
         Duration pause = spend(byteCount);
-        return pause.isZero() ? Mono.empty() : Mono.delay(pause, parts.loop()).then(parts.runOnIo(() -> {}));
+        return pause.isZero() ? Mono.empty() : Mono.delay(pause, group.loop()).then(storage.runOnIo(() -> {}));
     }
 }

@@ -2,10 +2,10 @@ package io.github.reactiveraft.core.runtime.member;
 
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.core.replicated.Replica;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.client.ClientFrontend;
 import io.github.reactiveraft.core.runtime.compat.FirstReleaseCheck;
 import io.github.reactiveraft.core.runtime.compat.ReadmissionWithoutId;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
@@ -23,7 +23,7 @@ public final class MemberParts {
     private final Mono<Void> readmissionsWithoutId;
 
     public MemberParts(
-            NodeParts parts,
+            GroupContext group,
             RaftLoop loop,
             PeerClients peers,
             RoleFlows roles,
@@ -31,14 +31,14 @@ public final class MemberParts {
             Replica<?, ?> replica,
             ClientFrontend<?, ?, ?> frontend,
             FirstReleaseCheck firstRelease) {
-        MembershipProposer proposer = new MembershipProposer(parts, loop, peers, roles);
-        versions = new VersionSwitch(parts, loop, peers, proposer, firstRelease, replica, frontend);
-        Newcomers newcomers = new Newcomers(parts, loop, peers, versions);
-        upkeep = new MembershipUpkeep(parts, loop, peers, roles, firstRelease);
-        answers = new MembershipAnswers(parts, loop, proposer, versions, newcomers, firstRelease);
-        requests = new MembershipRequests(parts, publisher, peers, answers);
+        MembershipProposer proposer = new MembershipProposer(group, loop, peers, roles);
+        versions = new VersionSwitch(group, loop, peers, proposer, firstRelease, replica, frontend);
+        Newcomers newcomers = new Newcomers(group, loop, peers, versions);
+        upkeep = new MembershipUpkeep(group, loop, peers, roles, firstRelease);
+        answers = new MembershipAnswers(group, loop, proposer, versions, newcomers, firstRelease);
+        requests = new MembershipRequests(group, publisher, peers, answers);
         readmissionsWithoutId = new ReadmissionWithoutId(
-                        parts,
+                        group,
                         loop,
                         firstRelease,
                         node -> newcomers.ask(node, "", 0).map(Newcomers.Newcomer::sender),

@@ -6,8 +6,8 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.MembershipCodec;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.compat.FirstReleaseCheck;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.member.Newcomers.Newcomer;
 import java.nio.ByteBuffer;
@@ -25,7 +25,7 @@ public final class MembershipAnswers {
     /** A change is begun or refused after so many election timeouts, whoever does not answer. */
     static final int BEGIN_TIMEOUTS = 4 * START_RETRIES;
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final RaftLoop loop;
     private final MembershipProposer proposer;
     private final VersionSwitch versions;
@@ -33,13 +33,13 @@ public final class MembershipAnswers {
     private final FirstReleaseCheck firstRelease;
 
     MembershipAnswers(
-            NodeParts parts,
+            GroupContext group,
             RaftLoop loop,
             MembershipProposer proposer,
             VersionSwitch versions,
             Newcomers newcomers,
             FirstReleaseCheck firstRelease) {
-        this.parts = parts;
+        this.group = group;
         this.loop = loop;
         this.proposer = proposer;
         this.versions = versions;
@@ -132,6 +132,6 @@ public final class MembershipAnswers {
                         < wanted.voters().size())
                 .filter(isReached -> isReached)
                 .repeatWhenEmpty(empties ->
-                        empties.take(retryCount).delayElements(parts.timing().electionTimeoutMax(), parts.loop()));
+                        empties.take(retryCount).delayElements(group.timing().electionTimeoutMax(), group.loop()));
     }
 }

@@ -8,7 +8,7 @@ import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.core.protocol.Event.MembershipProposed;
 import io.github.reactiveraft.core.protocol.MembershipSteps;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
 import io.github.reactiveraft.core.runtime.role.RoleFlows;
@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 /** Begins changes of the membership on the leader: checks a target, and proposes it to the core. */
 final class MembershipProposer {
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final RaftLoop loop;
     private final PeerClients peers;
     private final RoleFlows roles;
 
-    MembershipProposer(NodeParts parts, RaftLoop loop, PeerClients peers, RoleFlows roles) {
-        this.parts = parts;
+    MembershipProposer(GroupContext group, RaftLoop loop, PeerClients peers, RoleFlows roles) {
+        this.group = group;
         this.loop = loop;
         this.peers = peers;
         this.roles = roles;
@@ -37,7 +37,7 @@ final class MembershipProposer {
     RaftView leading() {
         RaftView view = loop.view();
         if (view.role() != Role.LEADER) {
-            throw new RaftException.NotLeader(parts.self(), view.leader());
+            throw new RaftException.NotLeader(group.self(), view.leader());
         }
         return view;
     }
@@ -47,7 +47,7 @@ final class MembershipProposer {
         long last = Math.max(1, view.log().lastIndex());
         SortedMap<NodeId, Integer> percents = new TreeMap<>();
         for (NodeId node : view.membership().members().keySet()) {
-            long match = node.equals(parts.self()) ? last : Math.min(last, roles.matchIndex(node));
+            long match = node.equals(group.self()) ? last : Math.min(last, roles.matchIndex(node));
             percents.put(node, (int) (match * 100 / last));
         }
         // A change is under way until its last step is committed: before, the former voters may still be needed.

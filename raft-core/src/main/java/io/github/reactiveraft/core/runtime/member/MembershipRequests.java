@@ -15,8 +15,8 @@ import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.protocol.MembershipSteps;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.client.LeaderForwarding;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.peer.MessageType;
 import io.github.reactiveraft.core.runtime.peer.PeerClient;
@@ -43,19 +43,23 @@ public final class MembershipRequests {
     /** The leader answers with a report within so many election timeouts. */
     private static final int REPORT_TIMEOUTS = 3;
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final StatusPublisher publisher;
     private final PeerClients peers;
     private final MembershipAnswers own;
     private final Duration patience;
 
-    MembershipRequests(NodeParts parts, StatusPublisher publisher, PeerClients peers, MembershipAnswers own) {
-        this(parts, publisher, peers, own, parts.settings().sessions().patience());
+    MembershipRequests(GroupContext group, StatusPublisher publisher, PeerClients peers, MembershipAnswers own) {
+        this(group, publisher, peers, own, group.settings().sessions().patience());
     }
 
     private MembershipRequests(
-            NodeParts parts, StatusPublisher publisher, PeerClients peers, MembershipAnswers own, Duration patience) {
-        this.parts = parts;
+            GroupContext group,
+            StatusPublisher publisher,
+            PeerClients peers,
+            MembershipAnswers own,
+            Duration patience) {
+        this.group = group;
         this.publisher = publisher;
         this.peers = peers;
         this.own = own;
@@ -64,7 +68,7 @@ public final class MembershipRequests {
 
     /** The same without patience, for clients that can ask another member. */
     public MembershipRequests once() {
-        return new MembershipRequests(parts, publisher, peers, own, Duration.ZERO);
+        return new MembershipRequests(group, publisher, peers, own, Duration.ZERO);
     }
 
     /** The members as this node knows them, who need not be the present ones. */
@@ -128,8 +132,8 @@ public final class MembershipRequests {
     }
 
     private Flux<MembershipReport> later() {
-        Duration interval = parts.timing().heartbeat().multipliedBy(REPORT_INTERVAL);
-        return Mono.delay(interval, parts.loop()).then(report()).repeat().as(publisher::untilEnded);
+        Duration interval = group.timing().heartbeat().multipliedBy(REPORT_INTERVAL);
+        return Mono.delay(interval, group.loop()).then(report()).repeat().as(publisher::untilEnded);
     }
 
     private static Iterable<MemberStep> steps(MembershipReport before, MembershipReport now, Members wanted) {
@@ -178,7 +182,7 @@ public final class MembershipRequests {
     }
 
     private Duration timeouts(int count) {
-        return parts.timing().electionTimeoutMax().multipliedBy(count);
+        return group.timing().electionTimeoutMax().multipliedBy(count);
     }
 
     /** All requests can be repeated without harm, so a missing answer is no different from a missing leader. */
@@ -186,7 +190,7 @@ public final class MembershipRequests {
             Mono<Bytes> here,
             Function<PeerClient, Mono<PeerReply>> elsewhere,
             BiFunction<NodeId, RaftResponse, T> decoder) {
-        Duration pause = parts.timing().heartbeat();
+        Duration pause = group.timing().heartbeat();
         long attempts = patience.isZero() ? 0 : Math.max(1, patience.dividedBy(pause));
 
         return Mono.defer(() -> {
@@ -194,8 +198,8 @@ public final class MembershipRequests {
                             .status()
                             .leader()
                             .orElseThrow(() -> new RaftException.Unavailable(
-                                    parts.self() + " knows no leader, who alone changes the members"));
-                    Mono<RaftResponse> answer = leader.equals(parts.self())
+                                    group.self() + " knows no leader, who alone changes the members"));
+                    Mono<RaftResponse> answer = leader.equals(group.self())
                             ? LeaderForwarding.answer(here)
                             : elsewhere.apply(peers.client(leader)).map(PeerReply::response);
                     return answer.map(response -> decoder.apply(leader, response));
@@ -205,7 +209,7 @@ public final class MembershipRequests {
                         failure -> new RaftException.Unavailable("The leader does not answer: "
                                 + (failure instanceof TimeoutException ? "no answer in time" : failure.getMessage())))
                 .retryWhen(Retry.fixedDelay(attempts, pause)
-                        .scheduler(parts.loop())
+                        .scheduler(group.loop())
                         .filter(failure -> failure instanceof RaftException.Unavailable
                                 || failure instanceof RaftException.NotLeader)
                         .onRetryExhaustedThrow((spec, last) -> last.failure()))

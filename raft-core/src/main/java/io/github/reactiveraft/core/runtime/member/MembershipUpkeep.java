@@ -12,8 +12,8 @@ import io.github.reactiveraft.core.protocol.Handshake;
 import io.github.reactiveraft.core.protocol.MembershipSteps;
 import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.compat.FirstReleaseCheck;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
@@ -33,15 +33,15 @@ final class MembershipUpkeep {
     /** A new address is written down if it is in use so many election timeouts after the old one was tried again. */
     private static final int MOVE_TIMEOUTS = 2;
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final RaftLoop loop;
     private final PeerClients peers;
     private final RoleFlows roles;
     private final FirstReleaseCheck firstRelease;
 
     MembershipUpkeep(
-            NodeParts parts, RaftLoop loop, PeerClients peers, RoleFlows roles, FirstReleaseCheck firstRelease) {
-        this.parts = parts;
+            GroupContext group, RaftLoop loop, PeerClients peers, RoleFlows roles, FirstReleaseCheck firstRelease) {
+        this.group = group;
         this.loop = loop;
         this.peers = peers;
         this.roles = roles;
@@ -58,7 +58,7 @@ final class MembershipUpkeep {
                 .map(view -> view.role() == Role.LEADER)
                 .distinctUntilChanged()
                 .switchMap(isLeading ->
-                        isLeading ? Flux.interval(parts.timing().electionTimeoutMax(), parts.loop()) : Flux.empty())
+                        isLeading ? Flux.interval(group.timing().electionTimeoutMax(), group.loop()) : Flux.empty())
                 .onBackpressureDrop();
         return Mono.when(
                 roles.otherData().doOnNext(from -> loop.execute(() -> admit(from))),
@@ -97,12 +97,12 @@ final class MembershipUpkeep {
         }
         // Without a majority of the others, the step could not be committed, and the old directory would not count
         // again.
-        boolean mayReplace = parts.settings().readmitsEmptyMembers()
+        boolean mayReplace = group.settings().readmitsEmptyMembers()
                 && new Quorum(now).isReached(voter -> !voter.equals(node) && roles.isAnswering(voter));
         if (named == 0 || mayReplace) {
             long next = named != 0 && now.hasVoter(node) ? 0 : directory;
             if (propose(node, member -> member.withData(next)) && named != 0) {
-                LOG.warn("node={} {} has lost its data, and is re-added with its new directory", parts.self(), node);
+                LOG.warn("node={} {} has lost its data, and is re-added with its new directory", group.self(), node);
             }
         }
     }
@@ -123,14 +123,14 @@ final class MembershipUpkeep {
     private Mono<NodeId> confirmMove(NodeId node) {
         Member member = loop.view().membership().members().get(node);
         peers.tryFirst(node, member == null ? "" : member.address());
-        return Mono.delay(parts.timing().electionTimeoutMax().multipliedBy(MOVE_TIMEOUTS), parts.loop())
+        return Mono.delay(group.timing().electionTimeoutMax().multipliedBy(MOVE_TIMEOUTS), group.loop())
                 .then(Mono.defer(
                         () -> firstRelease.require(loop.view(), loop.view().membership())))
                 .then(loop.call(() -> move(node)))
                 .onErrorResume(RaftException.class, refused -> {
                     LOG.debug(
                             "node={} cannot write down that {} has moved: {}",
-                            parts.self(),
+                            group.self(),
                             node,
                             refused.getMessage());
                     return Mono.empty();
@@ -139,8 +139,8 @@ final class MembershipUpkeep {
 
     private void moveSelf() {
         String address = peers.ownMove();
-        if (address != null && propose(parts.self(), member -> member.at(address))) {
-            LOG.info("node={} has moved to {}", parts.self(), address);
+        if (address != null && propose(group.self(), member -> member.at(address))) {
+            LOG.info("node={} has moved to {}", group.self(), address);
         }
     }
 
@@ -149,7 +149,7 @@ final class MembershipUpkeep {
         if (address == null || !roles.isAnswering(node) || !propose(node, member -> member.at(address))) {
             return null;
         }
-        LOG.info("node={} {} has moved to {}", parts.self(), node, address);
+        LOG.info("node={} {} has moved to {}", group.self(), node, address);
         return node;
     }
 

@@ -11,7 +11,7 @@ import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.protocol.Binding;
 import io.github.reactiveraft.core.protocol.Handshake;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
@@ -24,15 +24,15 @@ import reactor.util.retry.Retry;
 /** Asks nodes that are to be added who they are. Only an empty node, or one of the same cluster, can be admitted. */
 final class Newcomers {
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final RaftLoop loop;
     private final PeerClients peers;
     private final VersionSwitch versions;
 
     record Newcomer(Sender sender, int commandVersion) {}
 
-    Newcomers(NodeParts parts, RaftLoop loop, PeerClients peers, VersionSwitch versions) {
-        this.parts = parts;
+    Newcomers(GroupContext group, RaftLoop loop, PeerClients peers, VersionSwitch versions) {
+        this.group = group;
         this.loop = loop;
         this.peers = peers;
         this.versions = versions;
@@ -44,7 +44,7 @@ final class Newcomers {
      * @param retryCount how often to ask again, because the node may be just starting
      */
     Mono<Newcomer> ask(NodeId node, String address, int retryCount) {
-        Duration timeout = parts.timing().electionTimeoutMax();
+        Duration timeout = group.timing().electionTimeoutMax();
         Mono<PeerReply> answer = Mono.defer(() -> {
             PeerClient peer = peers.client(node);
             if (!address.equals(peer.address())) {
@@ -53,7 +53,7 @@ final class Newcomers {
             return loop.view().binding().isBound() ? peer.handshake(timeout) : peer.call(new GetStatus(), timeout);
         });
         return answer.retryWhen(Retry.fixedDelay(retryCount, timeout)
-                        .scheduler(parts.loop())
+                        .scheduler(group.loop())
                         .onRetryExhaustedThrow((spec, last) -> last.failure()))
                 .onErrorMap(failure -> refusal(
                         node,

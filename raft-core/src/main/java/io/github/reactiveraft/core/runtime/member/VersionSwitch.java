@@ -10,9 +10,9 @@ import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.replicated.VersionEntry;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.client.ClientFrontend;
 import io.github.reactiveraft.core.runtime.compat.FirstReleaseCheck;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.peer.MessageType;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
@@ -32,7 +32,7 @@ final class VersionSwitch {
 
     private static final Logger LOG = LoggerFactory.getLogger(VersionSwitch.class);
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final RaftLoop loop;
     private final PeerClients peers;
     private final MembershipProposer proposer;
@@ -44,14 +44,14 @@ final class VersionSwitch {
     private int proposed = 1;
 
     VersionSwitch(
-            NodeParts parts,
+            GroupContext group,
             RaftLoop loop,
             PeerClients peers,
             MembershipProposer proposer,
             FirstReleaseCheck firstRelease,
             Replica<?, ?> replica,
             ClientFrontend<?, ?, ?> frontend) {
-        this.parts = parts;
+        this.group = group;
         this.loop = loop;
         this.peers = peers;
         this.proposer = proposer;
@@ -63,11 +63,11 @@ final class VersionSwitch {
 
     /** Tries after each election timeout, until this node's own version is in force. */
     Flux<CommandVersions> attempts() {
-        Mono<CommandVersions> attempt = Mono.delay(parts.timing().electionTimeoutMax(), parts.loop())
+        Mono<CommandVersions> attempt = Mono.delay(group.timing().electionTimeoutMax(), group.loop())
                 .filter(waited -> loop.view().role() == Role.LEADER)
                 .flatMap(waited -> raise())
                 .onErrorResume(RaftException.class, refused -> {
-                    LOG.debug("node={} cannot switch the command version now: {}", parts.self(), refused.getMessage());
+                    LOG.debug("node={} cannot switch the command version now: {}", group.self(), refused.getMessage());
                     return Mono.empty();
                 });
         return isAhead() ? attempt.repeat(this::isAhead) : Flux.empty();
@@ -125,19 +125,19 @@ final class VersionSwitch {
         return frontend.proposals()
                 .append(VersionEntry.of(common), () -> {})
                 .doOnNext(index ->
-                        LOG.info("node={} index={} command version {} is in force", parts.self(), index, common))
+                        LOG.info("node={} index={} command version {} is in force", group.self(), index, common))
                 .onErrorMap(
                         RaftException.OutcomeUnknown.class,
-                        lost -> new RaftException.Unavailable(parts.self() + " has lost its leadership"));
+                        lost -> new RaftException.Unavailable(group.self() + " has lost its leadership"));
     }
 
     /** 0 if it does not answer. The first release does not know the question. */
     private Mono<Integer> understoodBy(NodeId node) {
-        if (node.equals(parts.self())) {
+        if (node.equals(group.self())) {
             return Mono.just(told());
         }
         return peers.client(node)
-                .ask(MessageType.UNDERSTOOD_VERSION.message(), parts.timing().electionTimeoutMax())
+                .ask(MessageType.UNDERSTOOD_VERSION.message(), group.timing().electionTimeoutMax())
                 .map(reply -> {
                     if (reply.response() instanceof Forwarded answer
                             && answer.payload().length() == Integer.BYTES) {

@@ -3,7 +3,7 @@ package io.github.reactiveraft.core.runtime.monitor;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 
 /**
  * Whether the state is recent. Under load it never has all that is committed, and no number of entries suits every
@@ -25,9 +25,9 @@ final class CatchUp {
     private volatile long committed;
     private volatile long lastApplied;
 
-    CatchUp(NodeParts parts) {
-        this.time = parts.time();
-        this.recentNanos = parts.timing().electionTimeoutMax().toNanos() * RECENT_TIMEOUTS;
+    CatchUp(GroupContext group) {
+        this.time = group.time();
+        this.recentNanos = group.timing().electionTimeoutMax().toNanos() * RECENT_TIMEOUTS;
         this.recentUntil = time.nanos();
     }
 

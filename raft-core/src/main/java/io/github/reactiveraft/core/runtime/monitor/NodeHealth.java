@@ -12,8 +12,8 @@ import io.github.reactiveraft.core.protocol.Binding;
 import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.StepObserver;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import java.time.Duration;
 import java.util.List;
 
@@ -34,12 +34,12 @@ public final class NodeHealth implements StepObserver {
     private final StepObserver next;
 
     /** @param next sees every step, too */
-    public NodeHealth(NodeParts parts, StepObserver next) {
-        this.self = parts.self();
+    public NodeHealth(GroupContext group, StepObserver next) {
+        this.self = group.self();
 
-        this.timeout = parts.timing().electionTimeoutMax();
-        this.contact = new QuorumContact(parts.time());
-        this.catchUp = new CatchUp(parts);
+        this.timeout = group.timing().electionTimeoutMax();
+        this.contact = new QuorumContact(group.time());
+        this.catchUp = new CatchUp(group);
         this.next = next;
     }
 

@@ -13,9 +13,9 @@ import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.StepObserver;
 import io.github.reactiveraft.core.runtime.client.RequestObserver;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.Stopwatch;
 import java.util.List;
 import java.util.Queue;
@@ -50,9 +50,9 @@ public final class NodeMeters implements StepObserver, RequestObserver {
     private record Batch(long lastIndex, int count, int bytes, long appendedAt) {}
 
     /** @param next sees every step, too */
-    public NodeMeters(NodeParts parts, StepObserver next) {
-        this.self = parts.self();
-        this.time = parts.time();
+    public NodeMeters(GroupContext group, StepObserver next) {
+        this.self = group.self();
+        this.time = group.time();
         this.next = next;
     }
 

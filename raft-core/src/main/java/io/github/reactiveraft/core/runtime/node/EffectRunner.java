@@ -3,12 +3,12 @@ package io.github.reactiveraft.core.runtime.node;
 import io.github.reactiveraft.api.model.SnapshotAdoption;
 import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.core.protocol.Event.Persisted;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.StepObserver;
 import io.github.reactiveraft.core.runtime.client.AppliedIndexWaiters;
 import io.github.reactiveraft.core.runtime.client.ClientFrontend;
 import io.github.reactiveraft.core.runtime.client.ProposalQueue;
 import io.github.reactiveraft.core.runtime.client.ReadIndexRequests;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.log.DiskHealth;
 import io.github.reactiveraft.core.runtime.log.LogCache;
 import io.github.reactiveraft.core.runtime.log.LogWriter;
@@ -37,7 +37,7 @@ final class EffectRunner implements Effect.Handler {
     private final StepObserver observer;
 
     EffectRunner(
-            NodeParts parts,
+            GroupContext group,
             RaftLoop loop,
             LogCache log,
             LogWriter writer,
@@ -60,7 +60,7 @@ final class EffectRunner implements Effect.Handler {
         this.applier = applier;
         this.taker = taker;
         this.fetcher = fetcher;
-        this.observer = parts.observer();
+        this.observer = group.observer();
     }
 
     @Override

@@ -4,7 +4,7 @@ import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.HandoverAsked;
 import io.github.reactiveraft.core.protocol.Event.HandoverLapsed;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import reactor.core.publisher.Mono;
@@ -15,14 +15,14 @@ import reactor.core.publisher.Mono;
  */
 final class GracefulShutdown {
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final RaftLoop loop;
     private final StatusPublisher publisher;
     private final Runnable stop;
     private boolean hasBegun;
 
-    GracefulShutdown(NodeParts parts, RaftLoop loop, StatusPublisher publisher, Runnable stop) {
-        this.parts = parts;
+    GracefulShutdown(GroupContext group, RaftLoop loop, StatusPublisher publisher, Runnable stop) {
+        this.group = group;
         this.loop = loop;
         this.publisher = publisher;
         this.stop = stop;
@@ -43,10 +43,10 @@ final class GracefulShutdown {
         Mono<?> replaced = publisher
                 .leaders()
                 .filter(change -> change.leader()
-                        .filter(leader -> !leader.equals(parts.self()))
+                        .filter(leader -> !leader.equals(group.self()))
                         .isPresent())
                 .next();
-        Mono<Long> late = Mono.delay(parts.timing().electionTimeoutMax(), parts.loop());
+        Mono<Long> late = Mono.delay(group.timing().electionTimeoutMax(), group.loop());
         loop.follow(Mono.firstWithSignal(replaced, late), signal -> loop.execute(stop));
     }
 

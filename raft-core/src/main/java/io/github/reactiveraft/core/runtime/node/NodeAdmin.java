@@ -98,5 +98,4 @@ public final class NodeAdmin implements RaftAdmin {
     public Flux<ByteBuffer> unsafeLocalBackup(NodeId member) {
         return UserCodeGuard.around(runtime.administration().localBackup(member).map(Bytes::buffer));
     }
-
 }

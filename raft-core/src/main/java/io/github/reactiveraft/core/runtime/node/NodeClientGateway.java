@@ -23,13 +23,13 @@ import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.TopicEvent;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.admin.Administration;
 import io.github.reactiveraft.core.runtime.admin.Administration.Caller;
 import io.github.reactiveraft.core.runtime.client.ClientFrontend;
 import io.github.reactiveraft.core.runtime.client.StaleWatchGuard;
 import io.github.reactiveraft.core.runtime.client.WatchRegistry;
 import io.github.reactiveraft.core.runtime.diagnosis.NodeDiagnosis;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.member.MembershipRequests;
 import io.github.reactiveraft.core.runtime.monitor.NodeMeters;
@@ -66,15 +66,15 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
             ClientFrontend<C, Q, R> frontend,
             WatchRegistry<R> watches,
             StatusPublisher publisher,
-            NodeParts parts,
+            GroupContext group,
             NodeMeters meters,
             Cluster cluster) {
         this.machine = machine;
         this.frontend = frontend;
         this.watches = watches;
         this.publisher = publisher;
-        this.staleWatches = new StaleWatchGuard(parts, publisher);
-        this.payloads = new PayloadCodec(parts.settings().limits().entryBytes());
+        this.staleWatches = new StaleWatchGuard(group, publisher);
+        this.payloads = new PayloadCodec(group.settings().limits().entryBytes());
         this.cluster = cluster;
         this.meters = meters;
     }

@@ -5,49 +5,41 @@ import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Health;
-import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.NodeMetrics;
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.Recovered;
-import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.model.SnapshotMeta;
-import io.github.reactiveraft.api.session.UserCodeGuard;
-import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.PeerReply;
+import io.github.reactiveraft.api.spi.RaftTransport;
+import io.github.reactiveraft.api.spi.RequestHandler;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.protocol.Binding;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.DiskStalled;
 import io.github.reactiveraft.core.protocol.Event.ElectionTimeout;
-import io.github.reactiveraft.core.protocol.RaftCore;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.replicated.Applied;
-import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.IoLane;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.admin.Administration;
-import io.github.reactiveraft.core.runtime.client.ChangeRing;
 import io.github.reactiveraft.core.runtime.client.ClientFrontend;
 import io.github.reactiveraft.core.runtime.client.WatchRegistry;
 import io.github.reactiveraft.core.runtime.compat.ChecksWithoutId;
-import io.github.reactiveraft.core.runtime.diagnosis.InboundContacts;
 import io.github.reactiveraft.core.runtime.diagnosis.NodeDiagnosis;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
+import io.github.reactiveraft.core.runtime.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.identity.NodeIdentity;
 import io.github.reactiveraft.core.runtime.log.DiskHealth;
-import io.github.reactiveraft.core.runtime.log.EntryTimestamps;
 import io.github.reactiveraft.core.runtime.log.LogCache;
 import io.github.reactiveraft.core.runtime.log.LogWriter;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
+import io.github.reactiveraft.core.runtime.loop.Stopwatch;
 import io.github.reactiveraft.core.runtime.member.MemberParts;
 import io.github.reactiveraft.core.runtime.member.MembershipRequests;
 import io.github.reactiveraft.core.runtime.monitor.Measurement;
 import io.github.reactiveraft.core.runtime.monitor.NodeHealth;
 import io.github.reactiveraft.core.runtime.monitor.NodeMeters;
 import io.github.reactiveraft.core.runtime.peer.ClusterSurvey;
-import io.github.reactiveraft.core.runtime.peer.Handshaker;
 import io.github.reactiveraft.core.runtime.peer.LogRepair;
 import io.github.reactiveraft.core.runtime.peer.MissingTailProbe;
 import io.github.reactiveraft.core.runtime.peer.PeerClients;
@@ -58,8 +50,6 @@ import io.github.reactiveraft.core.runtime.state.DivergenceDetector;
 import io.github.reactiveraft.core.runtime.state.SnapshotCatalog;
 import io.github.reactiveraft.core.runtime.state.SnapshotFetcher;
 import io.github.reactiveraft.core.runtime.state.SnapshotRequests;
-import io.github.reactiveraft.core.runtime.state.SnapshotTaker;
-import io.github.reactiveraft.core.runtime.state.StateDigests;
 import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.ILoggerFactory;
@@ -67,17 +57,21 @@ import org.slf4j.Logger;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
-/** Builds, starts and stops the parts of a node. Only this class knows all of them. */
+/**
+ * Builds, starts and stops the parts of one Raft group. Only this class knows all of them. It uses the storage and the
+ * transport, but {@link NodeHost} starts and stops those.
+ */
 public final class NodeRuntime<C, Q, R> {
 
     private final Logger logger;
-    private final NodeParts parts;
+    private final GroupContext group;
+    private final GroupStorage storage;
+    private final Mono<Void> release;
     private final Recovered recovered;
     private final RaftLoop loop;
     private final LogWriter writer;
     private final DiskHealth disk;
-    private final Applier<C, R> applier;
-    private final StateDigests<R> digests;
+    private final StateParts<C, R> state;
     private final StatusPublisher publisher;
     private final ClientFrontend<C, Q, R> frontend;
     private final InboundRpcs rpcs;
@@ -91,73 +85,70 @@ public final class NodeRuntime<C, Q, R> {
     private final NodeHealth health;
     private final NodeMeters meters;
     private final NodeClientGateway<C, Q, R> clients;
-    private final WatchRegistry<R> watches;
+
     private final SnapshotCatalog snapshots;
-    private final SnapshotTaker taker;
+
     private final SnapshotFetcher fetcher;
     private final GracefulShutdown shutdown;
     private final Administration administration;
     private final Sinks.One<Void> terminated = Sinks.one();
     private boolean isStopping;
 
-    /** Builds a node from what its storage held; nothing runs yet. */
-    public NodeRuntime(
-            NodeParts parts,
+    /**
+     * Builds the parts from what the storage held; nothing runs yet.
+     *
+     * @param release subscribed to once the parts have stopped; the group has ended when it completes
+     */
+    NodeRuntime(
+            GroupContext group,
+            GroupStorage storage,
+            RaftTransport transport,
             Recovered recovered,
             Binding binding,
             StateMachine<C, Q, R> machine,
-            ILoggerFactory loggers) {
+            ILoggerFactory loggers,
+            Mono<Void> release) {
         this.logger = loggers.getLogger(NodeRuntime.class.getName());
-        this.parts = parts;
+        this.group = group;
+        this.storage = storage;
         this.recovered = recovered;
-        RaftSettings settings = parts.settings();
-        NodeId self = settings.node();
-        EntryTimestamps logClock = new EntryTimestamps(parts, recovered.lastTimestamp());
-        Handshaker handshaker = new Handshaker(parts, this::loop, logClock, this::introduced);
-        peers = new PeerClients(parts, () -> loop().view(), this::heard, handshaker);
-        InboundContacts contacts = new InboundContacts(parts, peers, logClock);
-        health = new NodeHealth(parts, contacts);
-        meters = new NodeMeters(parts, health);
-        loop = new RaftLoop(new RaftCore(self, recovered, binding), parts.loop(), meters);
-        disk = new DiskHealth(parts);
-        writer = new LogWriter(
-                parts.storage(), new IoLane(parts.io()), parts.loop(), cause -> loop.execute(() -> full(cause)));
-        LogCache log = new LogCache(parts, settings.limits().tailBytes());
+        this.release = release;
+        LoopParts base = new LoopParts(group, transport, recovered, binding, this::effects, this::heard, this::failed);
+        loop = base.loop;
+        peers = base.peers;
+        health = base.health;
+        meters = base.meters;
         publisher = new StatusPublisher(loop.view(), loggers);
-        shutdown = new GracefulShutdown(parts, loop, publisher, () -> stop(new RaftException.Closed(self)));
-        frontend = new ClientFrontend<>(loop, machine, parts, publisher, logClock::now, Mono.defer(this::versions));
-        SnapshotMeta snapshot = recovered.snapshot();
-        // The changes before this state are not told to anybody.
-        ChangeRing<R> changes = new ChangeRing<>(
-                machine.resultCodec(), settings.limits().watchBytes(), snapshot == null ? 0 : snapshot.index());
-        watches = new WatchRegistry<>(
-                self, changes, loop::execute, frontend.reads().caughtUp(), machine::topicOf, parts.loop());
-        Replica<C, R> replica = new Replica<>(machine);
-        digests = new StateDigests<>(parts, replica, machine.resultCodec());
-        snapshots = new SnapshotCatalog(parts, snapshot, log.throttle());
-        applier = new Applier<>(parts, log, replica, snapshots, digests, this::publish);
-        ChecksWithoutId withoutId = new ChecksWithoutId(parts, loop, log, recovered, publisher, peers);
-        identity = new PeerParts(
-                parts, loop, handshaker, new NodeIdentity(parts, loop, peers, publisher, loggers), withoutId);
-        roles = new RoleFlows(parts, peers, loop::view, loop.views(), loop.milestones(), log, snapshots, disk);
-        taker = new SnapshotTaker(
-                parts, replica, index -> loop.view().memberships().at(index), roles::lowestOffer, log.throttle());
-        fetcher = new SnapshotFetcher(parts);
-        members = new MemberParts(parts, loop, peers, roles, publisher, replica, frontend, withoutId.firstRelease());
-        survey = new ClusterSurvey(parts, peers::members, loop::view, publisher);
-        diagnosis = new NodeDiagnosis(
-                parts, peers::members, loop::view, contacts, identity.problems(publisher::status, logClock::problem));
+        shutdown = new GracefulShutdown(group, loop, publisher, () -> stop(new RaftException.Closed(group.self())));
+
+        disk = new DiskHealth(group);
+        Stopwatch syncs = meters.stopwatch(NodeMetrics.Listener::synced);
+        writer = new LogWriter(storage.log(), new IoLane(storage.io()), group.loop(), syncs, this::full);
+        LogCache log = new LogCache(group, storage, group.limits().tailBytes());
+        snapshots = new SnapshotCatalog(group, storage, recovered.snapshot(), log.throttle());
+        fetcher = new SnapshotFetcher(group, storage, transport);
+
+        roles = new RoleFlows(group, peers, loop::view, loop.views(), loop.milestones(), log, snapshots, disk);
+        frontend = new ClientFrontend<>(
+                loop, machine, group, transport, publisher, base.logClock::now, Mono.defer(this::versions), meters);
+        state = new StateParts<>(group, storage, machine, base, log, snapshots, roles, frontend);
+
+        ChecksWithoutId withoutId = new ChecksWithoutId(group, transport, loop, log, recovered, publisher, peers);
+        NodeIdentity own = new NodeIdentity(group, storage, loop, peers, publisher, loggers);
+        identity = new PeerParts(storage, loop, base.handshaker, own, withoutId);
+        members = new MemberParts(
+                group, loop, peers, roles, publisher, state.replica, frontend, withoutId.firstRelease());
+
+        survey = new ClusterSurvey(group, transport, peers::members, loop::view, publisher);
+        NodeDiagnosis.Problems problems = identity.problems(publisher::status, base.logClock::problem);
+        diagnosis = new NodeDiagnosis(group, transport, peers::members, loop::view, base.contacts, problems);
         administration = newAdministration();
-        clients = new NodeClientGateway<>(
-                machine,
-                frontend,
-                watches,
-                publisher,
-                parts,
-                meters,
-                new NodeClientGateway.Cluster(members.requests().once(), survey, diagnosis, administration));
+
+        var cluster = new NodeClientGateway.Cluster(members.requests().once(), survey, diagnosis, administration);
+        clients = new NodeClientGateway<>(machine, frontend, state.watches, publisher, group, meters, cluster);
         rpcs = new InboundRpcs(loop, publisher, roles::preVoted, router(log));
-        effects = new EffectRunner(parts, loop, log, writer, disk, rpcs, roles, frontend, applier, taker, fetcher);
+        effects = new EffectRunner(
+                group, loop, log, writer, disk, rpcs, roles, frontend, state.applier, state.taker, fetcher);
     }
 
     private RequestRouter router(LogCache log) {
@@ -168,52 +159,41 @@ public final class NodeRuntime<C, Q, R> {
                 administration,
                 frontend,
                 snapshots,
-                new RepairEntrySource(parts, loop::view, log),
-                digests,
+                new RepairEntrySource(group, loop::view, log),
+                state.digests,
                 meters,
                 clients);
     }
 
     private Administration newAdministration() {
-        SnapshotRequests requests = new SnapshotRequests(parts, loop, publisher, applier, taker, snapshots);
+        SnapshotRequests requests = new SnapshotRequests(group, loop, publisher, state.applier, state.taker, snapshots);
         return new Administration(
-                parts, loop, publisher, peers, roles::isReady, frontend.reads().caughtUp(), requests);
+                group,
+                storage,
+                loop,
+                publisher,
+                peers,
+                roles::isReady,
+                frontend.reads().caughtUp(),
+                requests);
     }
 
     private Mono<CommandVersions> versions() {
         return members.versionInForce();
     }
 
-    private RaftLoop loop() {
-        return loop;
+    private EffectRunner effects() {
+        return effects;
     }
 
-    private void introduced(Sender from, String address) {
-        peers.introduced(from, address);
+    /** Emits the handler for the requests of peers and clients, as soon as they may come. */
+    Mono<RequestHandler> handler() {
+        return identity.withoutId().read().then(Mono.fromSupplier(() -> identity.gate(rpcs)));
     }
 
-    /** Starts the transport, then the node. If the transport cannot start, this fails and nothing runs. */
-    public Mono<Void> start() {
-        RaftSettings settings = parts.settings();
-        LocalNode local = new LocalNode(
-                settings.cluster(),
-                settings.group(),
-                new Sender(settings.node(), recovered.incarnation()),
-                settings.limits().entryBytes(),
-                settings.limits().batchBytes());
-        return identity.withoutId()
-                .read()
-                .thenMany(UserCodeGuard.from(Mono.defer(() -> {
-                    loop.connect(effects, this::failed);
-                    return parts.transport().start(local, identity.gate(rpcs));
-                })))
-                .then(Mono.fromRunnable(() -> {
-                    peers.locate(loop.view());
-                    if (loop.view().membership().isPlain() && !parts.settings().isJoining()) {
-                        // Nobody else will tell the address of an initial member.
-                        peers.members().forEach(peer -> parts.transport().peer(peer.id()));
-                    }
-                }))
+    /** Starts the timers and streams; the transport must be running. */
+    Mono<Void> start() {
+        return Mono.fromRunnable(this::locateInitialMembers)
                 .then(terminated()
                         .or(Mono.create(sink -> loop.execute(() -> {
                             run();
@@ -221,10 +201,15 @@ public final class NodeRuntime<C, Q, R> {
                         }))));
     }
 
+    private void locateInitialMembers() {
+        peers.locate(loop.view());
+        if (loop.view().membership().isPlain() && !group.settings().isJoining()) {
+            // Nobody else will tell the address of an initial member, so this fails if the transport has none.
+            peers.requireAddresses();
+        }
+    }
+
     private void run() {
-        frontend.observe(meters);
-        writer.timeWith(meters.stopwatch(NodeMetrics.Listener::synced));
-        applier.timeWith(meters.stopwatch(NodeMetrics.Listener::applied));
         loop.follow(writer.durable(), effects::durable);
         loop.follow(loop.views(), publisher::stepped);
         loop.follow(loop.milestones().distinctUntilChanged(RaftView::memberships), this::locate);
@@ -235,15 +220,17 @@ public final class NodeRuntime<C, Q, R> {
             frontend.reads().waiters().adopted(snapshot);
         }
         loop.follow(frontend.wakeups().run(), never -> {});
-        loop.follow(applier.applied(), this::applied);
-        loop.follow(taker.taken(), loop::emit);
+        loop.follow(state.applier.applied(), this::applied);
+        loop.follow(state.taker.taken(), loop::emit);
         loop.follow(snapshots.verifier().sound(), sound -> {});
         loop.follow(fetcher.staged(), loop::emit);
         loop.follow(
-                new DivergenceDetector(parts, peers::members, loop::view).differences(digests.taken()), warned -> {});
+                new DivergenceDetector(group, peers::members, loop::view).differences(state.digests.taken()),
+                warned -> {});
         loop.follow(frontend.reads().answers(), answered -> {});
-        loop.follow(new LogRepair(parts, peers::members, loop::view, recovered.stranded()).found(), loop::emit);
-        loop.follow(new MissingTailProbe(parts, peers::members, loop::view).answers(), loop::emit);
+        loop.follow(
+                new LogRepair(group, storage, peers::members, loop::view, recovered.stranded()).found(), loop::emit);
+        loop.follow(new MissingTailProbe(group, storage, peers::members, loop::view).answers(), loop::emit);
         loop.follow(roles.events(), this::onRoleEvent);
         loop.follow(members.run(identity::offerId).flux(), never -> {});
         loop.follow(identity.events(), loop::emit);
@@ -251,10 +238,10 @@ public final class NodeRuntime<C, Q, R> {
         roles.enter(loop.view());
         logger.info(
                 "node={} term={} lastIndex={} started cluster={} id={} members={}",
-                parts.self(),
+                group.self(),
                 loop.view().term(),
                 recovered.lastIndex(),
-                parts.settings().cluster(),
+                group.settings().cluster(),
                 Objects.toString(loop.view().binding().bound(), "none"),
                 loop.view().membership());
     }
@@ -269,28 +256,18 @@ public final class NodeRuntime<C, Q, R> {
         shutdown.onRoleEvent(event);
     }
 
-    /** Passes on what an applied entry produced: changes for watchers, and a result for its proposer. */
-    private void publish(Applied<R> applied, long index) {
-        watches.applied(index, applied.changes());
-        frontend.proposals().applied(index, applied);
-    }
-
     private void applied(Applier.Slice slice) {
-        if (slice.isRestored()) {
-            watches.restored(applier.lastApplied(), snapshots.newest());
-        }
-        taker.applied(slice);
-        roles.announceCommit(watches.lastWithTopic());
-        frontend.wakeups().applied(slice.last().term());
-        frontend.reads().waiters().applied(applier.lastApplied());
-        health.applied(applier.lastApplied(), loop.view());
-        publisher.applied(applier.lastApplied());
+        state.applied(slice);
+        health.applied(state.applier.lastApplied(), loop.view());
+        publisher.applied(state.applier.lastApplied());
     }
 
-    /** Also makes a leader step down at once. */
+    /** Also makes a leader step down at once; from any thread. */
     private void full(StorageException cause) {
-        disk.full(cause);
-        loop.step(new DiskStalled(loop.view().epoch()));
+        loop.execute(() -> {
+            disk.full(cause);
+            loop.step(new DiskStalled(loop.view().epoch()));
+        });
     }
 
     /** A peer answered with its status or a refusal, which tells what it knows about this node. */
@@ -304,13 +281,13 @@ public final class NodeRuntime<C, Q, R> {
 
     private void failed(Throwable cause) {
         if (!isStopping) {
-            logger.error("node={} term={} stops: {}", parts.self(), loop.view().term(), cause, cause);
+            logger.error("node={} term={} stops: {}", group.self(), loop.view().term(), cause, cause);
             stop(new RaftException.Fatal(
-                    parts.self() + " stopped: " + cause.getMessage() + "; restart it once that is mended", cause));
+                    group.self() + " stopped: " + cause.getMessage() + "; restart it once that is mended", cause));
         }
     }
 
-    /** In this order: clients, subscriptions, transport, the writes in progress, storage. On the loop only. */
+    /** Clients first, then the subscriptions, and last what the host holds. On the loop only. */
     private void stop(RaftException cause) {
         if (isStopping) {
             return;
@@ -321,13 +298,12 @@ public final class NodeRuntime<C, Q, R> {
         frontend.close(cause);
         loop.close();
         rpcs.close();
-        watches.close(cause);
-        Mono<Void> storageClosed = parts.runOnIo(parts.storage()::close);
-        loop.finish(parts.transport().stop().then(storageClosed).doFinally(signal -> end(cause)));
+        state.watches.close(cause);
+        loop.finish(release.doFinally(signal -> end(cause)));
     }
 
     private void end(RaftException cause) {
-        logger.info("node={} stopped", parts.self());
+        logger.info("node={} stopped", group.self());
         if (cause instanceof RaftException.Closed) {
             terminated.emitEmpty(FAIL_FAST);
         } else {
@@ -353,7 +329,7 @@ public final class NodeRuntime<C, Q, R> {
     }
 
     public WatchRegistry<R> watches() {
-        return watches;
+        return state.watches;
     }
 
     public StatusPublisher publisher() {
@@ -385,7 +361,8 @@ public final class NodeRuntime<C, Q, R> {
     }
 
     public NodeMetrics measure(NodeMetrics.Listener listener) {
-        return new Measurement(new Measurement.Sources(meters, health, loop, writer, applier, watches), listener);
+        return new Measurement(
+                new Measurement.Sources(meters, health, loop, writer, state.applier, state.watches), listener);
     }
 
     public Administration administration() {

@@ -6,9 +6,9 @@ import io.github.reactiveraft.api.spi.RequestHandler;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.ElectionTimeout;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.compat.ChecksWithoutId;
 import io.github.reactiveraft.core.runtime.diagnosis.NodeDiagnosis;
+import io.github.reactiveraft.core.runtime.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.identity.NodeIdentity;
 import io.github.reactiveraft.core.runtime.identity.StaleCopyCheck;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
@@ -26,12 +26,17 @@ final class PeerParts {
     private final ChecksWithoutId withoutId;
     private final StaleCopyCheck staleCopy;
 
-    PeerParts(NodeParts parts, RaftLoop loop, Handshaker handshaker, NodeIdentity identity, ChecksWithoutId withoutId) {
+    PeerParts(
+            GroupStorage storage,
+            RaftLoop loop,
+            Handshaker handshaker,
+            NodeIdentity identity,
+            ChecksWithoutId withoutId) {
         this.loop = loop;
         this.handshaker = handshaker;
         this.identity = identity;
         this.withoutId = withoutId;
-        this.staleCopy = new StaleCopyCheck(parts, loop);
+        this.staleCopy = new StaleCopyCheck(storage, loop);
     }
 
     ChecksWithoutId withoutId() {

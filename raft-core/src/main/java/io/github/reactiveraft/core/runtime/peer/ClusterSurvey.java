@@ -9,8 +9,9 @@ import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.RaftResponse.Status;
 import io.github.reactiveraft.api.spi.PeerReply;
+import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import java.util.Comparator;
 import java.util.List;
@@ -28,14 +29,20 @@ public final class ClusterSurvey {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterSurvey.class);
 
-    private final NodeParts parts;
+    private final GroupContext group;
+    private final RaftTransport transport;
     private final Supplier<List<PeerClient>> peers;
     private final Supplier<RaftView> views;
     private final StatusPublisher publisher;
 
     public ClusterSurvey(
-            NodeParts parts, Supplier<List<PeerClient>> peers, Supplier<RaftView> views, StatusPublisher publisher) {
-        this.parts = parts;
+            GroupContext group,
+            RaftTransport transport,
+            Supplier<List<PeerClient>> peers,
+            Supplier<RaftView> views,
+            StatusPublisher publisher) {
+        this.group = group;
+        this.transport = transport;
         this.peers = peers;
         this.views = views;
         this.publisher = publisher;
@@ -45,13 +52,13 @@ public final class ClusterSurvey {
     public Mono<List<MemberStatus>> ask() {
         return Flux.fromIterable(peers.get())
                 .flatMap(this::ask, Membership.MAX_MEMBERS)
-                .concatWith(Mono.fromSupplier(() ->
-                        new MemberStatus(parts.self(), parts.transport().address(), Optional.of(publisher.status()))))
+                .concatWith(Mono.fromSupplier(
+                        () -> new MemberStatus(group.self(), transport.address(), Optional.of(publisher.status()))))
                 .collectSortedList(Comparator.comparing(MemberStatus::node));
     }
 
     private Mono<MemberStatus> ask(PeerClient peer) {
-        return peer.call(new RaftRequest.GetStatus(), parts.timing().electionTimeoutMax())
+        return peer.call(new RaftRequest.GetStatus(), group.timing().electionTimeoutMax())
                 .map(reply -> status(peer, reply))
                 .onErrorResume(failure -> {
                     LOG.debug("No status from {}: {}", peer.id(), failure.toString());

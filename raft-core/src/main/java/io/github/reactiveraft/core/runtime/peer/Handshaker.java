@@ -12,11 +12,12 @@ import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.PeerReply;
+import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.core.protocol.Binding;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Handshake;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.log.EntryTimestamps;
 import io.github.reactiveraft.core.runtime.log.LogClock;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
@@ -29,7 +30,8 @@ import reactor.util.function.Tuples;
 /** Exchanges handshakes with other nodes, and hands them to the core. From any thread; answers on the loop. */
 public final class Handshaker {
 
-    private final NodeParts parts;
+    private final GroupContext group;
+    private final RaftTransport transport;
     private final Supplier<RaftLoop> loops;
     private final EntryTimestamps logTime;
     private final BiConsumer<Sender, String> addresses;
@@ -39,8 +41,13 @@ public final class Handshaker {
      * @param addresses is told where a node says that it is, once the core has its handshake
      */
     public Handshaker(
-            NodeParts parts, Supplier<RaftLoop> loops, EntryTimestamps logTime, BiConsumer<Sender, String> addresses) {
-        this.parts = parts;
+            GroupContext group,
+            RaftTransport transport,
+            Supplier<RaftLoop> loops,
+            EntryTimestamps logTime,
+            BiConsumer<Sender, String> addresses) {
+        this.group = group;
+        this.transport = transport;
         this.loops = loops;
         this.logTime = logTime;
         this.addresses = addresses;
@@ -82,7 +89,7 @@ public final class Handshaker {
         return loops.get()
                 .call(() -> Tuples.of(newsFor(peer.id()), MessageType.HANDSHAKE.message(own(peer.id()))))
                 .flatMap(told -> {
-                    long askedAt = parts.time().nanos();
+                    long askedAt = group.time().nanos();
                     return peer.sendUnchecked(told.getT2())
                             .flatMap(reply -> loops.get().call(() -> answered(peer.id(), reply, askedAt)))
                             .doOnNext(reply -> peer.told(told.getT1()));
@@ -91,7 +98,7 @@ public final class Handshaker {
 
     private Bytes own(NodeId peer) {
         LogClock.Reading time = logTime.reading(view().role() == Role.LEADER);
-        return new HandshakeMessage(view().handshakeFor(peer), parts.transport().advertisedAddress(), time).encode();
+        return new HandshakeMessage(view().handshakeFor(peer), transport.advertisedAddress(), time).encode();
     }
 
     private PeerReply answered(NodeId peer, PeerReply reply, long askedAt) {
@@ -131,7 +138,7 @@ public final class Handshaker {
         Mono<RaftView> settled = loop.milestones()
                 .filter(view -> view.binding().isBound() || view.binding().stage() == Binding.Stage.UNBOUND)
                 .next()
-                .timeout(parts.timing().electionTimeoutMin(), Mono.empty(), parts.loop());
+                .timeout(group.timing().electionTimeoutMin(), Mono.empty(), group.loop());
         return loop.<RaftResponse>call(() -> received(from, decode(request.payload())))
                 .switchIfEmpty(settled.then(
                         loop.call(() -> new Forwarded(Forwarded.Outcome.DONE, own(from.node()), "", null))))

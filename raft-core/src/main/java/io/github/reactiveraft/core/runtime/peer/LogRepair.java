@@ -8,7 +8,8 @@ import io.github.reactiveraft.api.model.StrandedRun;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.protocol.Event.EntriesFound;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
+import io.github.reactiveraft.core.runtime.group.GroupStorage;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -24,14 +25,20 @@ import reactor.core.publisher.Mono;
  */
 public final class LogRepair {
 
-    private final NodeParts parts;
+    private final GroupContext group;
+    private final GroupStorage storage;
     private final Supplier<List<PeerClient>> peers;
     private final Supplier<RaftView> views;
     private final List<StrandedRun> stranded;
 
     public LogRepair(
-            NodeParts parts, Supplier<List<PeerClient>> peers, Supplier<RaftView> views, List<StrandedRun> stranded) {
-        this.parts = parts;
+            GroupContext group,
+            GroupStorage storage,
+            Supplier<List<PeerClient>> peers,
+            Supplier<RaftView> views,
+            List<StrandedRun> stranded) {
+        this.group = group;
+        this.storage = storage;
         this.peers = peers;
         this.views = views;
         this.stranded = stranded;
@@ -39,7 +46,7 @@ public final class LogRepair {
 
     /** Emits found entries on the loop; ends once the log lacks nothing. */
     public Flux<EntriesFound> found() {
-        return Flux.interval(parts.timing().heartbeat(), parts.loop())
+        return Flux.interval(group.timing().heartbeat(), group.loop())
                 .onBackpressureDrop()
                 .takeWhile(tick -> views.get().isDoubtful())
                 .filter(tick -> views.get().leader() == null)
@@ -52,15 +59,15 @@ public final class LogRepair {
         Optional<StrandedRun> own =
                 stranded.stream().filter(run -> run.before().equals(last)).reduce((older, newer) -> newer);
         Mono<EntryBatch> entries = own.isPresent()
-                ? parts.onIo(() -> parts.storage()
+                ? storage.onIo(() -> storage.log()
                                 .readStranded(
                                         own.get(),
                                         last.index() + 1,
-                                        parts.limits().batchBytes()))
+                                        group.limits().batchBytes()))
                         .filter(batch -> !batch.isEmpty())
                         .switchIfEmpty(Mono.defer(() -> fromPeers(view, last)))
                 : fromPeers(view, last);
-        return entries.publishOn(parts.loop()).map(batch -> new EntriesFound(last, batch));
+        return entries.publishOn(group.loop()).map(batch -> new EntriesFound(last, batch));
     }
 
     /** The entries of the first peer that has some. */
@@ -69,7 +76,7 @@ public final class LogRepair {
         if (known.isEmpty()) {
             return Mono.empty();
         }
-        GetEntries request = new GetEntries(last, known, parts.limits().batchBytes());
+        GetEntries request = new GetEntries(last, known, group.limits().batchBytes());
         return Flux.fromIterable(peers.get())
                 .concatMap(peer -> ask(peer, request), 1)
                 .filter(batch -> isAsKnown(batch, request))
@@ -77,7 +84,7 @@ public final class LogRepair {
     }
 
     private Mono<EntryBatch> ask(PeerClient peer, GetEntries request) {
-        return peer.ask(request, parts.timing().electionTimeoutMin())
+        return peer.ask(request, group.timing().electionTimeoutMin())
                 .filter(reply -> views.get().recognises(reply.from()))
                 .map(PeerReply::response)
                 .ofType(Entries.class)

@@ -7,7 +7,8 @@ import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.LeaderTold;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
+import io.github.reactiveraft.core.runtime.group.GroupStorage;
 import java.util.List;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -23,12 +24,15 @@ public final class MissingTailProbe {
 
     private static final Logger LOG = LoggerFactory.getLogger(MissingTailProbe.class);
 
-    private final NodeParts parts;
+    private final GroupContext group;
+    private final GroupStorage storage;
     private final Supplier<List<PeerClient>> peers;
     private final Supplier<RaftView> views;
 
-    public MissingTailProbe(NodeParts parts, Supplier<List<PeerClient>> peers, Supplier<RaftView> views) {
-        this.parts = parts;
+    public MissingTailProbe(
+            GroupContext group, GroupStorage storage, Supplier<List<PeerClient>> peers, Supplier<RaftView> views) {
+        this.group = group;
+        this.storage = storage;
         this.peers = peers;
         this.views = views;
     }
@@ -39,7 +43,7 @@ public final class MissingTailProbe {
     }
 
     private Flux<Event> askLeaders() {
-        return Flux.interval(parts.timing().heartbeat(), parts.loop())
+        return Flux.interval(group.timing().heartbeat(), group.loop())
                 .onBackpressureDrop()
                 .map(tick -> views.get())
                 .takeWhile(RaftView::isDoubtful)
@@ -50,7 +54,7 @@ public final class MissingTailProbe {
     }
 
     private Mono<Event> ask(PeerClient leader) {
-        return leader.ask(new GetStatus(), parts.timing().electionTimeoutMin())
+        return leader.ask(new GetStatus(), group.timing().electionTimeoutMin())
                 .filter(reply -> views.get().recognises(reply.from()))
                 .flatMap(MissingTailProbe::event);
     }
@@ -63,8 +67,8 @@ public final class MissingTailProbe {
 
     private Mono<Event> settle() {
         return Mono.defer(() -> {
-            LOG.info("node={} lacks no entries any more", parts.self());
-            return parts.runOnIo(parts.storage()::settled).then(Mono.empty());
+            LOG.info("node={} lacks no entries any more", group.self());
+            return storage.runOnIo(storage.log()::settled).then(Mono.empty());
         });
     }
 }

@@ -10,10 +10,11 @@ import io.github.reactiveraft.api.model.RaftResponse.Status;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftPeer;
+import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.core.protocol.Binding;
 import io.github.reactiveraft.core.protocol.Handshake;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
@@ -32,7 +33,8 @@ public final class PeerClient implements RaftPeer {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerClient.class);
 
-    private final NodeParts parts;
+    private final GroupContext group;
+    private final RaftTransport transport;
     private final NodeId id;
     private final Consumer<PeerReply> onVerdict;
     private final @Nullable Handshaker handshaker;
@@ -42,17 +44,23 @@ public final class PeerClient implements RaftPeer {
     private volatile Handshaker.@Nullable News told;
 
     /** A client without handshakes, for a peer that has just sent a request itself. */
-    public PeerClient(NodeParts parts, NodeId id, Consumer<PeerReply> onVerdict) {
-        this(parts, id, onVerdict, null);
+    public PeerClient(GroupContext group, RaftTransport transport, NodeId id, Consumer<PeerReply> onVerdict) {
+        this(group, transport, id, onVerdict, null);
     }
 
     /** @param onVerdict receives answers that tell what the peer knows of this node, on the transport's thread */
-    PeerClient(NodeParts parts, NodeId id, Consumer<PeerReply> onVerdict, @Nullable Handshaker handshaker) {
-        this.parts = parts;
+    PeerClient(
+            GroupContext group,
+            RaftTransport transport,
+            NodeId id,
+            Consumer<PeerReply> onVerdict,
+            @Nullable Handshaker handshaker) {
+        this.group = group;
+        this.transport = transport;
         this.id = id;
         this.onVerdict = onVerdict;
         this.handshaker = handshaker;
-        this.contact = new PeerContact(parts.time(), parts.timing());
+        this.contact = new PeerContact(group.time(), group.timing());
     }
 
     @Override
@@ -64,7 +72,7 @@ public final class PeerClient implements RaftPeer {
     @Override
     public String address() {
         try {
-            return parts.transport().peer(id).address();
+            return transport.peer(id).address();
         } catch (IllegalArgumentException unknown) {
             return "";
         }
@@ -162,7 +170,7 @@ public final class PeerClient implements RaftPeer {
     }
 
     private Mono<PeerReply> callUnchecked(RaftRequest request) {
-        return recorded(request, () -> parts.transport().peer(id).call(request));
+        return recorded(request, () -> transport.peer(id).call(request));
     }
 
     /** A peer of release 0.2 knows messages only within a request. */
@@ -170,7 +178,7 @@ public final class PeerClient implements RaftPeer {
         RaftRequest asRequest = message.toRequest();
         return Mono.defer(() -> runsEarlierRelease()
                 ? callUnchecked(asRequest)
-                : recorded(asRequest, () -> parts.transport().peer(id).send(message))
+                : recorded(asRequest, () -> transport.peer(id).send(message))
                         .flatMap(reply -> reply.response() instanceof Refused && isUnknown(reply.response())
                                 ? callUnchecked(asRequest)
                                 : Mono.just(reply)));
@@ -211,7 +219,7 @@ public final class PeerClient implements RaftPeer {
     private Mono<PeerReply> within(Mono<PeerReply> call, Duration timeout) {
         // With an error of its own, because Reactor would build the text of one for every call.
         Mono<PeerReply> late = Mono.error(() -> new TimeoutException("No answer within " + timeout.toMillis() + " ms"));
-        return call.timeout(timeout, late, parts.loop()).publishOn(parts.loop());
+        return call.timeout(timeout, late, group.loop()).publishOn(group.loop());
     }
 
     private Mono<PeerReply> orEmpty(Mono<PeerReply> call) {

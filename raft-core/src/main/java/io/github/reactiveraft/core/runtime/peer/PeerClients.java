@@ -5,9 +5,10 @@ import io.github.reactiveraft.api.model.Member;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.PeerReply;
+import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.core.protocol.Handshake;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,8 @@ public final class PeerClients {
     /** A removed member is still sent the log for a moment, and one that is to be added is asked first. */
     private static final int UNUSED_LIMIT = 5;
 
-    private final NodeParts parts;
+    private final GroupContext group;
+    private final RaftTransport transport;
     private final Supplier<RaftView> views;
     private final Consumer<PeerReply> onVerdict;
     private final @Nullable Handshaker handshaker;
@@ -51,9 +53,14 @@ public final class PeerClients {
      * @param handshaker null for clients without handshakes
      */
     public PeerClients(
-            NodeParts parts, Supplier<RaftView> views, Consumer<PeerReply> onVerdict, @Nullable Handshaker handshaker) {
+            GroupContext group,
+            RaftTransport transport,
+            Supplier<RaftView> views,
+            Consumer<PeerReply> onVerdict,
+            @Nullable Handshaker handshaker) {
         this.handshaker = handshaker;
-        this.parts = parts;
+        this.group = group;
+        this.transport = transport;
         this.views = views;
         this.onVerdict = onVerdict;
     }
@@ -61,6 +68,11 @@ public final class PeerClients {
     /** All other members at present, learners included. */
     public List<PeerClient> members() {
         return of(views.get().membership().members().keySet());
+    }
+
+    /** @throws IllegalArgumentException if the transport has no address of one of the other members */
+    public void requireAddresses() {
+        members().forEach(peer -> transport.peer(peer.id()));
     }
 
     /** The other members that vote at present. */
@@ -73,7 +85,7 @@ public final class PeerClients {
 
     private List<PeerClient> of(Collection<NodeId> nodes) {
         return nodes.stream()
-                .filter(node -> !node.equals(parts.self()))
+                .filter(node -> !node.equals(group.self()))
                 .map(this::client)
                 .toList();
     }
@@ -100,7 +112,7 @@ public final class PeerClients {
         try {
             locating.run();
         } catch (IllegalArgumentException unusable) {
-            LOG.warn("node={} has no usable address of {}: {}", parts.self(), node, unusable.getMessage());
+            LOG.warn("node={} has no usable address of {}: {}", group.self(), node, unusable.getMessage());
         }
     }
 
@@ -111,7 +123,7 @@ public final class PeerClients {
      */
     public void locate(NodeId node, String address) {
         if (!address.isEmpty()) {
-            parts.transport().locate(node, address);
+            transport.locate(node, address);
             client(node);
         }
     }
@@ -123,7 +135,7 @@ public final class PeerClients {
      */
     public void prefer(NodeId node, String address) {
         if (!address.isEmpty()) {
-            parts.transport().prefer(node, address);
+            transport.prefer(node, address);
             client(node);
         }
     }
@@ -143,7 +155,7 @@ public final class PeerClients {
         Handshake handshake = view.binding().handshakes().of(from);
         boolean isStranger =
                 handshake != null && handshake.hasData() && !view.isEmpty() && view.strangerRefusal(from) != null;
-        if (address.isEmpty() || isStranger || node.equals(parts.self())) {
+        if (address.isEmpty() || isStranger || node.equals(group.self())) {
             return;
         }
         Told before = told.get(node);
@@ -185,8 +197,8 @@ public final class PeerClients {
      */
     public @Nullable String ownMove() {
         Membership members = views.get().membership();
-        Member logged = members.members().get(parts.self());
-        String own = parts.transport().advertisedAddress();
+        Member logged = members.members().get(group.self());
+        String own = transport.advertisedAddress();
         if (logged == null
                 || members.isPlain()
                 || own.isEmpty()
@@ -195,18 +207,18 @@ public final class PeerClients {
             return null;
         }
         boolean isCertain = members.members().size() == 1
-                || (parts.transport().known().contains(parts.self())
-                        && own.equals(parts.transport().peer(parts.self()).address()));
+                || (transport.known().contains(group.self())
+                        && own.equals(transport.peer(group.self()).address()));
         return isCertain ? own : null;
     }
 
     /** Where this node reaches the members and is reached itself, as far as the transport has addresses. */
     public SortedMap<NodeId, String> addresses() {
         SortedMap<NodeId, String> addresses = new TreeMap<>();
-        String own = parts.transport().advertisedAddress();
+        String own = transport.advertisedAddress();
         if (!own.isEmpty()) {
             members().forEach(peer -> addresses.put(peer.id(), peer.address()));
-            addresses.put(parts.self(), own);
+            addresses.put(group.self(), own);
             addresses.values().removeIf(address -> !Member.isAddress(address));
         }
         return addresses;
@@ -216,14 +228,14 @@ public final class PeerClients {
     public List<PeerClient> membersAndSeeds() {
         SortedSet<NodeId> nodes =
                 new TreeSet<>(views.get().membership().members().keySet());
-        nodes.addAll(parts.transport().known());
+        nodes.addAll(transport.known());
         return of(nodes);
     }
 
     /** Forgets nodes that have been neither members nor seeds for some calls; on the loop only. */
     public void prune() {
         RaftView view = views.get();
-        Set<NodeId> seeds = parts.transport().known();
+        Set<NodeId> seeds = transport.known();
         for (NodeId node : List.copyOf(clients.keySet())) {
             boolean isNeeded = view.membership().hasMember(node)
                     || view.membership().end().hasMember(node)
@@ -236,14 +248,14 @@ public final class PeerClients {
                 unused.remove(node);
                 clients.remove(node);
                 told.remove(node);
-                parts.transport().forget(node);
+                transport.forget(node);
             }
         }
     }
 
     /** The client for one node, member or not. */
     public PeerClient client(NodeId node) {
-        return clients.computeIfAbsent(node, id -> new PeerClient(parts, id, onVerdict, handshaker));
+        return clients.computeIfAbsent(node, id -> new PeerClient(group, transport, id, onVerdict, handshaker));
     }
 
     /** The client for a node that is or was a member, or was asked for; else null. */
@@ -261,7 +273,7 @@ public final class PeerClients {
             return changes.map(RaftView::membership).distinctUntilChanged().concatMapIterable(membership -> {
                 present.keySet().retainAll(membership.members().keySet());
                 return membership.members().keySet().stream()
-                        .filter(node -> !node.equals(parts.self()) && isNew(node, membership, present))
+                        .filter(node -> !node.equals(group.self()) && isNew(node, membership, present))
                         .map(this::client)
                         .toList();
             });

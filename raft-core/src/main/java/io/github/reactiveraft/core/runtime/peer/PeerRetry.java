@@ -1,6 +1,6 @@
 package io.github.reactiveraft.core.runtime.peer;
 
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import java.time.Duration;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -14,8 +14,8 @@ public final class PeerRetry {
     private PeerRetry() {}
 
     /** Asks, and again after each heartbeat interval without an answer. The first answer or failure counts. */
-    public static <T> Mono<T> askAgain(NodeParts parts, Mono<T> question) {
-        return Flux.interval(parts.timing().heartbeat(), parts.loop())
+    public static <T> Mono<T> askAgain(GroupContext group, Mono<T> question) {
+        return Flux.interval(group.timing().heartbeat(), group.loop())
                 .onBackpressureDrop()
                 .startWith(0L)
                 .flatMap(attempt -> question, QUESTIONS_IN_FLIGHT)
@@ -23,19 +23,19 @@ public final class PeerRetry {
     }
 
     /** Asks until there is an answer, with an election timeout between an attempt without one and the next. */
-    public static <T> Mono<T> askUntilAnswered(NodeParts parts, Mono<T> question) {
-        Duration pause = parts.timing().electionTimeoutMax();
-        return question.repeatWhenEmpty(empties -> empties.delayElements(pause, parts.loop()));
+    public static <T> Mono<T> askUntilAnswered(GroupContext group, Mono<T> question) {
+        Duration pause = group.timing().electionTimeoutMax();
+        return question.repeatWhenEmpty(empties -> empties.delayElements(pause, group.loop()));
     }
 
     /**
      * Asks, and again after an election timeout without an answer, then after twice as long, and so on, so that a slow
      * leader does not get even more to do. The first answer or failure counts.
      */
-    public static <T> Mono<T> askWithBackoff(NodeParts parts, Mono<T> question) {
-        Duration first = parts.timing().electionTimeoutMax();
+    public static <T> Mono<T> askWithBackoff(GroupContext group, Mono<T> question) {
+        Duration first = group.timing().electionTimeoutMax();
         return Flux.range(0, DOUBLINGS)
-                .concatMap(times -> Mono.delay(first.multipliedBy(1L << times), parts.loop()), 0)
+                .concatMap(times -> Mono.delay(first.multipliedBy(1L << times), group.loop()), 0)
                 .startWith(0L)
                 .flatMap(attempt -> question, DOUBLINGS + 1)
                 .next();

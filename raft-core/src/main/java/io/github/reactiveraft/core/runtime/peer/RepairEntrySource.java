@@ -8,7 +8,7 @@ import io.github.reactiveraft.api.model.RaftResponse.Entries;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.core.protocol.LogTerms;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.log.LogCache;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -23,13 +23,13 @@ public final class RepairEntrySource {
     /** A member has one request under way: all members together never have more than this. */
     private static final int MAX_WAITING = 64;
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final Supplier<RaftView> views;
     private final LogCache log;
     private final AtomicInteger waitingCount = new AtomicInteger();
 
-    public RepairEntrySource(NodeParts parts, Supplier<RaftView> views, LogCache log) {
-        this.parts = parts;
+    public RepairEntrySource(GroupContext group, Supplier<RaftView> views, LogCache log) {
+        this.group = group;
         this.views = views;
         this.log = log;
     }
@@ -41,7 +41,7 @@ public final class RepairEntrySource {
                 waiting -> waiting > MAX_WAITING
                         ? Mono.just(new Refused(Refused.Reason.OVERLOADED, MAX_WAITING + " requests are waiting"))
                         : Mono.defer(() -> entries(request))
-                                .subscribeOn(parts.loop())
+                                .subscribeOn(group.loop())
                                 .map(Entries::new),
                 waiting -> waitingCount.decrementAndGet());
     }
@@ -53,7 +53,7 @@ public final class RepairEntrySource {
         if (upTo < from) {
             return Mono.just(EntryBatch.empty());
         }
-        int maxBytes = Math.min(request.maxBytes(), parts.limits().batchBytes());
+        int maxBytes = Math.min(request.maxBytes(), group.limits().batchBytes());
         Mono<EntryBatch> read = log.hasInMemory(from)
                 ? Mono.just(log.fromMemory(from, Integer.MAX_VALUE, maxBytes))
                 : log.fromDisk(from, maxBytes);

@@ -6,7 +6,7 @@ import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.ContactLapsed;
 import io.github.reactiveraft.core.protocol.Event.ElectionTimeout;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.StallDetector;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -31,7 +31,7 @@ public final class ElectionTimer {
     /** Each further member stands this part of the shortest timeout later. */
     private static final int TURN_PART = 2;
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final StallDetector stalls;
     private final Supplier<RaftView> views;
     private final LeaderPunctuality punctuality;
@@ -42,12 +42,12 @@ public final class ElectionTimer {
     private long lastContact;
     private int pardons;
 
-    ElectionTimer(NodeParts parts, Supplier<RaftView> views) {
+    ElectionTimer(GroupContext group, Supplier<RaftView> views) {
         this.views = views;
-        this.punctuality = new LeaderPunctuality(parts.timing());
-        this.parts = parts;
-        this.stalls = new StallDetector(parts);
-        this.lastContact = parts.time().nanos();
+        this.punctuality = new LeaderPunctuality(group.timing());
+        this.group = group;
+        this.stalls = new StallDetector(group);
+        this.lastContact = group.time().nanos();
     }
 
     /** A leader was heard, or a vote was given. */
@@ -61,14 +61,14 @@ public final class ElectionTimer {
 
     /** The silence begins anew. */
     void restart() {
-        lastContact = parts.time().nanos();
+        lastContact = group.time().nanos();
         pardons = 0;
     }
 
     private void excuse(boolean hasStalled) {
         if (hasStalled && pardons < StallDetector.PARDONS) {
             pardons++;
-            lastContact = parts.time().nanos();
+            lastContact = group.time().nanos();
         }
     }
 
@@ -106,13 +106,13 @@ public final class ElectionTimer {
     }
 
     private Flux<Event> early(long epoch, int turn) {
-        Duration shortest = parts.timing().electionTimeoutMin();
+        Duration shortest = group.timing().electionTimeoutMin();
         Duration others = shortest.multipliedBy(turn).dividedBy(TURN_PART);
         return Flux.defer(() -> {
-            long suspectedAt = parts.time().nanos();
+            long suspectedAt = group.time().nanos();
             Duration inTurn = others.plus(draw(Duration.ZERO, shortest.dividedBy(FIRST_TURN_PART)));
             Duration regular = remaining(draw());
-            return Mono.delay(inTurn.compareTo(regular) < 0 ? inTurn : regular, parts.loop())
+            return Mono.delay(inTurn.compareTo(regular) < 0 ? inTurn : regular, group.loop())
                     .or(refusal())
                     .filter(waited -> lastContact - suspectedAt <= 0)
                     .doOnNext(waited -> restart())
@@ -129,7 +129,7 @@ public final class ElectionTimer {
 
     /** Emits after the shortest timeout without contact. */
     private Mono<Event> lapse(long epoch) {
-        Duration wanted = parts.timing().electionTimeoutMin();
+        Duration wanted = group.timing().electionTimeoutMin();
         return Mono.defer(() -> stalls.delay(remaining(wanted)))
                 .doOnNext(this::excuse)
                 .repeat(() -> !remaining(wanted).isZero())
@@ -156,15 +156,15 @@ public final class ElectionTimer {
     }
 
     private Duration remaining(Duration wanted) {
-        long nanos = lastContact + wanted.toNanos() - parts.time().nanos();
+        long nanos = lastContact + wanted.toNanos() - group.time().nanos();
         return nanos > 0 ? Duration.ofNanos(nanos) : Duration.ZERO;
     }
 
     private Duration draw() {
-        return draw(parts.timing().electionTimeoutMin(), parts.timing().electionTimeoutMax());
+        return draw(group.timing().electionTimeoutMin(), group.timing().electionTimeoutMax());
     }
 
     private Duration draw(Duration from, Duration to) {
-        return Duration.ofNanos(parts.random().nextLong(from.toNanos(), to.toNanos()));
+        return Duration.ofNanos(group.random().nextLong(from.toNanos(), to.toNanos()));
     }
 }

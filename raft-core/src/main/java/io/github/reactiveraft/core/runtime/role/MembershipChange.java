@@ -7,7 +7,7 @@ import io.github.reactiveraft.core.protocol.Event.HandoverAsked;
 import io.github.reactiveraft.core.protocol.Event.MembershipProposed;
 import io.github.reactiveraft.core.protocol.MembershipSteps;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
@@ -19,13 +19,13 @@ import reactor.core.publisher.Mono;
  */
 final class MembershipChange {
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final LeaderContext leadership;
     private final Predicate<NodeId> isReady;
 
     /** @param isReady whether a member answers and has almost the whole log */
-    MembershipChange(NodeParts parts, LeaderContext leadership, Predicate<NodeId> isReady) {
-        this.parts = parts;
+    MembershipChange(GroupContext group, LeaderContext leadership, Predicate<NodeId> isReady) {
+        this.group = group;
         this.leadership = leadership;
         this.isReady = isReady;
     }
@@ -45,7 +45,7 @@ final class MembershipChange {
 
     /** One after each heartbeat interval; the core ignores those that come too early. */
     private Flux<Event> proposals() {
-        return Mono.delay(parts.timing().heartbeat(), parts.loop())
+        return Mono.delay(group.timing().heartbeat(), group.loop())
                 .mapNotNull(waited -> next(leadership.view()))
                 .repeat();
     }

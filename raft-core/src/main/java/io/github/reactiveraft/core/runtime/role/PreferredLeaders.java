@@ -5,7 +5,7 @@ import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.HandoverAsked;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import java.time.Duration;
 import java.util.function.Predicate;
 import reactor.core.publisher.Flux;
@@ -23,13 +23,13 @@ final class PreferredLeaders {
      */
     private static final int ATTEMPT_TIMEOUTS = 5;
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final LeaderContext leadership;
     private final Predicate<NodeId> isReady;
 
     /** @param isReady whether a member answers and has almost the whole log */
-    PreferredLeaders(NodeParts parts, LeaderContext leadership, Predicate<NodeId> isReady) {
-        this.parts = parts;
+    PreferredLeaders(GroupContext group, LeaderContext leadership, Predicate<NodeId> isReady) {
+        this.group = group;
         this.leadership = leadership;
         this.isReady = isReady;
     }
@@ -52,8 +52,8 @@ final class PreferredLeaders {
     }
 
     private Flux<Event> attempts() {
-        Duration interval = parts.timing().electionTimeoutMax().multipliedBy(ATTEMPT_TIMEOUTS);
-        return Mono.delay(interval, parts.loop())
+        Duration interval = group.timing().electionTimeoutMax().multipliedBy(ATTEMPT_TIMEOUTS);
+        return Mono.delay(interval, group.loop())
                 .flatMapIterable(waited -> leadership.view().membership().voters())
                 .filter(voter -> leadership.view().membership().isPreferred(voter) && isReady.test(voter))
                 .next()

@@ -8,7 +8,7 @@ import io.github.reactiveraft.core.protocol.Event.QuorumLost;
 import io.github.reactiveraft.core.protocol.MembershipSteps;
 import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.StallDetector;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,7 +25,7 @@ import reactor.core.publisher.Flux;
  */
 final class QuorumCheck {
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final Supplier<RaftView> views;
     private final StallDetector stalls;
     private final SortedMap<NodeId, Long> heard = new TreeMap<>();
@@ -33,15 +33,15 @@ final class QuorumCheck {
     private int pardons;
     private boolean hasGoneBack;
 
-    QuorumCheck(NodeParts parts, Supplier<RaftView> views) {
-        this.parts = parts;
+    QuorumCheck(GroupContext group, Supplier<RaftView> views) {
+        this.group = group;
         this.views = views;
-        this.stalls = new StallDetector(parts);
+        this.stalls = new StallDetector(group);
     }
 
     /** A peer answered in the leader's own term. */
     void heard(NodeId peer) {
-        heard.put(peer, parts.time().nanos());
+        heard.put(peer, group.time().nanos());
     }
 
     /** Watches one leadership; at its start, all members count as heard. */
@@ -49,11 +49,11 @@ final class QuorumCheck {
         return Flux.defer(() -> {
             view.membership().voters().forEach(this::heard);
             view.membership().outgoing().forEach(this::heard);
-            excusedUntil = parts.time().nanos();
-            return stalls.delay(parts.timing().electionTimeoutMin().dividedBy(2))
+            excusedUntil = group.time().nanos();
+            return stalls.delay(group.timing().electionTimeoutMin().dividedBy(2))
                     .repeat()
                     .doOnNext(stalled -> excuse(stalled, isReached()))
-                    .filter(stalled -> !isReached() && parts.time().nanos() - excusedUntil >= 0)
+                    .filter(stalled -> !isReached() && group.time().nanos() - excusedUntil >= 0)
                     .map(stalled -> withoutMajority(view.epoch()))
                     .takeUntil(QuorumLost.class::isInstance);
         });
@@ -78,13 +78,13 @@ final class QuorumCheck {
 
     /** Whether a member has answered lately; this node always has. */
     boolean isFresh(NodeId node) {
-        if (node.equals(parts.self())) {
+        if (node.equals(group.self())) {
             return true;
         }
         Long last = heard.get(node);
         return last != null
-                && parts.time().nanos() - last
-                        < parts.timing().electionTimeoutMax().toNanos();
+                && group.time().nanos() - last
+                        < group.timing().electionTimeoutMax().toNanos();
     }
 
     /** Gives the peers more time after a stall, but only a few times while they do not answer. */
@@ -95,7 +95,7 @@ final class QuorumCheck {
         } else if (hasStalled && pardons < StallDetector.PARDONS) {
             pardons++;
             excusedUntil =
-                    parts.time().nanos() + parts.timing().electionTimeoutMax().toNanos();
+                    group.time().nanos() + group.timing().electionTimeoutMax().toNanos();
         }
     }
 }

@@ -17,7 +17,7 @@ import io.github.reactiveraft.core.protocol.Binding;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.AppendAnswered;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.log.CatchUpThrottle;
 import io.github.reactiveraft.core.runtime.loop.DrainLoop;
 import io.github.reactiveraft.core.runtime.peer.Objections;
@@ -43,7 +43,7 @@ final class ReplicationPipeline {
 
     private static final int HEARTBEATS_IN_FLIGHT = 16;
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final PeerClient peer;
     private final LeaderContext leadership;
     private final RequestSize size;
@@ -72,16 +72,16 @@ final class ReplicationPipeline {
     /** Whether the latest answer came from an older copy of the peer's data. */
     private boolean isStaleCopy;
 
-    ReplicationPipeline(NodeParts parts, PeerClient peer, LeaderContext leadership) {
-        this.parts = parts;
+    ReplicationPipeline(GroupContext group, PeerClient peer, LeaderContext leadership) {
+        this.group = group;
         this.peer = peer;
         this.leadership = leadership;
-        RaftLimits limits = parts.limits();
-        this.size = new RequestSize(limits.batchBytes(), limits.windowCount(), parts.timing(), parts.time());
+        RaftLimits limits = group.limits();
+        this.size = new RequestSize(limits.batchBytes(), limits.windowCount(), group.timing(), group.time());
         this.cursor = new ReplicationCursor(limits, size, leadership.log(), leadership.view());
         this.offer = new SnapshotOffer(leadership.snapshots());
         this.throttle = leadership.log().catchUpThrottle();
-        this.lastSent = parts.time().nanos();
+        this.lastSent = group.time().nanos();
         this.latestLastIndex = leadership.view().log().lastIndex();
         this.previousLastIndex = latestLastIndex;
         this.sampledAt = lastSent;
@@ -89,7 +89,7 @@ final class ReplicationPipeline {
 
     /** The answers of the peer. Fails only if this node cannot read its own log or snapshot. */
     Flux<Event> answers() {
-        int window = parts.limits().windowCount();
+        int window = group.limits().windowCount();
         Flux<Event> appends = drain.rounds(this::due).flatMap(this::append, window, 1);
         Flux<Event> heartbeats = Flux.merge(
                         heartbeatsDue(), readRounds(), commitNotices.asFlux().onBackpressureLatest())
@@ -155,7 +155,7 @@ final class ReplicationPipeline {
     /** Like {@link #cuts}, but first pauses if it must, and reads entries from disk that are not in memory any more. */
     private Flux<Cut> due() {
         if (!pause.isZero()) {
-            return Mono.delay(pause, parts.loop()).flatMapMany(waited -> {
+            return Mono.delay(pause, group.loop()).flatMapMany(waited -> {
                 pause = Duration.ZERO;
                 return due();
             });
@@ -164,7 +164,7 @@ final class ReplicationPipeline {
             return cuts();
         }
         // Writes of the log wait for this read, so it is large only if small ones do not keep up.
-        RaftLimits limits = parts.limits();
+        RaftLimits limits = group.limits();
         int byteCount = (int) Math.min(limits.windowBytes(), Math.max(limits.batchBytes(), throttle.credit()));
         return leadership
                 .log()
@@ -174,7 +174,7 @@ final class ReplicationPipeline {
     }
 
     private Mono<Event> append(Cut cut) {
-        long sentAt = parts.time().nanos();
+        long sentAt = group.time().nanos();
         return call(cut.request(), cursor.inFlightBytes())
                 .doOnNext(reply -> {
                     learnSize(cut, reply.response(), sentAt);
@@ -222,7 +222,7 @@ final class ReplicationPipeline {
             return offer.announcement(now).flatMap(request -> announce(request, now.readRound()));
         }
         Cut beat = cursor.heartbeat(now);
-        long sentAt = parts.time().nanos();
+        long sentAt = group.time().nanos();
         boolean isAlone = cursor.inFlightBytes() == 0;
         return call(beat.request(), 0)
                 .doOnNext(reply -> {
@@ -255,7 +255,7 @@ final class ReplicationPipeline {
             LOG.warn(
                     "node={} term={} peer={} index={} is gone from its log, though it was on its disk; it is sent again."
                             + " Was an older copy of its directory put back?",
-                    parts.self(),
+                    group.self(),
                     leadership.view().term(),
                     peer.id(),
                     cut.request().previous().index());
@@ -302,11 +302,11 @@ final class ReplicationPipeline {
 
     /** Answers on the loop. Empty if no answer came in time, whatever the reason: that costs time only. */
     private Mono<PeerReply> call(RaftRequest request, long byteCount) {
-        lastSent = parts.time().nanos();
+        lastSent = group.time().nanos();
         if (request instanceof AppendEntries append) {
             toldCommit = Math.max(toldCommit, Math.min(append.commitIndex(), append.verifiedIndex()));
         }
-        return peer.ask(request, RequestSize.patience(parts.timing(), byteCount))
+        return peer.ask(request, RequestSize.patience(group.timing(), byteCount))
                 .handle(this::dropUnrecognised);
     }
 
@@ -332,7 +332,7 @@ final class ReplicationPipeline {
             hasWarned = true;
             LOG.warn(
                     "node={} term={} peer={} {}",
-                    parts.self(),
+                    group.self(),
                     leadership.view().term(),
                     peer.id(),
                     problem);
@@ -351,21 +351,21 @@ final class ReplicationPipeline {
 
     /** Emits if nothing was sent for a heartbeat interval, or if it is unclear how much the connection carries. */
     private Flux<Long> heartbeatsDue() {
-        return Mono.defer(() -> Mono.delay(untilHeartbeat(), parts.loop()))
+        return Mono.defer(() -> Mono.delay(untilHeartbeat(), group.loop()))
                 .doOnNext(waited -> {
                     sampleLog();
                     cursor.resume();
                     wake();
                 })
                 .filter(waited -> untilHeartbeat().isZero() || size.needsProbe())
-                .doOnNext(due -> lastSent = parts.time().nanos())
+                .doOnNext(due -> lastSent = group.time().nanos())
                 .repeat()
                 .onBackpressureDrop();
     }
 
     private void sampleLog() {
-        long now = parts.time().nanos();
-        if (now - sampledAt >= parts.timing().electionTimeoutMax().toNanos() / 2) {
+        long now = group.time().nanos();
+        if (now - sampledAt >= group.timing().electionTimeoutMax().toNanos() / 2) {
             sampledAt = now;
             previousLastIndex = latestLastIndex;
             latestLastIndex = leadership.view().log().lastIndex();
@@ -373,8 +373,8 @@ final class ReplicationPipeline {
     }
 
     private Duration untilHeartbeat() {
-        long interval = parts.timing().heartbeat().toNanos();
-        long nanos = lastSent + interval - parts.time().nanos();
+        long interval = group.timing().heartbeat().toNanos();
+        long nanos = lastSent + interval - group.time().nanos();
         return nanos > 0 ? Duration.ofNanos(nanos) : Duration.ZERO;
     }
 }

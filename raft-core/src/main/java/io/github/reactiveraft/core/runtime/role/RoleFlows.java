@@ -13,7 +13,7 @@ import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.ElectionTimeout;
 import io.github.reactiveraft.core.protocol.Event.HandoverLapsed;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.log.DiskHealth;
 import io.github.reactiveraft.core.runtime.log.LogCache;
 import io.github.reactiveraft.core.runtime.peer.PeerClient;
@@ -37,7 +37,7 @@ public final class RoleFlows {
 
     private static final Logger LOG = LoggerFactory.getLogger(RoleFlows.class);
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final PeerClients peers;
     private final Supplier<RaftView> views;
     private final Flux<RaftView> changes;
@@ -60,7 +60,7 @@ public final class RoleFlows {
     private long followedIn;
 
     public RoleFlows(
-            NodeParts parts,
+            GroupContext group,
             PeerClients peers,
             Supplier<RaftView> views,
             Flux<RaftView> changes,
@@ -69,15 +69,15 @@ public final class RoleFlows {
             SnapshotCatalog snapshots,
             DiskHealth disk) {
         this.disk = disk;
-        this.parts = parts;
+        this.group = group;
         this.peers = peers;
         this.views = views;
         this.changes = changes;
         this.milestones = milestones;
         this.log = log;
         this.snapshots = snapshots;
-        this.voteRound = new VoteRound(parts, peers::voters);
-        this.electionTimer = new ElectionTimer(parts, views);
+        this.voteRound = new VoteRound(group, peers::voters);
+        this.electionTimer = new ElectionTimer(group, views);
     }
 
     /** What the roles, one after the other, report to the core. */
@@ -107,7 +107,7 @@ public final class RoleFlows {
         RaftView view = views.get();
         if (from.node().equals(view.leader())
                 && view.hasMet(from)
-                && view.membership().hasVoter(parts.self())) {
+                && view.membership().hasVoter(group.self())) {
             electionTimer.expireEarly(LeaderPunctuality.turnAfter(from.node(), view));
         }
     }
@@ -120,7 +120,7 @@ public final class RoleFlows {
         int byLog = request.lastEntry().compareTo(views.get().log().lastEntry());
         if (!isGranted) {
             electionTimer.refusedPreVote();
-        } else if (byLog > 0 || request.candidate().compareTo(parts.self()) < 0) {
+        } else if (byLog > 0 || request.candidate().compareTo(group.self()) < 0) {
             betterCandidates.emitNext(request.candidate(), FAIL_FAST);
         }
     }
@@ -155,7 +155,7 @@ public final class RoleFlows {
     /** Whether a peer has answered this node, which leads, lately; on the loop only. */
     public boolean isAnswering(NodeId peer) {
         ReplicationPipeline pipeline = pipelines.get(peer);
-        return peer.equals(parts.self()) || (pipeline != null && pipeline.isAnswering());
+        return peer.equals(group.self()) || (pipeline != null && pipeline.isAnswering());
     }
 
     private Flux<Event> flow(RaftView view) {
@@ -188,7 +188,7 @@ public final class RoleFlows {
     /** If the successor refuses or does not answer, the leader goes on. */
     private Mono<Event> askToStand(HandOver handover, long epoch) {
         return peers.client(handover.successor())
-                .ask(handover.request(), parts.timing().electionTimeoutMax())
+                .ask(handover.request(), group.timing().electionTimeoutMax())
                 .map(reply -> reply.response() instanceof Standing answer && answer.isStanding())
                 .defaultIfEmpty(false)
                 .filter(isStanding -> !isStanding)
@@ -201,14 +201,14 @@ public final class RoleFlows {
         return events.ofType(Event.HandoverAsked.class)
                 .onBackpressureDrop()
                 .concatMap(
-                        asked -> Mono.delay(parts.timing().electionTimeoutMax(), parts.loop())
+                        asked -> Mono.delay(group.timing().electionTimeoutMax(), group.loop())
                                 .takeUntilOther(events.ofType(HandoverLapsed.class)),
                         0)
                 .map(waited -> new HandoverLapsed(epoch));
     }
 
     private Flux<Event> leader(RaftView view) {
-        QuorumCheck quorumCheck = new QuorumCheck(parts, views);
+        QuorumCheck quorumCheck = new QuorumCheck(group, views);
         LeaderContext leadership = new LeaderContext(
                 view.epoch(),
                 views,
@@ -218,11 +218,11 @@ public final class RoleFlows {
                 snapshots,
                 quorumCheck,
                 from -> otherData.emitNext(from, FAIL_FAST));
-        MembershipChange change = new MembershipChange(parts, leadership, this::isReady);
+        MembershipChange change = new MembershipChange(group, leadership, this::isReady);
         return peers.arrivals(milestones)
                 .flatMap(peer -> replicate(peer, leadership), Membership.MAX_MEMBERS)
                 .mergeWith(change.steps()
-                        .mergeWith(new PreferredLeaders(parts, leadership, this::isReady).handovers())
+                        .mergeWith(new PreferredLeaders(group, leadership, this::isReady).handovers())
                         .mergeWith(handovers.asFlux().flatMap(handover -> askToStand(handover, view.epoch())))
                         .publish(events -> events.mergeWith(lapses(events, view.epoch()))))
                 .mergeWith(quorumCheck.watch(view))
@@ -232,14 +232,14 @@ public final class RoleFlows {
     /** Goes on for as long as the peer is a member, and a little longer, so that it learns of its own removal. */
     private Flux<Event> replicate(PeerClient peer, LeaderContext leadership) {
         return Flux.defer(() -> {
-            ReplicationPipeline pipeline = new ReplicationPipeline(parts, peer, leadership);
+            ReplicationPipeline pipeline = new ReplicationPipeline(group, peer, leadership);
             pipelines.put(peer.id(), pipeline);
             long data = leadership.view().membership().dataOf(peer.id());
             Mono<RaftView> removed = milestones
                     .filter(view -> !view.membership().hasMember(peer.id())
                             && view.commitIndex() >= view.memberships().index())
                     .next()
-                    .delayElement(parts.timing().electionTimeoutMin(), parts.loop());
+                    .delayElement(group.timing().electionTimeoutMin(), group.loop());
             Mono<RaftView> replaced = milestones
                     .filter(view -> view.membership().hasMember(peer.id())
                             && view.membership().dataOf(peer.id()) != data)
@@ -253,7 +253,7 @@ public final class RoleFlows {
     /** Whether a member answers, and has everything that the log had when it was asked last. */
     public boolean isReady(NodeId node) {
         ReplicationPipeline pipeline = pipelines.get(node);
-        return node.equals(parts.self()) || (pipeline != null && pipeline.isAnswering() && pipeline.isCaughtUp());
+        return node.equals(group.self()) || (pipeline != null && pipeline.isAnswering() && pipeline.isCaughtUp());
     }
 
     /** Watchers on other members may wait for this committed entry: they should not have to wait for a heartbeat. */

@@ -16,7 +16,7 @@ import io.github.reactiveraft.core.protocol.Event.BallotClosed;
 import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.protocol.VoteTally;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.peer.PeerRetry;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,14 +37,14 @@ final class VoteRound {
     private static final Logger LOG = LoggerFactory.getLogger(VoteRound.class);
 
     private final Supplier<? extends List<? extends RaftPeer>> voters;
-    private final NodeParts parts;
+    private final GroupContext group;
     /** What peers answered instead of a vote, to log it once and not in every round. */
     private final SortedMap<NodeId, RaftResponse> refusals = new ConcurrentSkipListMap<>();
 
     /** @param voters supplies the other members that vote at present */
-    VoteRound(NodeParts parts, Supplier<? extends List<? extends RaftPeer>> voters) {
+    VoteRound(GroupContext group, Supplier<? extends List<? extends RaftPeer>> voters) {
         this.voters = voters;
-        this.parts = parts;
+        this.group = group;
     }
 
     /** One round of a pre-candidate or candidate. The event holds the answers as they came. */
@@ -71,7 +71,7 @@ final class VoteRound {
             LOG.debug("No vote from {}: {}", peer.id(), unreachable.getMessage());
             return Mono.empty();
         });
-        return PeerRetry.askAgain(parts, attempt);
+        return PeerRetry.askAgain(group, attempt);
     }
 
     private Ballot ballot(PeerReply reply) {

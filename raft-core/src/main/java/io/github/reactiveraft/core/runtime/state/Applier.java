@@ -5,7 +5,7 @@ import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.core.replicated.Applied;
 import io.github.reactiveraft.core.replicated.Replica;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.log.LogCache;
 import io.github.reactiveraft.core.runtime.loop.DrainLoop;
 import io.github.reactiveraft.core.runtime.loop.Stopwatch;
@@ -24,34 +24,40 @@ public final class Applier<C, R> {
     private static final long SLICE_NANOS = Duration.ofMillis(1).toNanos();
     private static final int CLOCK_EVERY = 16;
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final LogCache log;
     private final Replica<C, R> replica;
     private final SnapshotCatalog snapshots;
     private final StateDigests<R> digests;
+    private final Stopwatch stopwatch;
     private final ObjLongConsumer<Applied<R>> output;
     private final DrainLoop drain = new DrainLoop();
     private EntryBatch loaded = EntryBatch.empty();
     private long commitIndex;
     private long lastApplied;
-    private Stopwatch stopwatch = Stopwatch.NONE;
+
     private volatile int sessionCount;
     /** The last index of a snapshot that replaces the log: entries before it are not looked for. */
     private long resetIndex;
 
-    /** @param output receives the outcome of every entry, in order; on the loop */
+    /**
+     * @param stopwatch times each slice
+     * @param output receives the outcome of every entry, in order; on the loop
+     */
     public Applier(
-            NodeParts parts,
+            GroupContext group,
             LogCache log,
             Replica<C, R> replica,
             SnapshotCatalog snapshots,
             StateDigests<R> digests,
+            Stopwatch stopwatch,
             ObjLongConsumer<Applied<R>> output) {
-        this.parts = parts;
+        this.group = group;
         this.log = log;
         this.replica = replica;
         this.snapshots = snapshots;
         this.digests = digests;
+        this.stopwatch = stopwatch;
         this.output = output;
     }
 
@@ -68,11 +74,6 @@ public final class Applier<C, R> {
         public boolean isRestored() {
             return count == 0;
         }
-    }
-
-    /** Times each slice; call it before {@link #applied}. */
-    public void timeWith(Stopwatch slices) {
-        stopwatch = slices;
     }
 
     /** The sessions in the state after the latest slice; from any thread. */
@@ -123,7 +124,7 @@ public final class Applier<C, R> {
 
     private Slice restored(SnapshotMeta snapshot) {
         lastApplied = snapshot.index();
-        parts.observer().onRestored(snapshot);
+        group.observer().onRestored(snapshot);
         return Slice.RESTORED;
     }
 
@@ -133,21 +134,21 @@ public final class Applier<C, R> {
         if (log.hasInMemory(next)) {
             loaded = EntryBatch.empty();
             return Mono.<EntryBatch>fromSupplier(() -> log.hasInMemory(next) ? log.partFromMemory(next) : null)
-                    .subscribeOn(parts.loop());
+                    .subscribeOn(group.loop());
         }
         if (next >= loaded.firstIndex() && next <= loaded.lastIndex()) {
-            return Mono.fromSupplier(() -> loaded.from(next)).subscribeOn(parts.loop());
+            return Mono.fromSupplier(() -> loaded.from(next)).subscribeOn(group.loop());
         }
         // Later entries may be replaced before the batch arrives here, because they are not committed yet.
         long committed = commitIndex;
-        return log.fromDisk(next, parts.limits().windowBytes())
+        return log.fromDisk(next, group.limits().windowBytes())
                 .map(batch -> batch.upTo(committed))
                 .doOnNext(batch -> loaded = batch);
     }
 
     /** Begins with these entries, and goes on with those in memory while the slice has room. */
     private Slice apply(EntryBatch available) {
-        long deadline = parts.time().nanos() + SLICE_NANOS;
+        long deadline = group.time().nanos() + SLICE_NANOS;
         int count = 0;
         long byteCount = 0;
         EntryBatch applied;
@@ -159,7 +160,7 @@ public final class Applier<C, R> {
         } while (count < SLICE_COUNT
                 && hasMore()
                 && log.hasInMemory(lastApplied + 1)
-                && parts.time().nanos() < deadline);
+                && group.time().nanos() < deadline);
         log.applied(count, byteCount);
         return new Slice(applied.lastId(), applied.timestamp(lastApplied), count, byteCount);
     }
@@ -170,9 +171,9 @@ public final class Applier<C, R> {
             apply(batch, index);
             lastApplied = index++;
         } while (index <= batch.lastIndex()
-                && (index % CLOCK_EVERY != 0 || parts.time().nanos() < deadline));
+                && (index % CLOCK_EVERY != 0 || group.time().nanos() < deadline));
         EntryBatch applied = batch.upTo(lastApplied);
-        parts.observer().onApplied(applied);
+        group.observer().onApplied(applied);
         return applied;
     }
 

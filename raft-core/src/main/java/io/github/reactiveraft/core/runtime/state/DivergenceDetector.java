@@ -8,7 +8,7 @@ import io.github.reactiveraft.api.model.RaftResponse.Digest;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.peer.PeerClient;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -36,13 +36,13 @@ public final class DivergenceDetector {
 
     private static final Logger LOG = LoggerFactory.getLogger(DivergenceDetector.class);
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final Supplier<List<PeerClient>> peers;
     private final Supplier<RaftView> view;
     private boolean hasWarned;
 
-    public DivergenceDetector(NodeParts parts, Supplier<List<PeerClient>> peers, Supplier<RaftView> view) {
-        this.parts = parts;
+    public DivergenceDetector(GroupContext group, Supplier<List<PeerClient>> peers, Supplier<RaftView> view) {
+        this.group = group;
         this.peers = peers;
         this.view = view;
     }
@@ -62,7 +62,7 @@ public final class DivergenceDetector {
         return Flux.fromIterable(peers.get())
                 .flatMap(peer -> ask(peer, own.index()), Membership.MAX_MEMBERS)
                 .scan(
-                        Tally.of(parts.self(), own),
+                        Tally.of(group.self(), own),
                         (tally, reply) -> tally.with(reply.from().node(), ((Digest) reply.response()).value()))
                 .doOnNext(this::requireAgreement)
                 .last();
@@ -70,8 +70,8 @@ public final class DivergenceDetector {
 
     /** Asks a heartbeat later, when followers know what is committed, and then again until an answer counts. */
     private Mono<PeerReply> ask(PeerClient peer, long index) {
-        RaftTiming timing = parts.timing();
-        return Flux.interval(timing.heartbeat(), timing.electionTimeoutMax(), parts.loop())
+        RaftTiming timing = group.timing();
+        return Flux.interval(timing.heartbeat(), timing.electionTimeoutMax(), group.loop())
                 .onBackpressureDrop()
                 .take(ROUNDS)
                 .concatMap(round -> peer.ask(new GetDigest(index), timing.electionTimeoutMax()), 1)
@@ -106,7 +106,7 @@ public final class DivergenceDetector {
             LOG.warn(
                     "node={} index={} replicas have different states, by digests {}: their state machine is not deterministic;"
                             + " this node goes on, for the majority has what it has, or there is none",
-                    parts.self(),
+                    group.self(),
                     tally.own().index(),
                     tally.describe());
             warned.next(tally);

@@ -11,8 +11,9 @@ import io.github.reactiveraft.api.spi.SnapshotReader;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.IoLane;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.StorageFailures;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
+import io.github.reactiveraft.core.runtime.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.loop.Throttle;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
@@ -34,7 +35,8 @@ public final class SnapshotCatalog {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotCatalog.class);
 
-    private final NodeParts parts;
+    private final GroupContext group;
+    private final GroupStorage storage;
     private final SnapshotVerifier verifier;
     private final Throttle throttle;
     private final AtomicInteger waitingCount = new AtomicInteger();
@@ -43,12 +45,13 @@ public final class SnapshotCatalog {
     private boolean hasWarned;
 
     /** @param throttle for the pieces of all peers together */
-    public SnapshotCatalog(NodeParts parts, @Nullable SnapshotMeta newest, Throttle throttle) {
-        this.parts = parts;
+    public SnapshotCatalog(GroupContext group, GroupStorage storage, @Nullable SnapshotMeta newest, Throttle throttle) {
+        this.group = group;
+        this.storage = storage;
         this.newest = newest;
         this.throttle = throttle;
         this.verifier =
-                new SnapshotVerifier(Math.max(1, parts.settings().members().size() - 1), this::readThrough);
+                new SnapshotVerifier(Math.max(1, group.settings().members().size() - 1), this::readThrough);
     }
 
     public SnapshotVerifier verifier() {
@@ -69,40 +72,40 @@ public final class SnapshotCatalog {
     /** Restores the state, and completes on the loop. Fails if the snapshot is unreadable or the replica fails. */
     public Mono<Void> restore(SnapshotMeta snapshot, Replica<?, ?> replica) {
         // Tries again until it can be opened, because the node is of no use without its state.
-        Mono<SnapshotReader> opened = new IoLane(parts.io())
+        Mono<SnapshotReader> opened = new IoLane(storage.io())
                 .untilThereIsRoom(
-                        () -> parts.storage()
+                        () -> storage.log()
                                 .snapshots()
                                 .open(snapshot.lastIncluded())
                                 .orElseThrow(() -> new IllegalStateException(snapshot + " is in force, but not there")),
-                        parts.loop(),
-                        full -> LOG.warn("node={} waits to restore its state: {}", parts.self(), full.getMessage()));
+                        group.loop(),
+                        full -> LOG.warn("node={} waits to restore its state: {}", group.self(), full.getMessage()));
         return Mono.usingWhen(
                         opened,
                         reader -> Mono.defer(
                                         () -> replica.restore(chunks(reader).map(Bytes::buffer)))
                                 .onErrorMap(thrown -> new IllegalStateException(
                                         "The state of " + snapshot + " could not be restored: " + thrown, thrown)),
-                        reader -> parts.runOnIo(reader::close))
-                .publishOn(parts.loop());
+                        reader -> storage.runOnIo(reader::close))
+                .publishOn(group.loop());
     }
 
     /** Reads a snapshot from start to end. Empty if it is gone, or cannot be opened now; fails if it is damaged. */
     private Mono<EntryId> readThrough(EntryId lastIncluded) {
         return Mono.usingWhen(
-                parts.onIo(() -> parts.storage().snapshots().open(lastIncluded))
+                storage.onIo(() -> storage.log().snapshots().open(lastIncluded))
                         .onErrorResume(StorageFailures::isPassing, failure -> Mono.just(Optional.empty()))
                         .flatMap(Mono::justOrEmpty),
                 reader -> chunks(reader).then(Mono.just(lastIncluded)),
-                reader -> parts.runOnIo(reader::close));
+                reader -> storage.runOnIo(reader::close));
     }
 
     /** Reads chunk by chunk. Puts a damaged snapshot aside before it fails, so that the next start does without it. */
     private Flux<Bytes> chunks(SnapshotReader reader) {
-        return parts.onIo(reader::next)
+        return storage.onIo(reader::next)
                 .onErrorResume(
                         StorageFailures::isDamage,
-                        damage -> parts.runOnIo(() -> parts.storage()
+                        damage -> storage.runOnIo(() -> storage.log()
                                         .snapshots()
                                         .putAside(reader.meta().lastIncluded()))
                                 .then(Mono.error(damage)))
@@ -115,17 +118,17 @@ public final class SnapshotCatalog {
      * loop; fails if the disk does.
      */
     public Mono<SnapshotReader> open(SnapshotMeta snapshot) {
-        return parts.onIo(() -> opened(snapshot.lastIncluded()))
+        return storage.onIo(() -> opened(snapshot.lastIncluded()))
                 .onErrorResume(StorageFailures::isPassing, failure -> {
                     warn(failure);
                     return Mono.just(Optional.empty());
                 })
-                .publishOn(parts.loop())
+                .publishOn(group.loop())
                 .flatMap(Mono::justOrEmpty);
     }
 
     private Optional<SnapshotReader> opened(EntryId lastIncluded) {
-        Optional<SnapshotReader> found = parts.storage().snapshots().open(lastIncluded);
+        Optional<SnapshotReader> found = storage.log().snapshots().open(lastIncluded);
         hasWarned = false;
         return found;
     }
@@ -134,14 +137,14 @@ public final class SnapshotCatalog {
     private void warn(Throwable unreadable) {
         if (!hasWarned) {
             hasWarned = true;
-            LOG.warn("node={} cannot read a snapshot for a peer", parts.self(), unreadable);
+            LOG.warn("node={} cannot read a snapshot for a peer", group.self(), unreadable);
         }
     }
 
     /** Closes a reader later; nobody waits for it. */
     public void close(SnapshotReader reader) {
         try {
-            parts.io().schedule(reader::close);
+            storage.io().schedule(reader::close);
         } catch (RejectedExecutionException ended) {
             LOG.debug("The storage was closed before a snapshot was", ended);
         }
@@ -154,7 +157,7 @@ public final class SnapshotCatalog {
                 waitingCount.decrementAndGet();
                 return Mono.just(new Refused(Refused.Reason.OVERLOADED, MAX_WAITING + " pieces are asked for"));
             }
-            return parts.onIo(() -> {
+            return storage.onIo(() -> {
                         try {
                             return read(request);
                         } finally {
@@ -172,7 +175,7 @@ public final class SnapshotCatalog {
     }
 
     private RaftResponse read(FetchSnapshot request) {
-        int most = Math.min(request.maxBytes(), parts.limits().batchBytes());
+        int most = Math.min(request.maxBytes(), group.limits().batchBytes());
         try {
             Optional<SnapshotReader> found = opened(request.lastIncluded());
             if (found.isEmpty() || request.offset() > found.get().byteCount()) {

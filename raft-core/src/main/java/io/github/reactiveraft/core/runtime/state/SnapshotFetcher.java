@@ -6,11 +6,13 @@ import io.github.reactiveraft.api.model.RaftRequest.FetchSnapshot;
 import io.github.reactiveraft.api.model.RaftResponse.SnapshotPiece;
 import io.github.reactiveraft.api.spi.PeerException;
 import io.github.reactiveraft.api.spi.PeerReply;
+import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.api.spi.SnapshotReceiver;
 import io.github.reactiveraft.core.protocol.Effect.Fetch;
 import io.github.reactiveraft.core.protocol.Event.SnapshotStaged;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.StorageFailures;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
+import io.github.reactiveraft.core.runtime.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.peer.RequestSize;
 import java.time.Duration;
@@ -34,16 +36,20 @@ public final class SnapshotFetcher {
     private static final Duration PAUSE = Duration.ofSeconds(5);
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotFetcher.class);
 
-    private final NodeParts parts;
+    private final GroupContext group;
+    private final GroupStorage storage;
+    private final RaftTransport transport;
     private final Sinks.Many<Fetch> wanted = Sinks.many().unicast().onBackpressureBuffer();
     private @Nullable Fetch current;
     private boolean isStaged;
     private boolean hasWarned;
     private long notBefore;
 
-    public SnapshotFetcher(NodeParts parts) {
-        this.parts = parts;
-        this.notBefore = parts.time().nanos();
+    public SnapshotFetcher(GroupContext group, GroupStorage storage, RaftTransport transport) {
+        this.group = group;
+        this.storage = storage;
+        this.transport = transport;
+        this.notBefore = group.time().nanos();
     }
 
     /**
@@ -51,7 +57,7 @@ public final class SnapshotFetcher {
      * snapshot waits for its adoption, because another one would replace it on the disk. The leader announces again.
      */
     public void fetch(Fetch fetch) {
-        if (!isStaged && !fetch.equals(current) && parts.time().nanos() - notBefore >= 0) {
+        if (!isStaged && !fetch.equals(current) && group.time().nanos() - notBefore >= 0) {
             current = fetch;
             wanted.emitNext(fetch, FAIL_FAST);
         }
@@ -68,17 +74,17 @@ public final class SnapshotFetcher {
     }
 
     private Mono<SnapshotStaged> stage(Fetch fetch) {
-        LOG.info("node={} fetches {} from {}", parts.self(), fetch.snapshot(), fetch.from());
-        return parts.onIo(() -> parts.storage().snapshots().receive(fetch.snapshot(), fetch.byteCount()))
-                .publishOn(parts.loop())
+        LOG.info("node={} fetches {} from {}", group.self(), fetch.snapshot(), fetch.from());
+        return storage.onIo(() -> storage.log().snapshots().receive(fetch.snapshot(), fetch.byteCount()))
+                .publishOn(group.loop())
                 .flatMap(receiver -> pieces(fetch, receiver.offset())
                         .concatMap(
-                                piece -> parts.runOnIo(() -> write(receiver, piece))
-                                        .publishOn(parts.loop()),
+                                piece -> storage.runOnIo(() -> write(receiver, piece))
+                                        .publishOn(group.loop()),
                                 0)
-                        .then(parts.runOnIo(receiver::finish))
+                        .then(storage.runOnIo(receiver::finish))
                         .thenReturn(new SnapshotStaged(fetch.snapshot())))
-                .publishOn(parts.loop())
+                .publishOn(group.loop())
                 .doOnNext(staged -> {
                     isStaged = true;
                     hasWarned = false;
@@ -96,17 +102,17 @@ public final class SnapshotFetcher {
         if (StorageFailures.costsOneSnapshot(failure) && !StorageFailures.isDamage(failure)) {
             pause(fetch, failure);
         } else {
-            LOG.info("node={} goes on later with {}: {}", parts.self(), fetch, failure.toString());
+            LOG.info("node={} goes on later with {}: {}", group.self(), fetch, failure.toString());
         }
         return Mono.empty();
     }
 
     /** Logs once: the leader announces with every heartbeat, which must not fill the log files of a full disk. */
     private void pause(Fetch fetch, Throwable failure) {
-        notBefore = parts.time().nanos() + PAUSE.toNanos();
+        notBefore = group.time().nanos() + PAUSE.toNanos();
         if (!hasWarned) {
             hasWarned = true;
-            LOG.warn("node={} cannot keep {}; it tries again every {}", parts.self(), fetch, PAUSE, failure);
+            LOG.warn("node={} cannot keep {}; it tries again every {}", group.self(), fetch, PAUSE, failure);
         }
     }
 
@@ -139,7 +145,7 @@ public final class SnapshotFetcher {
         if (from >= fetch.byteCount()) {
             return Flux.empty();
         }
-        RequestSize size = new RequestSize(parts.limits().batchBytes(), WINDOW, parts.timing(), parts.time());
+        RequestSize size = new RequestSize(group.limits().batchBytes(), WINDOW, group.timing(), group.time());
         AtomicLong next = new AtomicLong(from);
         return Flux.defer(() -> next.get() == from ? first(fetch, from, size) : following(fetch, next.get(), size))
                 .doOnNext(taken -> next.set(taken.end()))
@@ -148,7 +154,7 @@ public final class SnapshotFetcher {
     }
 
     private Flux<Taken> first(Fetch fetch, long from, RequestSize size) {
-        long askedAt = parts.time().nanos();
+        long askedAt = group.time().nanos();
         return piece(fetch, request(fetch, from, FIRST_BYTES), size)
                 .doOnNext(taken -> size.answeredAlone(askedAt))
                 .flux();
@@ -175,9 +181,9 @@ public final class SnapshotFetcher {
 
     private Mono<Taken> piece(Fetch fetch, FetchSnapshot request, RequestSize size) {
         return Mono.defer(() -> {
-            long askedAt = parts.time().nanos();
-            return new PeerClient(parts, fetch.from().node(), verdict -> {})
-                    .call(request, RequestSize.patience(parts.timing(), (long) WINDOW * request.maxBytes()))
+            long askedAt = group.time().nanos();
+            return new PeerClient(group, transport, fetch.from().node(), verdict -> {})
+                    .call(request, RequestSize.patience(group.timing(), (long) WINDOW * request.maxBytes()))
                     .map(reply -> new Taken(request, checked(fetch, request, reply)))
                     .doOnNext(taken -> arrived(taken, askedAt, size));
         });

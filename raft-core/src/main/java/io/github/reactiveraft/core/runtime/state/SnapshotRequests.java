@@ -3,14 +3,14 @@ package io.github.reactiveraft.core.runtime.state;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.api.model.SnapshotMeta;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import reactor.core.publisher.Mono;
 
 /** Snapshots that somebody asks for. Those who ask at the same time share one. */
 public record SnapshotRequests(
-        NodeParts parts,
+        GroupContext group,
         RaftLoop loop,
         StatusPublisher publisher,
         Applier<?, ?> applier,
@@ -24,9 +24,9 @@ public record SnapshotRequests(
                     long failureCount = taker.failureCount();
                     return Mono.defer(() -> adopted(index, failureCount))
                             .repeatWhenEmpty(empties ->
-                                    empties.delayElements(parts.timing().heartbeat(), parts.loop()));
+                                    empties.delayElements(group.timing().heartbeat(), group.loop()));
                 })
-                .subscribeOn(parts.loop());
+                .subscribeOn(group.loop());
     }
 
     /** Empty if there is none yet; then one is begun, unless another one is under way. */
@@ -37,7 +37,7 @@ public record SnapshotRequests(
         }
         if (index == 0) {
             return Mono.error(new RaftException.Rejected(
-                    parts.self() + " has no snapshot, and has applied nothing since it started, because only a leader"
+                    group.self() + " has no snapshot, and has applied nothing since it started, because only a leader"
                             + " can tell it what is committed: ask another member, or see 'raft log unsafe-recover'",
                     null));
         }
@@ -45,7 +45,7 @@ public record SnapshotRequests(
         if (taker.failureCount() > failureCount || !disk.isWritable()) {
             String why = disk.isWritable() ? taker.lastFailure() : "its disk is " + disk;
             return Mono.error(new RaftException.Rejected(
-                    parts.self() + " cannot take a snapshot (" + why + "): mend that, or ask another member", null));
+                    group.self() + " cannot take a snapshot (" + why + "): mend that, or ask another member", null));
         }
         // Otherwise a leader's snapshot is about to replace the state.
         if (applier.lastApplied() > loop.view().log().base().index()) {

@@ -8,8 +8,9 @@ import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.spi.SnapshotWriter;
 import io.github.reactiveraft.core.protocol.Event.SnapshotTaken;
 import io.github.reactiveraft.core.replicated.Replica;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.StorageFailures;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
+import io.github.reactiveraft.core.runtime.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.loop.Throttle;
 import java.nio.ByteBuffer;
 import java.util.function.LongFunction;
@@ -30,7 +31,8 @@ public final class SnapshotTaker {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotTaker.class);
     private static final int SLICE_BYTES = 256 * 1024;
 
-    private final NodeParts parts;
+    private final GroupContext group;
+    private final GroupStorage storage;
     private final Replica<?, ?> replica;
     private final LongFunction<Membership> memberships;
     private final LongSupplier lowestOffer;
@@ -45,12 +47,14 @@ public final class SnapshotTaker {
 
     /** @param lowestOffer the index behind which the log must stay for peers that catch up, or a very high one */
     public SnapshotTaker(
-            NodeParts parts,
+            GroupContext group,
+            GroupStorage storage,
             Replica<?, ?> replica,
             LongFunction<Membership> memberships,
             LongSupplier lowestOffer,
             Throttle throttle) {
-        this.parts = parts;
+        this.group = group;
+        this.storage = storage;
         this.replica = replica;
         this.memberships = memberships;
         this.lowestOffer = lowestOffer;
@@ -66,7 +70,7 @@ public final class SnapshotTaker {
         }
         entryCount += slice.count();
         byteCount += slice.byteCount();
-        SnapshotPolicy policy = parts.settings().snapshots();
+        SnapshotPolicy policy = group.settings().snapshots();
         if (!isTaking && (entryCount >= policy.entryCount() || byteCount >= policy.byteCount())) {
             capture(slice);
         }
@@ -111,9 +115,9 @@ public final class SnapshotTaker {
     }
 
     private Mono<SnapshotTaken> write(Capture capture) {
-        return parts.onIo(() -> parts.storage().snapshots().create(capture.meta()))
+        return storage.onIo(() -> storage.log().snapshots().create(capture.meta()))
                 .flatMap(writer -> write(capture, writer))
-                .publishOn(parts.loop())
+                .publishOn(group.loop())
                 .map(meta -> new SnapshotTaken(meta, keepFrom(meta)))
                 .onErrorResume(CaptureException.class, failure -> giveUp(capture, "capture", failure.getCause()))
                 .onErrorResume(StorageFailures::costsOneSnapshot, failure -> giveUp(capture, "keep", failure));
@@ -123,7 +127,7 @@ public final class SnapshotTaker {
     private Mono<SnapshotTaken> giveUp(Capture capture, String what, @Nullable Throwable cause) {
         LOG.warn(
                 "node={} could not {} its state at {}; it tries again later, and the log grows until then",
-                parts.self(),
+                group.self(),
                 what,
                 capture.meta().lastIncluded(),
                 cause);
@@ -135,21 +139,21 @@ public final class SnapshotTaker {
 
     private Mono<SnapshotMeta> write(Capture capture, SnapshotWriter writer) {
         // The chunks are requested on the io lane. Not by subscribeOn: a cancellation would interrupt the lane.
-        return parts.onIo(() -> true)
+        return storage.onIo(() -> true)
                 .flux()
                 .concatMap(ready -> capture.chunks(), 0)
                 .onErrorMap(CaptureException::new)
                 .concatMap(chunk -> inSlices(chunk.duplicate(), writer), 0)
-                .then(parts.runOnIo(writer::finish))
+                .then(storage.runOnIo(writer::finish))
                 .thenReturn(capture.meta())
                 .onErrorResume(
                         SnapshotTaker::isSurvivable,
-                        failure -> parts.runOnIo(writer::discard).then(Mono.error(failure)));
+                        failure -> storage.runOnIo(writer::discard).then(Mono.error(failure)));
     }
 
     /** However large a chunk is, a write of the log waits for one slice only. */
     private Flux<Void> inSlices(ByteBuffer chunk, SnapshotWriter writer) {
-        return parts.onIo(() -> {
+        return storage.onIo(() -> {
                     int length = Math.min(chunk.remaining(), SLICE_BYTES);
                     writer.write(chunk.slice(chunk.position(), length));
                     chunk.position(chunk.position() + length);
@@ -165,7 +169,7 @@ public final class SnapshotTaker {
     }
 
     private long keepFrom(SnapshotMeta snapshot) {
-        long trailing = snapshot.index() - parts.settings().snapshots().trailingCount();
+        long trailing = snapshot.index() - group.settings().snapshots().trailingCount();
         return Math.max(0, Math.min(trailing, lowestOffer.getAsLong())) + 1;
     }
 

@@ -8,7 +8,7 @@ import io.github.reactiveraft.api.model.RaftRequest.GetDigest;
 import io.github.reactiveraft.api.model.RaftResponse.Digest;
 import io.github.reactiveraft.core.replicated.Applied;
 import io.github.reactiveraft.core.replicated.Replica;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
@@ -29,7 +29,7 @@ public final class StateDigests<R> {
 
     private static final Logger LOG = LoggerFactory.getLogger(StateDigests.class);
 
-    private final NodeParts parts;
+    private final GroupContext group;
     private final Replica<?, R> replica;
     private final Codec<R> results;
     private final Sinks.Many<Digest> taken = Sinks.many().multicast().directBestEffort();
@@ -38,8 +38,8 @@ public final class StateDigests<R> {
 
     private long next;
 
-    public StateDigests(NodeParts parts, Replica<?, R> replica, Codec<R> results) {
-        this.parts = parts;
+    public StateDigests(GroupContext group, Replica<?, R> replica, Codec<R> results) {
+        this.group = group;
         this.replica = replica;
         this.results = results;
         this.next = dueAfter(0);
@@ -52,7 +52,7 @@ public final class StateDigests<R> {
 
     /** The first index after another one that a digest is due at; a very high one if none ever is. */
     private long dueAfter(long index) {
-        long every = parts.settings().digestEntryCount();
+        long every = group.settings().digestEntryCount();
         return every == 0 ? Long.MAX_VALUE : (index / every + 1) * every;
     }
 
@@ -71,7 +71,7 @@ public final class StateDigests<R> {
         } catch (Throwable thrown) {
             LOG.warn(
                     "node={} index={} has no digest of its state, and cannot tell whether it is that of the others",
-                    parts.self(),
+                    group.self(),
                     entry.index(),
                     thrown);
             return;

@@ -268,8 +268,15 @@ class CommandRetriesTest {
 
     private ClientFrontend<Long, Long, Long> frontend() {
         Adder machine = new Adder();
-        ClientFrontend<Long, Long, Long> frontend =
-                new ClientFrontend<>(lab.loop, machine, bench.parts(), publisher, bench.time::wallMillis, Mono.never());
+        ClientFrontend<Long, Long, Long> frontend = new ClientFrontend<>(
+                lab.loop,
+                machine,
+                bench.group(),
+                bench.transport(),
+                publisher,
+                bench.time::wallMillis,
+                Mono.never(),
+                new RequestObserver() {});
         lab.connect(frontend.proposals());
         lab.connect(frontend.reads().requests(), frontend.reads().waiters());
         return frontend;

@@ -6,7 +6,7 @@ import io.github.reactiveraft.api.SessionPolicy;
 import io.github.reactiveraft.core.runtime.Adder;
 import io.github.reactiveraft.core.runtime.Bench;
 import io.github.reactiveraft.core.runtime.LabLoop;
-import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.group.GroupContext;
 import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ class FrontendFixture {
     }
 
     ClientFrontend<Long, Long, Long> frontend() {
-        NodeParts given = bench.parts();
+        GroupContext given = bench.group();
         RaftSettings settings = given.settings();
         RaftSettings wanted = new RaftSettings(
                 settings.cluster(),
@@ -52,17 +52,16 @@ class FrontendFixture {
                 sessions,
                 isForwarding,
                 settings.digestEntryCount());
-        NodeParts parts = new NodeParts(
-                wanted,
-                given.transport(),
-                given.storage(),
-                given.loop(),
-                given.io(),
-                given.time(),
-                given.random(),
-                given.observer());
-        ClientFrontend<Long, Long, Long> frontend =
-                new ClientFrontend<>(lab.loop, machine, parts, publisher, bench.time::wallMillis, Mono.never());
+        GroupContext group = new GroupContext(wanted, given.loop(), given.time(), given.random(), given.observer());
+        ClientFrontend<Long, Long, Long> frontend = new ClientFrontend<>(
+                lab.loop,
+                machine,
+                group,
+                bench.transport(),
+                publisher,
+                bench.time::wallMillis,
+                Mono.never(),
+                new RequestObserver() {});
         lab.connect(frontend.proposals());
         lab.connect(frontend.reads().requests(), frontend.reads().waiters());
         frontend.reads().answers().subscribe();

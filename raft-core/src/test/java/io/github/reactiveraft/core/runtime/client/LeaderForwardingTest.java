@@ -143,7 +143,7 @@ class LeaderForwardingTest {
         hear(forwarding().submit(N2, null, COMMAND));
 
         bench.n2.last().answer(HANDSHAKE_FIRST);
-        bench.pass(bench.parts().timing().heartbeat());
+        bench.pass(bench.group().timing().heartbeat());
         bench.n2.last().answer(LeaderForwarding.done(RESULT));
 
         assertThat(bench.n2.calls()).hasSize(2);
@@ -152,7 +152,7 @@ class LeaderForwardingTest {
 
     @Test
     void leaderThatNeverGetsTheHandshakeIsUnavailable() {
-        RaftTiming timing = bench.parts().timing();
+        RaftTiming timing = bench.group().timing();
         hear(forwarding().submit(N2, null, COMMAND));
 
         for (long beat = 0; beat <= timing.electionTimeoutMax().dividedBy(timing.heartbeat()); beat++) {
@@ -245,7 +245,7 @@ class LeaderForwardingTest {
     }
 
     private LeaderForwarding forwarding() {
-        return new LeaderForwarding(bench.parts(), publisher);
+        return new LeaderForwarding(bench.group(), bench.transport(), publisher);
     }
 
     private void hear(Mono<?> answer) {

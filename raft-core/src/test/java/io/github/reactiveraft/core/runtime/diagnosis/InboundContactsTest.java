@@ -29,7 +29,7 @@ class InboundContactsTest {
     private final Bench bench = new Bench();
     private final RaftView view = Words.view(Role.FOLLOWER, Words.N2, 3);
     private final InboundContacts contacts =
-            new InboundContacts(bench.parts(), bench.clients(() -> view), StepObserver.NONE);
+            new InboundContacts(bench.group(), bench.clients(() -> view), StepObserver.NONE);
 
     private void hear(Event event, Duration interval, int count) {
         for (int i = 0; i < count; i++) {

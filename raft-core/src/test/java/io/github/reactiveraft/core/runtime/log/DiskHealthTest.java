@@ -20,7 +20,7 @@ class DiskHealthTest {
     private static final Duration STALL = Duration.ofSeconds(3);
 
     private final Bench bench = new Bench();
-    private final DiskHealth watch = new DiskHealth(bench.parts());
+    private final DiskHealth watch = new DiskHealth(bench.group());
     private final List<DiskStalled> stalled = new ArrayList<>();
 
     @Test

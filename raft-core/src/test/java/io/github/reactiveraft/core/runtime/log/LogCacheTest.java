@@ -21,7 +21,7 @@ class LogCacheTest {
     void holdsWhatAPlainListHolds(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         int maxBytes = 20 * ENTRY;
-        LogCache tail = new LogCache(new Bench().parts(), maxBytes);
+        LogCache tail = new Bench().logCache(maxBytes);
         List<LogEntry> log = new ArrayList<>();
         long term = 1;
         long durable = 0;
@@ -71,7 +71,7 @@ class LogCacheTest {
 
     @Test
     void trimForgetsTheOldestDurableOnesOnceTheLimitIsPassed() {
-        LogCache tail = new LogCache(new Bench().parts(), 3 * ENTRY);
+        LogCache tail = new Bench().logCache(3 * ENTRY);
         tail.append(entries(1, 2));
         tail.append(entries(3, 4));
         tail.append(entries(5, 5));
@@ -88,7 +88,7 @@ class LogCacheTest {
     /** Each of the peers needs the same entries. */
     @Test
     void whatWasPutTogetherOnceIsNotCopiedAgain() {
-        LogCache tail = new LogCache(new Bench().parts(), 100 * ENTRY);
+        LogCache tail = new Bench().logCache(100 * ENTRY);
         tail.append(entries(1, 2));
         tail.append(entries(3, 4));
         tail.append(entries(5, 5));
@@ -103,7 +103,7 @@ class LogCacheTest {
 
     @Test
     void whatIsPutTogetherFromInsideABatchLeavesItsStart() {
-        LogCache tail = new LogCache(new Bench().parts(), 100 * ENTRY);
+        LogCache tail = new Bench().logCache(100 * ENTRY);
         tail.append(entries(1, 3));
         tail.append(entries(4, 5));
 
@@ -116,7 +116,7 @@ class LogCacheTest {
 
     @Test
     void largePartOfTheTailIsNotKeptTogether() {
-        LogCache tail = new LogCache(new Bench().parts(), 3 * ENTRY);
+        LogCache tail = new Bench().logCache(3 * ENTRY);
         tail.append(entries(1, 2));
         tail.append(entries(3, 4));
 
@@ -128,7 +128,7 @@ class LogCacheTest {
 
     @Test
     void whatFitsStays() {
-        LogCache tail = new LogCache(new Bench().parts(), 3 * ENTRY);
+        LogCache tail = new Bench().logCache(3 * ENTRY);
         tail.append(entries(1, 3));
 
         tail.trim(3);
@@ -138,7 +138,7 @@ class LogCacheTest {
 
     @Test
     void truncationInsideABatchKeepsItsStart() {
-        LogCache tail = new LogCache(new Bench().parts(), 100 * ENTRY);
+        LogCache tail = new Bench().logCache(100 * ENTRY);
         tail.append(entries(1, 1, 5));
 
         tail.truncateFrom(3);
@@ -153,7 +153,7 @@ class LogCacheTest {
 
     @Test
     void clearedItHoldsNothingAndMayStartAnywhere() {
-        LogCache tail = new LogCache(new Bench().parts(), 3 * ENTRY);
+        LogCache tail = new Bench().logCache(3 * ENTRY);
         tail.append(entries(1, 3));
         tail.append(entries(4, 6));
 
@@ -172,7 +172,7 @@ class LogCacheTest {
 
     @Test
     void releaseKeepsWhatIsNeededAndTheNewest() {
-        LogCache tail = new LogCache(new Bench().parts(), Integer.MAX_VALUE);
+        LogCache tail = new Bench().logCache(Integer.MAX_VALUE);
         for (int first = 1; first < 10_000; first += 100) {
             tail.append(entries(first, first + 99));
         }

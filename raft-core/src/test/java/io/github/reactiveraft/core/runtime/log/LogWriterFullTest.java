@@ -10,6 +10,7 @@ import io.github.reactiveraft.core.protocol.Effect.Persist;
 import io.github.reactiveraft.core.runtime.Bench;
 import io.github.reactiveraft.core.runtime.HookedStorage;
 import io.github.reactiveraft.core.runtime.IoLane;
+import io.github.reactiveraft.core.runtime.loop.Stopwatch;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +23,8 @@ class LogWriterFullTest {
     private final Bench bench = new Bench();
     private final HookedStorage storage = bench.storage.holding();
     private final List<StorageException> heard = new ArrayList<>();
-    private final LogWriter writer = new LogWriter(storage, new IoLane(bench.io), bench.loop, heard::add);
+    private final LogWriter writer =
+            new LogWriter(storage, new IoLane(bench.io), bench.loop, Stopwatch.NONE, heard::add);
     private final List<List<Long>> durable = new ArrayList<>();
     private final List<Throwable> failures = new ArrayList<>();
     private final StorageException full = new StorageException(Reason.FULL, "No room", null);

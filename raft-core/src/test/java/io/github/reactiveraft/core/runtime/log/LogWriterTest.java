@@ -14,6 +14,7 @@ import io.github.reactiveraft.core.protocol.Effect.Persist;
 import io.github.reactiveraft.core.runtime.HandLane;
 import io.github.reactiveraft.core.runtime.HookedStorage;
 import io.github.reactiveraft.core.runtime.IoLane;
+import io.github.reactiveraft.core.runtime.loop.Stopwatch;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ class LogWriterTest {
 
     private final HandLane io = new HandLane();
     private final HookedStorage storage = new HookedStorage().holding();
-    private final LogWriter writer = new LogWriter(storage, new IoLane(io), io, full -> {});
+    private final LogWriter writer = new LogWriter(storage, new IoLane(io), io, Stopwatch.NONE, full -> {});
     private final List<List<Long>> durable = new ArrayList<>();
     private final List<Throwable> failures = new ArrayList<>();
 

@@ -2,7 +2,6 @@ package io.github.reactiveraft.core.runtime.loop;
 
 import static io.github.reactiveraft.core.runtime.Words.N2;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.HardState;
@@ -191,8 +190,7 @@ class RaftLoopTest {
             }
         };
         HandLane lane = new HandLane();
-        loop[0] = new RaftLoop(core(), lane, observer);
-        loop[0].connect(lab, lab.failures::add);
+        loop[0] = new RaftLoop(core(), lane, observer, () -> lab, lab.failures::add);
 
         loop[0].emit(new ElectionTimeout(1));
         lane.runAll();
@@ -202,7 +200,7 @@ class RaftLoopTest {
     }
 
     @Test
-    void nestedStepAndStepBeforeTheStartAreBugs() {
+    void nestedStepIsABug() {
         RaftLoop[] loop = {null};
         StepObserver observer = new StepObserver() {
             @Override
@@ -211,10 +209,8 @@ class RaftLoopTest {
             }
         };
         HandLane lane = new HandLane();
-        loop[0] = new RaftLoop(core(), lane, observer);
+        loop[0] = new RaftLoop(core(), lane, observer, () -> lab, lab.failures::add);
 
-        assertThatThrownBy(() -> loop[0].step(new ElectionTimeout(1))).isInstanceOf(IllegalStateException.class);
-        loop[0].connect(lab, lab.failures::add);
         loop[0].emit(new ElectionTimeout(1));
         lane.runAll();
 
@@ -233,8 +229,7 @@ class RaftLoopTest {
                 epochs.add(view.epoch());
             }
         };
-        loop[0] = new RaftLoop(core(), lane, observer);
-        loop[0].connect(lab, lab.failures::add);
+        loop[0] = new RaftLoop(core(), lane, observer, () -> lab, lab.failures::add);
 
         loop[0].emit(new ElectionTimeout(1));
         lane.runAll();
@@ -304,9 +299,7 @@ class RaftLoopTest {
     }
 
     private RaftLoop loopOn(Scheduler lane) {
-        RaftLoop loop = new RaftLoop(core(), lane, StepObserver.NONE);
-        loop.connect(lab, lab.failures::add);
-        return loop;
+        return new RaftLoop(core(), lane, StepObserver.NONE, () -> lab, lab.failures::add);
     }
 
     private static RaftCore core() {

@@ -14,7 +14,7 @@ class StallDetectorTest {
     private static final Duration WAIT = Duration.ofMillis(500);
 
     private final Bench bench = new Bench();
-    private final StallDetector stalls = new StallDetector(bench.parts());
+    private final StallDetector stalls = new StallDetector(bench.group());
     private final List<Boolean> ends = new ArrayList<>();
 
     @Test

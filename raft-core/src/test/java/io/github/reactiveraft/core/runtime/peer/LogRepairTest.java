@@ -15,7 +15,6 @@ import io.github.reactiveraft.core.protocol.Event.EntriesFound;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.protocol.ViewBuilder;
 import io.github.reactiveraft.core.runtime.Bench;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,8 +123,7 @@ class LogRepairTest {
     }
 
     private Disposable start() {
-        NodeParts parts = bench.parts();
-        LogRepair repair = new LogRepair(parts, bench::peers, () -> view, stranded);
+        LogRepair repair = new LogRepair(bench.group(), bench.groupStorage(), bench::peers, () -> view, stranded);
         Disposable running = repair.found().subscribe(found::add, failure -> {}, () -> isOver = true);
         bench.passMillis(100);
         return running;

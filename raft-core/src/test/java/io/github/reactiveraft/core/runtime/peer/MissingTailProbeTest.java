@@ -88,7 +88,7 @@ class MissingTailProbeTest {
     }
 
     private void start() {
-        new MissingTailProbe(bench.parts(), bench::peers, () -> view)
+        new MissingTailProbe(bench.group(), bench.groupStorage(), bench::peers, () -> view)
                 .answers()
                 .subscribe(told::add, failure -> {}, () -> isOver = true);
         bench.passMillis(100);

@@ -15,7 +15,6 @@ import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.protocol.ViewBuilder;
 import io.github.reactiveraft.core.runtime.Bench;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.log.LogCache;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class RepairEntrySourceTest {
 
     private final Bench bench = new Bench();
-    private final LogCache tail = new LogCache(bench.parts(), 1024 * 1024);
+    private final LogCache tail = bench.logCache(1024 * 1024);
     private final List<RaftResponse> answers = new ArrayList<>();
     private RaftView view = view(Role.FOLLOWER, null, 9);
 
@@ -123,8 +122,7 @@ class RepairEntrySourceTest {
     }
 
     private RepairEntrySource lender() {
-        NodeParts parts = bench.parts();
-        return new RepairEntrySource(parts, () -> view, tail);
+        return new RepairEntrySource(bench.group(), () -> view, tail);
     }
 
     private void ask(EntryId after, EntryId... known) {

@@ -13,7 +13,7 @@ class RequestSizeTest {
     private final Bench bench = new Bench();
     private final int most = RaftLimits.defaults().batchBytes();
     private final RequestSize size =
-            new RequestSize(most, 1, bench.parts().settings().timing(), bench.time);
+            new RequestSize(most, 1, bench.group().settings().timing(), bench.time);
 
     @Test
     void growsToTheLimitWithinAFewAnswersThatComeInTime() {
@@ -40,7 +40,7 @@ class RequestSizeTest {
 
     @Test
     void growsWhenAWholeWindowCameThroughInTime() {
-        RequestSize ofThree = new RequestSize(most, 3, bench.parts().settings().timing(), bench.time);
+        RequestSize ofThree = new RequestSize(most, 3, bench.group().settings().timing(), bench.time);
 
         ofThree.answered(4 * KIB, bench.time.nanos());
         ofThree.answered(4 * KIB, bench.time.nanos());

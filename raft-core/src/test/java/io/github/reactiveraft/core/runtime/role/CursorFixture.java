@@ -14,7 +14,7 @@ import java.util.Objects;
 abstract class CursorFixture {
 
     final Bench bench = new Bench();
-    final LogCache tail = new LogCache(bench.parts(), 1024 * 1024);
+    final LogCache tail = bench.logCache(1024 * 1024);
     RaftView view;
 
     CursorFixture(RaftView view) {

@@ -316,7 +316,7 @@ class ElectionTimerTest {
     }
 
     private ElectionTimer timer() {
-        return new ElectionTimer(bench.parts(), () -> view);
+        return new ElectionTimer(bench.group(), () -> view);
     }
 
     private void drawing(Duration wait) {

@@ -11,7 +11,6 @@ import io.github.reactiveraft.api.model.RaftResponse.Appended;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.Bench;
 import io.github.reactiveraft.core.runtime.Images;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.ScriptedPeer;
 import io.github.reactiveraft.core.runtime.Words;
 import io.github.reactiveraft.core.runtime.log.DiskHealth;
@@ -25,8 +24,8 @@ import reactor.core.publisher.Flux;
 class LowestOfferTest {
 
     private final Bench bench = new Bench();
-    private final LogCache tail = new LogCache(bench.parts(), 1024 * 1024);
-    private final SnapshotCatalog shelf = new SnapshotCatalog(bench.parts(), snapshot(10), bench.throttle());
+    private final LogCache tail = bench.logCache(1024 * 1024);
+    private final SnapshotCatalog shelf = bench.catalog(snapshot(10));
     private RaftView view = leaderBehind(10, 20);
     private final RoleFlows roles = roles();
     private final Disposable following = roles.events().subscribe();
@@ -74,9 +73,15 @@ class LowestOfferTest {
     private RoleFlows roles() {
         bench.storage.having(snapshot(10), Images.state(100));
         tail.append(entries(11, 20));
-        NodeParts parts = bench.parts();
         Flux<RaftView> changes = Flux.defer(() -> Flux.just(view)).concatWith(Flux.never());
         return new RoleFlows(
-                parts, bench.clients(() -> view), () -> view, changes, changes, tail, shelf, new DiskHealth(parts));
+                bench.group(),
+                bench.clients(() -> view),
+                () -> view,
+                changes,
+                changes,
+                tail,
+                shelf,
+                new DiskHealth(bench.group()));
     }
 }

@@ -11,7 +11,6 @@ import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.AppendAnswered;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.Bench;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.ScriptedPeer;
 import io.github.reactiveraft.core.runtime.log.LogCache;
 import io.github.reactiveraft.core.runtime.state.SnapshotCatalog;
@@ -28,7 +27,7 @@ class PipelineFixture {
 
     final Bench bench = new Bench();
     final ScriptedPeer peer = bench.n2;
-    final LogCache tail = new LogCache(bench.parts(), 1024 * 1024);
+    final LogCache tail = bench.logCache(1024 * 1024);
     final List<Event> events = new ArrayList<>();
     final List<Throwable> failures = new ArrayList<>();
     final Sinks.Many<RaftView> views = Sinks.many().multicast().directBestEffort();
@@ -36,7 +35,7 @@ class PipelineFixture {
     SnapshotCatalog shelf = shelfWith(null);
 
     SnapshotCatalog shelfWith(@Nullable SnapshotMeta newest) {
-        return new SnapshotCatalog(bench.parts(), newest, bench.throttle());
+        return bench.catalog(newest);
     }
 
     void log(long first, long last) {
@@ -55,7 +54,7 @@ class PipelineFixture {
     }
 
     LeaderContext leadership(LogCache log) {
-        QuorumCheck quorumCheck = new QuorumCheck(bench.parts(), () -> view);
+        QuorumCheck quorumCheck = new QuorumCheck(bench.group(), () -> view);
         Flux<RaftView> changes = Flux.defer(() -> views.asFlux().startWith(view));
         return new LeaderContext(4, () -> view, changes, changes, log, shelf, quorumCheck, other -> {});
     }
@@ -69,8 +68,7 @@ class PipelineFixture {
     }
 
     ReplicationPipeline pipeline() {
-        NodeParts parts = bench.parts();
-        return new ReplicationPipeline(parts, bench.peer(N2), leadership(tail));
+        return new ReplicationPipeline(bench.group(), bench.peer(N2), leadership(tail));
     }
 
     ReplicationPipeline agreedAt(int batch, long match) {

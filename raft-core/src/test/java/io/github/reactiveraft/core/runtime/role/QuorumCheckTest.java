@@ -31,7 +31,7 @@ class QuorumCheckTest {
 
     private final Bench bench = new Bench();
     private RaftView view = leader(1);
-    private final QuorumCheck watch = new QuorumCheck(bench.parts(), () -> view);
+    private final QuorumCheck watch = new QuorumCheck(bench.group(), () -> view);
     private final List<Event> lost = new ArrayList<>();
 
     @Test

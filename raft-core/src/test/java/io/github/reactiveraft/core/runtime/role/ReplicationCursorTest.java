@@ -241,7 +241,7 @@ class ReplicationCursorTest extends CursorFixture {
 
     @Test
     void entriesOutsideTheTailMustBeLoaded() {
-        LogCache newest = new LogCache(bench.parts(), 64 * 1024);
+        LogCache newest = bench.logCache(64 * 1024);
         newest.append(entries(20, 20));
         ReplicationCursor far = bench.cursor(newest, view);
         reject(far, next(far), 9);

@@ -25,12 +25,10 @@ import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.protocol.ViewBuilder;
 import io.github.reactiveraft.core.runtime.Bench;
 import io.github.reactiveraft.core.runtime.HookedStorage;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.ScriptedPeer;
 import io.github.reactiveraft.core.runtime.Words;
 import io.github.reactiveraft.core.runtime.log.DiskHealth;
 import io.github.reactiveraft.core.runtime.log.LogCache;
-import io.github.reactiveraft.core.runtime.state.SnapshotCatalog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,12 +44,12 @@ import reactor.core.publisher.Sinks;
 class RoleFlowsTest {
 
     private final Bench bench = new Bench();
-    private final LogCache tail = new LogCache(bench.parts(), 1024 * 1024);
+    private final LogCache tail = bench.logCache(1024 * 1024);
     private final List<Event> events = new ArrayList<>();
     private final List<Throwable> failures = new ArrayList<>();
     private final Sinks.Many<RaftView> views = Sinks.many().multicast().directBestEffort();
     private RaftView view = Words.view(Role.FOLLOWER, null, 5);
-    private final DiskHealth disk = new DiskHealth(bench.parts());
+    private final DiskHealth disk = new DiskHealth(bench.group());
     private final RoleFlows roles = roles();
     private final Disposable following = roles.events().subscribe(events::add, failures::add);
 
@@ -298,16 +296,15 @@ class RoleFlowsTest {
 
     private RoleFlows roles() {
         tail.append(entries(1, 5));
-        NodeParts parts = bench.parts();
         Flux<RaftView> changes = Flux.defer(() -> views.asFlux().startWith(view));
         return new RoleFlows(
-                parts,
+                bench.group(),
                 bench.clients(() -> view),
                 () -> view,
                 changes,
                 changes,
                 tail,
-                new SnapshotCatalog(parts, null, bench.throttle()),
+                bench.catalog(null),
                 disk);
     }
 

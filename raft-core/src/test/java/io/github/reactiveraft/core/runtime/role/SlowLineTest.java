@@ -17,7 +17,6 @@ import io.github.reactiveraft.api.model.RaftResponse.AppendRejected;
 import io.github.reactiveraft.api.model.RaftResponse.Appended;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftPeer;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.Words;
 import io.github.reactiveraft.core.runtime.log.LogCache;
 import java.time.Duration;
@@ -95,13 +94,12 @@ class SlowLineTest extends PipelineFixture {
 
     /** @return how long it took until the follower had everything */
     private Duration replicate(Line line, int entryCount, int entryBytes) {
-        LogCache whole = new LogCache(bench.parts(), 64 * KIB * KIB);
+        LogCache whole = bench.logCache(64 * KIB * KIB);
         whole.append(EntryBatch.encode(
                 1, 7, 0, Collections.nCopies(entryCount, Proposal.command(Bytes.of(new byte[entryBytes])))));
         view = leader(entryCount);
         bench.limits = RaftLimits.defaults();
-        NodeParts parts = bench.parts();
-        new ReplicationPipeline(parts, bench.peer(line), leadership(whole))
+        new ReplicationPipeline(bench.group(), bench.peer(line), leadership(whole))
                 .answers()
                 .subscribe(events::add, failures::add);
         long begin = bench.time.nanos();

@@ -23,7 +23,7 @@ class SnapshotOfferTest {
     private final Bench bench = new Bench();
     private final HookedSnapshots snapshots =
             bench.storage.having(snapshot(5), Images.state(100)).snapshots();
-    private final SnapshotCatalog shelf = new SnapshotCatalog(bench.parts(), snapshot(5), bench.throttle());
+    private final SnapshotCatalog shelf = bench.catalog(snapshot(5));
     private final SnapshotOffer offer = new SnapshotOffer(shelf);
     private final RaftView view = leaderBehind(5, 8);
     private final List<InstallSnapshot> announced = new ArrayList<>();
@@ -70,9 +70,7 @@ class SnapshotOfferTest {
 
     @Test
     void nothingIsAnnouncedWhileThereIsNoneOrItIsStillBeingOpened() {
-        new SnapshotOffer(new SnapshotCatalog(bench.parts(), null, bench.throttle()))
-                .announcement(view)
-                .subscribe(announced::add);
+        new SnapshotOffer(bench.catalog(null)).announcement(view).subscribe(announced::add);
         assertThat(bench.io.waitingCount()).isZero();
 
         for (int i = 0; i < 3; i++) {

@@ -203,7 +203,7 @@ class VoteRoundTest {
                 .log(LogTerms.EMPTY, 0, 0)
                 .build();
 
-        StepVerifier.create(new VoteRound(bench.parts(), List::of).collect(alone))
+        StepVerifier.create(new VoteRound(bench.group(), List::of).collect(alone))
                 .expectNext(new BallotClosed(4, List.of()))
                 .verifyComplete();
     }
@@ -223,7 +223,7 @@ class VoteRoundTest {
         for (int i = 2; i <= memberCount; i++) {
             peers.add(new ScriptedPeer(NodeId.of("n" + i)));
         }
-        return new VoteRound(bench.parts(), () -> peers).collect(view).subscribe(closed::add);
+        return new VoteRound(bench.group(), () -> peers).collect(view).subscribe(closed::add);
     }
 
     private List<Integer> askedTimes() {

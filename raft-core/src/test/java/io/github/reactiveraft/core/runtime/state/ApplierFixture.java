@@ -6,8 +6,8 @@ import io.github.reactiveraft.core.replicated.Applied;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.Adder;
 import io.github.reactiveraft.core.runtime.Bench;
-import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.log.LogCache;
+import io.github.reactiveraft.core.runtime.loop.Stopwatch;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,11 +15,11 @@ import java.util.List;
 class ApplierFixture {
 
     final Bench bench = new Bench();
-    final LogCache tail = new LogCache(bench.parts(), 64 * 1024);
+    final LogCache tail = bench.logCache(64 * 1024);
     final List<String> heard = new ArrayList<>();
     final List<Integer> slices = new ArrayList<>();
     final List<Throwable> failures = new ArrayList<>();
-    StateDigests<Long> digests = new StateDigests<>(bench.parts(), new Replica<>(new Adder()), Codec.int64());
+    StateDigests<Long> digests = new StateDigests<>(bench.group(), new Replica<>(new Adder()), Codec.int64());
 
     Applier<Long, Long> following(Adder machine) {
         Applier<Long, Long> applier = applier(machine);
@@ -28,11 +28,9 @@ class ApplierFixture {
     }
 
     Applier<Long, Long> applier(Adder machine) {
-        NodeParts parts = bench.parts();
         Replica<Long, Long> replica = new Replica<>(machine);
-        digests = new StateDigests<>(parts, replica, Codec.int64());
-        return new Applier<>(
-                parts, tail, replica, new SnapshotCatalog(parts, null, bench.throttle()), digests, this::hear);
+        digests = new StateDigests<>(bench.group(), replica, Codec.int64());
+        return new Applier<>(bench.group(), tail, replica, bench.catalog(null), digests, Stopwatch.NONE, this::hear);
     }
 
     private void hear(Applied<Long> applied, long index) {

@@ -31,7 +31,7 @@ class DivergenceDetectorTest {
 
     private final Bench bench = new Bench();
     private final Sinks.Many<Digest> taken = Sinks.many().multicast().directBestEffort();
-    private final DivergenceDetector watch = new DivergenceDetector(bench.parts(), bench::peers, () -> leader(9));
+    private final DivergenceDetector watch = new DivergenceDetector(bench.group(), bench::peers, () -> leader(9));
     private final List<String> told = new ArrayList<>();
     private final List<Throwable> failures = new ArrayList<>();
 

@@ -39,7 +39,7 @@ class FetcherFixture {
     private SnapshotFetcher fetcher() {
         bench.limits = RaftLimits.defaults().withBatch(100, PIECE).withWindow(4, 1024 * 1024);
         bench.storage.holding();
-        return new SnapshotFetcher(bench.parts());
+        return new SnapshotFetcher(bench.group(), bench.groupStorage(), bench.transport());
     }
 
     /** Fetches as far as the first piece, which says how long the others are. */

@@ -143,7 +143,7 @@ class SnapshotCatalogTest {
 
     private SnapshotCatalog shelf() {
         bench.limits = RaftLimits.defaults().withBatch(100, 1024);
-        return new SnapshotCatalog(bench.parts(), snapshot(5), bench.throttle());
+        return bench.catalog(snapshot(5));
     }
 
     private void ask(long offset, int maxBytes) {

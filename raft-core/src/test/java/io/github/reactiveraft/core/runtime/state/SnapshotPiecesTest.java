@@ -127,7 +127,8 @@ class SnapshotPiecesTest extends FetcherFixture {
     private static int longestAskedFor(IntUnaryOperator millis) {
         FetcherFixture slow = new FetcherFixture();
         slow.bench.limits = RaftLimits.defaults();
-        SnapshotFetcher fetcher = new SnapshotFetcher(slow.bench.parts());
+        SnapshotFetcher fetcher =
+                new SnapshotFetcher(slow.bench.group(), slow.bench.groupStorage(), slow.bench.transport());
         fetcher.staged().subscribe(slow.staged::add, slow.failures::add);
         Bytes image = Images.of(SNAPSHOT, Images.state(2 * 1024 * 1024));
         fetcher.fetch(new Fetch(sender(N2), SNAPSHOT, image.length()));

@@ -23,7 +23,7 @@ class SnapshotVerifierTest {
     private final Bench bench = new Bench();
     private final HookedSnapshots snapshots =
             bench.storage.having(snapshot(5), Images.state(5_000)).snapshots();
-    private final SnapshotCatalog shelf = new SnapshotCatalog(bench.parts(), snapshot(5), bench.throttle());
+    private final SnapshotCatalog shelf = bench.catalog(snapshot(5));
     private final List<EntryId> sound = new ArrayList<>();
     private final List<Throwable> failures = new ArrayList<>();
 

@@ -41,7 +41,8 @@ class TakerFixture {
         }
         bench.policy = policy;
         taker = new SnapshotTaker(
-                bench.parts(),
+                bench.group(),
+                bench.groupStorage(),
                 new Replica<>(new Captured()),
                 index -> index < membersKnownFrom ? Membership.NONE : Words.members(N1, N2, N3),
                 () -> lowestOffer,

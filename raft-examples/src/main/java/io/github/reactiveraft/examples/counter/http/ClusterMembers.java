@@ -3,8 +3,8 @@ package io.github.reactiveraft.examples.counter.http;
 import io.github.reactiveraft.api.MemberStep;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.PlannedStep;
-import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftAdmin;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import java.time.Duration;
 import java.util.Optional;
@@ -59,7 +59,8 @@ final class ClusterMembers {
     private <T> Flux<T> through(WantedMembers to, BiFunction<RaftAdmin, Members, Flux<T>> call) {
         return Mono.fromSupplier(() ->
                         nodes.get().orElseThrow(() -> new RaftException.Unavailable("No node runs here: start one")))
-                .flatMapMany(node -> node.admin().members()
+                .flatMapMany(node -> node.admin()
+                        .members()
                         .flatMapMany(now -> call.apply(node.admin(), to.inPlaceOf(now)))
                         .onErrorMap(RaftException.Unavailable.class, failure -> explained(node, failure)))
                 .onErrorMap(

@@ -146,7 +146,8 @@ final class Repairs<C, Q, R> {
             intent.onAskedFor(wanted);
             change = site.begin(leader.node()
                     .orElseThrow()
-                    .admin().changeMembers(wanted)
+                    .admin()
+                    .changeMembers(wanted)
                     .doOnError(refusal -> lastRefusal = String.valueOf(refusal.getMessage())));
         }
     }
@@ -233,7 +234,8 @@ final class Repairs<C, Q, R> {
     /** Takes a backup of a cluster that is in order. */
     void backUp(RaftNode<C, Q, R> node) {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
-        Flux<ByteBuffer> chunks = node.admin().takeBackup()
+        Flux<ByteBuffer> chunks = node.admin()
+                .takeBackup()
                 .doOnNext(chunk -> {
                     byte[] bytes = new byte[chunk.remaining()];
                     chunk.get(bytes);
