@@ -67,7 +67,7 @@ final class BundleTls {
 
     private static List<X509Certificate> authorities(@Nullable KeyStore store) throws GeneralSecurityException {
         if (store == null) {
-            throw new IllegalArgumentException("It has no truststore: add one with the authorities of the cluster");
+            throw new IllegalArgumentException("It has no truststore: add one with the CAs of the cluster");
         }
         List<X509Certificate> found = new ArrayList<>();
         for (String alias : Collections.list(store.aliases())) {

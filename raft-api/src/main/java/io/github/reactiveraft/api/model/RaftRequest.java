@@ -123,7 +123,7 @@ public sealed interface RaftRequest {
         public FetchSnapshot {
             if (lastIncluded.equals(EntryId.NONE) || offset < 0 || maxBytes < 1) {
                 throw new IllegalArgumentException(
-                        "No piece of " + maxBytes + " bytes at " + offset + " of snapshot " + lastIncluded);
+                        "No chunk of " + maxBytes + " bytes at " + offset + " of snapshot " + lastIncluded);
             }
         }
     }

@@ -19,7 +19,7 @@ public record SnapshotMeta(EntryId lastIncluded, long timestamp, Membership memb
     public SnapshotMeta {
         Objects.requireNonNull(membership, "membership");
         if (lastIncluded.equals(EntryId.NONE) || timestamp < 0) {
-            throw new IllegalArgumentException("No snapshot can stand for " + lastIncluded + " at " + timestamp);
+            throw new IllegalArgumentException("No snapshot can end with " + lastIncluded + " at " + timestamp);
         }
     }
 

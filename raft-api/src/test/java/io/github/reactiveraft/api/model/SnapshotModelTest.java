@@ -27,7 +27,7 @@ class SnapshotModelTest {
         assertThatIllegalArgumentException()
                 .as("no entry")
                 .isThrownBy(() -> new SnapshotMeta(EntryId.NONE, 1_000, VOTERS))
-                .withMessage("No snapshot can stand for 0/0 at 1000");
+                .withMessage("No snapshot can end with 0/0 at 1000");
         assertThatIllegalArgumentException()
                 .as("no time")
                 .isThrownBy(() -> new SnapshotMeta(new EntryId(3, 10), -1, VOTERS));
@@ -89,7 +89,7 @@ class SnapshotModelTest {
         assertThatIllegalArgumentException().isThrownBy(() -> new FetchSnapshot(EntryId.NONE, 0, 1));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new FetchSnapshot(last, -1, 1))
-                .withMessage("No piece of 1 bytes at -1 of snapshot 3/10");
+                .withMessage("No chunk of 1 bytes at -1 of snapshot 3/10");
         assertThatIllegalArgumentException().isThrownBy(() -> new FetchSnapshot(last, 0, 0));
         assertThatIllegalArgumentException().isThrownBy(() -> new FetchSnapshot(last, 0, -1));
     }

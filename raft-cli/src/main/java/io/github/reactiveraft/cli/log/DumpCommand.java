@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
         name = "dump",
         sortOptions = false,
         description = {
-            "Prints the entries of a node's log that count, one a line:",
+            "Prints the entries of a node's log that a start would keep, one per line:",
             "index, term, type, log time, payload bytes and the command."
         },
         footer = "Exit code 0: that was all. 1: the log is damaged; what can be read was printed. "

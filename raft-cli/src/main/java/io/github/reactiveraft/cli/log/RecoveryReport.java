@@ -112,7 +112,7 @@ record RecoveryReport(
                 .sum();
         if (lastCommitted < last) {
             lines.add("Its entries " + (lastCommitted + 1) + " to " + last
-                    + " may or may not have been acknowledged. All of them will count.");
+                    + " may or may not have been acknowledged. All of them will be kept.");
         }
         lines.add("Entries that only missing members had are gone, even if they were acknowledged.");
         lines.add("Members that come back later are refused. They have to start anew in empty directories.");

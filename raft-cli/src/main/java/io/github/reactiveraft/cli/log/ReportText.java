@@ -49,7 +49,7 @@ record ReportText(StorageInspection inspection, @Nullable ClusterIdentity cluste
                         + ", incarnation " + Long.toHexString(identity.incarnation())
                         + (identity.founders().equals(Membership.NONE)
                                 ? ", joined an existing cluster"
-                                : ", founded by " + identity.founders().voters());
+                                : ", initial members " + identity.founders().voters());
     }
 
     private String state() {

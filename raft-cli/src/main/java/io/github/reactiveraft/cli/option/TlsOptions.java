@@ -35,7 +35,7 @@ public final class TlsOptions {
     @Option(
             names = "--cacert",
             paramLabel = "FILE",
-            description = "Use TLS, and trust the authorities in this file instead of that in --tls.")
+            description = "Use TLS, and trust the CAs in this file instead of that in --tls.")
     private @Nullable Path authorities;
 
     /**
@@ -72,7 +72,7 @@ public final class TlsOptions {
     public Tls files(boolean isCertificateRequired) {
         Path trusted = authorities != null ? authorities : inDirectory("ca.pem", "ca.crt");
         if (trusted == null) {
-            throw new IllegalArgumentException("--cert and --key need the authorities to trust: add --cacert");
+            throw new IllegalArgumentException("--cert and --key need the CAs to trust: add --cacert");
         }
         Path own = certificate != null ? certificate : inDirectory("cert.pem", "tls.crt");
         Path ownKey = key != null ? key : inDirectory("key.pem", "tls.key");

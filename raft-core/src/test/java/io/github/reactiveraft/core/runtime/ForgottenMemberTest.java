@@ -37,7 +37,7 @@ class ForgottenMemberTest {
         assertThat(node.status().problem())
                 .hasValueSatisfying(problem -> assertThat(problem)
                         .isInstanceOf(RaftException.Unavailable.class)
-                        .hasMessageContaining("n1 does not count for [n2, n3]")
+                        .hasMessageContaining("n1 does not count towards the quorum for [n2, n3]")
                         .hasMessageContaining("it lost its disk")
                         .hasMessageContaining("start it in the directory that it had before"));
         assertThat(node.status().hasEnded()).isFalse();

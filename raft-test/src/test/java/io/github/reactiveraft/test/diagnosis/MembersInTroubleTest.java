@@ -113,7 +113,7 @@ class MembersInTroubleTest {
 
         cluster.assertNamed(leader, Cause.DATA_LOST, follower).contains("in the directory that it had before");
         cluster.assertNamed(follower, Cause.DATA_LOST, follower)
-                .startsWith(follower + " does not count, because it lost its data");
+                .startsWith(follower + " does not count towards the quorum, because it lost its data");
     }
 
     /** If it is started again, nobody needs the lost data. */

@@ -157,7 +157,7 @@ class NoLeaderTest {
         three.assertNamed("n1", Cause.PROCESS_STALLED, "n1").contains("it has done nothing for ");
 
         three.process("n1").resume();
-        three.assertNamed("n1", Cause.STALLED_LATELY, "n1").contains("but it stood still for ");
+        three.assertNamed("n1", Cause.STALLED_LATELY, "n1").contains("but it was paused for ");
     }
 
     @Test

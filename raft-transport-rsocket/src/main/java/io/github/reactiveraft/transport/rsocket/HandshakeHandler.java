@@ -95,7 +95,7 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable error) {
         if (error instanceof SSLException || error.getCause() instanceof SSLException) {
-            fail(context, "No TLS 1.3 handshake: check the caller's version and authorities (" + error + ")");
+            fail(context, "No TLS 1.3 handshake: check the caller's version and CAs (" + error + ")");
         } else {
             LOG.debug("Disconnected before the caller was admitted: remote={}", peer, error);
             close(context);

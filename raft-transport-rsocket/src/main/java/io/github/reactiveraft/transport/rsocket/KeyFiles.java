@@ -99,7 +99,7 @@ final class KeyFiles {
 
     private static List<X509Certificate> x509(Collection<? extends Certificate> found) throws CertificateException {
         if (found.isEmpty()) {
-            throw new CertificateException("A file for certificates or authorities has none");
+            throw new CertificateException("A file for certificates or CAs has none");
         }
         return found.stream().map(X509Certificate.class::cast).toList();
     }

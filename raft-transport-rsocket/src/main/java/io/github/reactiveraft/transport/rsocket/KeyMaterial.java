@@ -111,7 +111,7 @@ final class KeyMaterial {
         } catch (CertificateException untrusted) {
             throw new Denied(
                     Reason.UNTRUSTED_CERTIFICATE,
-                    chain + " is not trusted: have it signed by a trusted authority, or add its authority ("
+                    chain + " is not trusted: have it signed by a trusted CA, or add its CA ("
                             + untrusted.getMessage() + ")");
         }
     }

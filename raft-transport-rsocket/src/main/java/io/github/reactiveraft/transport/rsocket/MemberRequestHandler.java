@@ -178,7 +178,7 @@ final class MemberRequestHandler implements RSocket {
             int maxBytes = Math.min(asked, local.batchBytes());
             if (piece.bytes().length() > maxBytes) {
                 throw new IllegalStateException(
-                        "The piece has " + piece.bytes().length() + " bytes, at most " + maxBytes + " are to be sent");
+                        "The chunk has " + piece.bytes().length() + " bytes, at most " + maxBytes + " are to be sent");
             }
         }
         return response instanceof Forwarded forwarded && request instanceof RaftRequest.Forward asked

@@ -62,7 +62,7 @@ final class SnapshotCodec {
     static @Nullable String sizeProblem(FetchSnapshot fetch, LocalNode limits) {
         return fetch.maxBytes() <= limits.batchBytes()
                 ? null
-                : "Piece of up to " + fetch.maxBytes() + " bytes, at most " + limits.batchBytes();
+                : "Chunk of up to " + fetch.maxBytes() + " bytes, at most " + limits.batchBytes();
     }
 
     static int byteCount(InstallSnapshot install) {
@@ -203,6 +203,6 @@ final class SnapshotCodec {
     static SnapshotPiece readPiece(FrameFieldReader in) {
         EntryId lastIncluded = in.entryId("last included entry");
         long offset = in.count("offset");
-        return new SnapshotPiece(lastIncluded, offset, in.rest(MAX_PIECE_BYTES, "piece"));
+        return new SnapshotPiece(lastIncluded, offset, in.rest(MAX_PIECE_BYTES, "chunk"));
     }
 }

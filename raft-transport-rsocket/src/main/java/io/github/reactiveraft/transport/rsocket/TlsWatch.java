@@ -112,7 +112,7 @@ final class TlsWatch {
         } catch (IOException | GeneralSecurityException | RuntimeException unusable) {
             String text = describe(unusable);
             if (!text.equals(failure)) {
-                LOG.warn("Keeping the former certificate and authorities. {}", text);
+                LOG.warn("Keeping the former certificate and CAs. {}", text);
             }
             failure = text;
         }
@@ -129,7 +129,7 @@ final class TlsWatch {
         failure = null;
         current = next;
         LOG.info(
-                "Using the {}: authorities={} expiry={}",
+                "Using the {}: CAs={} expiry={}",
                 tls,
                 next.authorities().size(),
                 next.own().expiry().map(Instant::toString).orElse("none"));

@@ -68,7 +68,7 @@ final class SnapshotFramesTest {
         byte[] empty = frame.clone();
         Arrays.fill(empty, BYTE_COUNT_AT, VOTER_COUNT_AT, (byte) 0);
 
-        assertMalformed(Frames.resealed(none), "No snapshot can stand for 0/0");
+        assertMalformed(Frames.resealed(none), "No snapshot can end with 0/0");
         assertMalformed(Frames.resealed(empty), "no 0 bytes can be a snapshot");
         assertMalformed(with(frame, LAST_INCLUDED_AT, 0), "last included entry: No entry can have term 0");
         assertMalformed(with(frame, BYTE_COUNT_AT - 1, 0x80), "timestamp is negative");
@@ -155,7 +155,7 @@ final class SnapshotFramesTest {
         assertThat(Frames.request(fitting).request()).isEqualTo(most);
         assertMalformed(longer, "maxBytes is 16777217, at most 16777216");
         assertMalformed(with(fitting, fitting.length - 1, 0x81), "maxBytes is 2164260864, at most 16777216");
-        assertMalformed(Frames.resealed(none), "No piece of 0 bytes");
+        assertMalformed(Frames.resealed(none), "No chunk of 0 bytes");
         assertMalformed(with(fitting, maxBytesAt - 1, 0x80), "offset is negative");
     }
 

@@ -33,7 +33,7 @@ final class EraRules {
         if (other.number() < own.number() && hasEntries) {
             return new Refused(
                     Reason.SUPERSEDED,
-                    "the cluster lost its majority and went on without " + from + ", whose data counts no more");
+                    "the cluster lost its majority and went on without " + from + ", whose data is no longer valid");
         }
         return new Refused(
                 Reason.SENDER,

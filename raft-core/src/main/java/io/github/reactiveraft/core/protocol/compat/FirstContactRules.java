@@ -64,7 +64,7 @@ public final class FirstContactRules {
         if (!membership.hasMember(node) && !mayBeNew) {
             return new Refused(
                     Reason.SENDER,
-                    node + " is not among the members that " + own.self() + " was founded with, " + membership.voters()
+                    node + " is not among the initial members of " + own.self() + ", " + membership.voters()
                             + ": one of the two was given a wrong list");
         }
         return otherDirectory(from, membership, own.met().get(node));

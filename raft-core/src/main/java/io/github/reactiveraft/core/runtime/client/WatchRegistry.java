@@ -115,8 +115,8 @@ public final class WatchRegistry<R> {
     private boolean admitsLog(FluxSink<?> sink, WatchPosition position) {
         if (closed == null && position.isOfKnownLog() && ring.contradicts(position)) {
             sink.error(new RaftException.ForeignPosition("The log of " + self + " has no change at " + position
-                    + ": that is of another cluster, or from before this one was founded anew; read"
-                    + " the state and watch behind it"));
+                    + ": that is of another cluster, or from before this one was bootstrapped again; read"
+                    + " the state and watch from there"));
             return false;
         }
         return true;

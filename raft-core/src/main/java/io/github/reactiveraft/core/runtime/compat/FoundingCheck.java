@@ -255,7 +255,7 @@ public final class FoundingCheck {
         StringBuilder lists = new StringBuilder(group.self() + " with " + own);
         different.forEach((node, founding) -> lists.append("; " + node + " with ")
                 .append(founding.map(Founding::toString).orElse("a list that it cannot tell")));
-        return "Members were founded with different lists, so there may be two clusters of one name (" + lists
+        return "Members were bootstrapped with different lists, so there may be two clusters of one name (" + lists
                 + "): keep the data that you need, correct the members of the others, and start those in new directories";
     }
 }

@@ -62,11 +62,11 @@ public final class LostDataCheck {
     }
 
     private String describe() {
-        return self + " does not count for " + peers
+        return self + " does not count towards the quorum for " + peers
                 + ", which knew it with other data: it lost its disk, or was started in another directory, so neither"
                 + " its vote nor its copy of the log counts; stop it, and start it in the directory that it had before,"
                 + " or, if that is lost, keep the others running, because a majority has to be found among them, and"
-                + " replace it by a member with a new name; if all have readmitEmptyMembers, the leader takes it in"
-                + " again by itself";
+                + " replace it by a member with a new name; if all have readmitEmptyMembers, the leader re-adds it"
+                + " by itself";
     }
 }

@@ -71,13 +71,13 @@ final class MemberTroubles {
             case SUPERSEDED ->
                 trouble(
                         Cause.DATA_OUTDATED,
-                        "does not count, because of outdated data",
+                        "does not count towards the quorum, because of outdated data",
                         "start %s in the directory that it had last");
             case CLUSTER ->
                 trouble(
                         Cause.OTHER_CLUSTER,
                         objection.message(),
-                        "does not count, because of data of another cluster",
+                        "does not count towards the quorum, because of data of another cluster",
                         hasLeader
                                 ? "if this is the cluster to keep, move the directory of %s aside and start it empty"
                                 : "decide which cluster to keep; move the directories of the other one aside, and start its nodes empty");
@@ -85,20 +85,20 @@ final class MemberTroubles {
                 trouble(
                         Cause.OTHER_VERSION,
                         objection.message(),
-                        "does not count, because of an earlier release",
+                        "does not count towards the quorum, because of an earlier release",
                         "upgrade %s");
             case SENDER ->
                 trouble(
                         Cause.NOT_ADDED,
-                        "does not count before a leader has admitted its empty directory",
+                        "does not count towards the quorum before a leader has admitted its empty directory",
                         hasLeader
                                 ? "wait a moment for %s"
-                                : "start the members that have run before, for which %s cannot stand in yet, or "
+                                : "start the members that have run before, for which %s cannot vote yet, or "
                                         + IF_MAJORITY_IS_LOST);
             default ->
                 trouble(
                         Cause.DATA_LOST,
-                        "does not count, because of lost data or another directory",
+                        "does not count towards the quorum, because of lost data or another directory",
                         "start %s in the directory that it had before, or "
                                 + (hasLeader ? "replace it if that is lost" : IF_MAJORITY_IS_LOST));
         };
@@ -113,7 +113,7 @@ final class MemberTroubles {
         return isElectionOver && contact.isDenying() && status != null && status.leader() == null
                 ? trouble(
                         Cause.VOTE_DENIED,
-                        "has newer entries than this node, but does not stand for election",
+                        "has newer entries than this node, but does not start an election",
                         "look at the disk of %s")
                 : null;
     }
@@ -153,7 +153,7 @@ final class MemberTroubles {
                         Cause.UNREACHABLE,
                         why,
                         "has not answered for " + Phrases.duration(silence),
-                        "start %s again, or mend the network")
+                        "start %s again, or fix the network")
                 : trouble(Cause.NOT_STARTED, why, "has never answered", "start %s, or correct the address");
     }
 

@@ -53,7 +53,7 @@ final class OwnTroubles {
         if (stall != null && blocked == null) {
             add(
                     Cause.STALLED_LATELY,
-                    "stood still for " + Phrases.duration(stall) + " a moment ago",
+                    "was paused for " + Phrases.duration(stall) + " a moment ago",
                     "look at garbage collection, memory and processors, and for code that blocks its thread");
         }
     }

@@ -181,7 +181,7 @@ public final class RaftLoop {
             // Still one task at a time: only the thread that raised workInProgress from zero gets here.
             if (!isClosed) {
                 run(() -> failure.accept(new IllegalStateException(
-                        "The node's thread has ended: close a node before its transport or its lanes", ended)));
+                        "The node's thread has ended: close a node before its transport or its schedulers", ended)));
             }
             drain();
         }

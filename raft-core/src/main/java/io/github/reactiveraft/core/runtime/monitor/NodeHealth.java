@@ -131,7 +131,7 @@ public final class NodeHealth implements StepObserver {
                 || !counts(view.memberships().at(view.commitIndex()), view.binding())) {
             return live(
                     Readiness.CATCHING_UP,
-                    self + " has the log, but does not count yet: the members are being changed");
+                    self + " has the log, but does not count towards the quorum yet: the members are being changed");
         }
         return live(Readiness.READY, diagnosis.sentence());
     }

@@ -283,7 +283,7 @@ public final class NodeRuntime<C, Q, R> {
         if (!isStopping) {
             logger.error("node={} term={} stops: {}", group.self(), loop.view().term(), cause, cause);
             stop(new RaftException.Fatal(
-                    group.self() + " stopped: " + cause.getMessage() + "; restart it once that is mended", cause));
+                    group.self() + " stopped: " + cause.getMessage() + "; restart it once that is fixed", cause));
         }
     }
 

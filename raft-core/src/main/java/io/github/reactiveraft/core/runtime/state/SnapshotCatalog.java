@@ -155,7 +155,7 @@ public final class SnapshotCatalog {
         return Mono.defer(() -> {
             if (waitingCount.incrementAndGet() > MAX_WAITING) {
                 waitingCount.decrementAndGet();
-                return Mono.just(new Refused(Refused.Reason.OVERLOADED, MAX_WAITING + " pieces are asked for"));
+                return Mono.just(new Refused(Refused.Reason.OVERLOADED, MAX_WAITING + " chunks are requested"));
             }
             return storage.onIo(() -> {
                         try {
@@ -180,7 +180,7 @@ public final class SnapshotCatalog {
             Optional<SnapshotReader> found = opened(request.lastIncluded());
             if (found.isEmpty() || request.offset() > found.get().byteCount()) {
                 found.ifPresent(SnapshotReader::close);
-                return new Refused(Refused.Reason.GONE, "There is no such piece of " + request.lastIncluded());
+                return new Refused(Refused.Reason.GONE, "There is no such chunk of " + request.lastIncluded());
             }
             if (request.offset() == 0) {
                 verifier.fetchBegun(request.lastIncluded());

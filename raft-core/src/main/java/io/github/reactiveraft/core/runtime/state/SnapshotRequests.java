@@ -45,7 +45,7 @@ public record SnapshotRequests(
         if (taker.failureCount() > failureCount || !disk.isWritable()) {
             String why = disk.isWritable() ? taker.lastFailure() : "its disk is " + disk;
             return Mono.error(new RaftException.Rejected(
-                    group.self() + " cannot take a snapshot (" + why + "): mend that, or ask another member", null));
+                    group.self() + " cannot take a snapshot (" + why + "): fix that, or ask another member", null));
         }
         // Otherwise a leader's snapshot is about to replace the state.
         if (applier.lastApplied() > loop.view().log().base().index()) {

@@ -55,7 +55,7 @@ final class RecoveryReport implements LogScan.Report {
     void doubtful(String directory, EntryId last, EntryId lastKnown) {
         LOG.warn(
                 "The log in {} ends with entry {}, but had reached {}. Until other members have sent the missing"
-                        + " entries, the node does not stand for election, and votes for no candidate that lacks them",
+                        + " entries, the node starts no election, and votes for no candidate that lacks them",
                 directory,
                 last,
                 lastKnown.index() == Long.MAX_VALUE ? "a later one, up to term " + lastKnown.term() : lastKnown);

@@ -106,6 +106,6 @@ class DiagnosisRulesTest {
                         .sentence())
                 .isEqualTo(
                         "n1 leads, but n3 at a3 (refused) and n5 at a5 (refused) have not answered for 12 s: start n3"
-                                + " and n5 again, or mend the network");
+                                + " and n5 again, or fix the network");
     }
 }

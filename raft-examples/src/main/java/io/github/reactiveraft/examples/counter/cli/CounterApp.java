@@ -15,7 +15,7 @@ import picocli.CommandLine.ScopeType;
  */
 @Command(
         name = "counter",
-        description = "A replicated, durable counter with an HTTP door.",
+        description = "A replicated, durable counter with an HTTP API.",
         versionProvider = Version.class,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {DemoCommand.class, NodeCommand.class, MembersCommand.class, LogCommand.class})

@@ -137,7 +137,7 @@ class CounterServiceTest {
         CounterService service = new CounterService(new Nodes<>(List.of(healthy, broken)), healthy, door);
         Mono<Integer> exitCode = Mono.fromCallable(() -> RunCommand.await(service));
 
-        broken.fail("n1 stopped: the disk is full; restart it once that is mended");
+        broken.fail("n1 stopped: the disk is full; restart it once that is fixed");
 
         assertThat(exitCode.block(PATIENCE)).isEqualTo(RunCommand.NODE_FAILED);
         StepVerifier.create(healthy.terminated()).expectComplete().verify(PATIENCE);

@@ -137,7 +137,7 @@ class LogCommandTest {
         assertThat(out.toString().lines())
                 .containsExactly(
                         "directory  " + directory,
-                        "identity   node n1 of cluster counter, group main, incarnation beef, founded by [n1]",
+                        "identity   node n1 of cluster counter, group main, incarnation beef, initial members [n1]",
                         "state      term 2, voted for n1",
                         "log        5 entries, from index 1 up to 5",
                         "terms      2 from 1",

@@ -95,7 +95,7 @@ class UnsafeRecoverCommandTest {
                         "Of the voters [n1, n2, n3, n4, n5], [n3, n4, n5] are missing.",
                         "The logs that are left: n1 up to entry 4 of term 3, n2 up to entry 6 of term 3.",
                         "n2 has the best one, in " + directory.resolve("n2") + ".",
-                        "Its entries 1 to 6 may or may not have been acknowledged. All of them will count.",
+                        "Its entries 1 to 6 may or may not have been acknowledged. All of them will be kept.",
                         "Entries that only missing members had are gone, even if they were acknowledged.",
                         "Members that come back later are refused. They have to start anew in empty directories.",
                         "If any of [n3, n4, n5] still has its directory on another machine, run this command there too.",
