@@ -72,6 +72,10 @@ final class TiedRequests {
         }
         if (isOtherCluster(known)) {
             binding.check();
+            if (id == null && !binding.isSettled()) {
+                return new RaftException.Unavailable(
+                        target + " has not told its cluster id in time: it, the network or this process is overloaded");
+            }
         }
         return ClientErrors.withOtherName(known, target.toString(), prefix);
     }

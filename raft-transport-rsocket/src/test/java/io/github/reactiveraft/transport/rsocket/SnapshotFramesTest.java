@@ -174,7 +174,7 @@ final class SnapshotFramesTest {
                 N1.self(), new SnapshotPiece(LAST, 9, Bytes.of(new byte[SnapshotCodec.MAX_PIECE_BYTES + 1])));
 
         assertThat(Frames.response(Frames.bytes(N1.self(), fitting)).response()).isEqualTo(fitting);
-        assertMalformed(() -> Frames.response(longer), "piece of 16777217 bytes, at most 16777216");
+        assertMalformed(() -> Frames.response(longer), "chunk of 16777217 bytes, at most 16777216");
     }
 
     @Test

@@ -1,0 +1,57 @@
+package io.github.reactiveraft.transport.rsocket;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.api.RaftException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import reactor.test.StepVerifier;
+
+/** What a client says about a node that it has not reached. */
+class UnreachedNodeTest {
+
+    /** It keeps its port from others, and refuses connections. */
+    private final Socket bound = new Socket();
+
+    private Endpoint node;
+    private ClusterLinks links;
+
+    @BeforeEach
+    void start() throws IOException {
+        bound.bind(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0));
+        node = new Endpoint("127.0.0.1", bound.getLocalPort());
+        links = new ClusterLinks(ClientSettings.of("orders").withSeeds(List.of(node)), null);
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        links.close().block(Peers.SOON);
+        bound.close();
+    }
+
+    @Test
+    void aRefusedConnectionIsToldWithoutTheNamesOfClassesAndSystemCalls() {
+        StepVerifier.create(links.connection(node))
+                .expectErrorSatisfies(
+                        failure -> assertThat(failure).hasMessageContaining("cannot be reached: Connection refused"))
+                .verify(Peers.SOON);
+    }
+
+    @Test
+    void aNodeThatWasTooSlowForTheSurveyIsNotBlamedForItsClusterId() {
+        TiedRequests requests =
+                new TiedRequests(links.binding(), links.binding().tie(), ClientRequest.prefix("orders", "main"));
+
+        RaftException told = requests.failure(node, new RaftException.Unavailable(ClusterCheck.OTHER_CLUSTER + "n1"));
+
+        assertThat(told)
+                .isInstanceOf(RaftException.Unavailable.class)
+                .hasMessageContaining("has not told its cluster id in time");
+    }
+}
