@@ -374,7 +374,7 @@ class LeaderElectionTest {
                         7,
                         new Refused(
                                 Reason.SENDER,
-                                "n9 is not among the members that n1 was founded with, [n1, n2, n3]: one of the two was given a"
+                                "n9 is not among the initial members of n1, [n1, n2, n3]: one of the two was given a"
                                         + " wrong list")));
     }
 

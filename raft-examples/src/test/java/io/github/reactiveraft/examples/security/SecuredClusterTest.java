@@ -109,11 +109,11 @@ class SecuredClusterTest extends SecuredFixture {
         CompletableFuture<?> oldConnection = client.watch().then().toFuture();
         String clientReloaded = "Using the " + guide.tls("admin");
         guide.run(Guide.Step.TRUST_BOTH);
-        await(() -> logged(clientReloaded + ": authorities=2") == 1);
+        await(() -> logged(clientReloaded + ": CAs=2") == 1);
         awaitAll(status -> status.authorities().size() == 2);
         load.goOn();
         guide.run(Guide.Step.REPLACE);
-        await(() -> logged(clientReloaded + ": authorities=2") == 2);
+        await(() -> logged(clientReloaded + ": CAs=2") == 2);
         awaitAll(status -> !status.certificateExpiry().equals(Optional.of(firstExpiry)));
         load.goOn();
         guide.run(Guide.Step.WITHDRAW);

@@ -74,7 +74,7 @@ class NoLeaderTest {
         three.cut("n1", "n3");
         three.advance(Duration.ofSeconds(2));
 
-        three.assertNamed("n1", Cause.UNREACHABLE, "n2", "n3").contains("(no answer)", "mend the network");
+        three.assertNamed("n1", Cause.UNREACHABLE, "n2", "n3").contains("(no answer)", "fix the network");
     }
 
     @ParameterizedTest

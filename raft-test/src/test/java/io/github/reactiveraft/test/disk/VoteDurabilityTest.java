@@ -120,7 +120,7 @@ class VoteDurabilityTest {
                             StorageException.class,
                             e -> assertThat(e.reason()).isEqualTo(StorageException.Reason.CORRUPT))
                     .hasMessageContaining("both copies of one state are lost, and it may have been the newest")
-                    .hasMessageContaining("replace the member by one with a new name");
+                    .hasMessageContaining("start the node empty, and re-add it");
         }
     }
 

@@ -115,7 +115,7 @@ class DivergenceTest {
     private static void saysSo(Throwable end) {
         assertThat(end)
                 .isInstanceOf(RaftException.Fatal.class)
-                .hasMessageContaining("its state behind index ")
+                .hasMessageContaining("its state after index ")
                 .hasMessageContaining(" is not that of the majority, by digests n1=")
                 .hasMessageContaining("not deterministic");
     }

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /**
- * The start of a backup file; see {@code docs/operate/backups.md}. Its first 16 bytes mean the same in every version,
+ * The start of a backup file; see {@code docs/internals/storage.md}. Its first 16 bytes mean the same in every version,
  * so that a newer file is not taken for a damaged one.
  *
  * @param expectedBytes roughly the length of the file

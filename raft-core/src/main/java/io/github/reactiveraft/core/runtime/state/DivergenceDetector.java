@@ -89,12 +89,11 @@ public final class DivergenceDetector {
 
     private void requireAgreement(Tally tally) {
         if (tally.isOutvoted(new Quorum(view.get().membership()))) {
-            throw new IllegalStateException("its state behind index "
+            throw new IllegalStateException("its state after index "
                     + tally.own().index() + " is not that of the majority, by digests " + tally.describe()
-                    + ". The log is the same, so its state machine is not deterministic (clock, chance, order of hashes, two"
-                    + " releases that differ), or its memory is bad; restarted, it applies the log behind its newest"
-                    + " snapshot anew, and if it stops again, that snapshot is wrong too: leave it stopped until"
-                    + " the others have taken two more, then the leader sends it one; see docs/operate/divergence.md");
+                    + ". The log is the same, so its state machine is not deterministic (a clock, random numbers, the"
+                    + " order of a hash collection, or two releases that differ), or its memory is faulty. Keep it"
+                    + " stopped until you have found the cause, then repair it as docs/operate/divergence.md describes");
         }
     }
 

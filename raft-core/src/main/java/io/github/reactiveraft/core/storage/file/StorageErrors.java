@@ -10,9 +10,9 @@ import java.util.List;
 /** Builds all error messages of the storage: what is wrong, where, and what an operator can do. */
 public final class StorageErrors {
 
-    private static final String ADVICE = ". Nothing was changed. Restore the directory from"
-            + " a copy made after this node stopped, or replace the member by one with a new name; an older"
-            + " copy or an empty directory under the same name would forget votes and entries";
+    private static final String ADVICE = ". Nothing was changed. If the other members have a leader, move this"
+            + " directory aside, start the node empty, and re-add it. Do not start it from an older copy, which would"
+            + " forget votes and entries";
 
     private static final String SNAPSHOT_ADVICE =
             ". The node puts the file aside and stops. Check the device and start the node again:"

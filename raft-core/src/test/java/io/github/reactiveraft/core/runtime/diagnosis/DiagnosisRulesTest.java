@@ -71,7 +71,7 @@ class DiagnosisRulesTest {
                         Cause.UNREACHABLE,
                         List.of(NodeId.of("n3")),
                         "n1 has no leader, because n3 at a3 (refused) has not answered for 12 s: start n3 again, or"
-                                + " mend the network"));
+                                + " fix the network"));
         assertThat(withoutLeader(StorageHealth.OK, otherCluster, dead, unknownHost, otherCluster)
                         .sentence())
                 .endsWith("; then see to n2, n4 and n5");

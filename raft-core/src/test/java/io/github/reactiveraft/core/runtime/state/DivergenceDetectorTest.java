@@ -74,7 +74,7 @@ class DivergenceDetectorTest {
                 .then(() -> bench.n3.last().answer(has(10, 0xB)))
                 .verifyErrorSatisfies(diverged -> assertThat(diverged)
                         .isInstanceOf(IllegalStateException.class)
-                        .hasMessageContaining("behind index 10 is not that of the majority")
+                        .hasMessageContaining("after index 10 is not that of the majority")
                         .hasMessageContaining("n1=000000000000000a, n2=000000000000000b, n3=000000000000000b")
                         .hasMessageContaining("not deterministic")
                         .hasMessageContaining("docs/operate/divergence.md"));
