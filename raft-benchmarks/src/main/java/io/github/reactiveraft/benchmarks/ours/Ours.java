@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
 /** This library with its defaults, except where the measurement needs other settings. */
 public class Ours implements MeasuredSystem {
 
-    /** As in the certificates of docs/operate/security.md. */
+    /** The certificates for runs with TLS must name it. */
     static final String CLUSTER = "tally";
 
     /** The system property that makes commands emit changes. */
