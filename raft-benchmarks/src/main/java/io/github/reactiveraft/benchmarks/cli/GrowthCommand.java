@@ -132,7 +132,7 @@ final class GrowthCommand implements Callable<Integer> {
                 spec,
                 !hasTls || Certificates.directory(secured).isPresent(),
                 "Make the certificates of docs/operate/security.md with cluster=tally in DIR,"
- + " and later ones for the members in DIR/renewed;"
+                        + " and later ones for the members in DIR/renewed;"
                         + " then add --java-option=-Dbenchmark.tls=DIR. Or leave certificate out of --disturbances");
         List<Disturbance> results = new ArrayList<>();
         if (!plain.isEmpty()) {

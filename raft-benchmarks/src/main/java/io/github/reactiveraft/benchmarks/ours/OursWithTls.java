@@ -19,9 +19,8 @@ public final class OursWithTls extends Ours {
     Optional<Tls> tls(String owner) {
         String directory = System.getProperty("benchmark.tls");
         if (directory == null) {
-            throw new IllegalStateException(
-                    "Make the certificates of docs/operate/security.md with cluster=tally,"
- + " and add --java-option=-Dbenchmark.tls=DIR");
+            throw new IllegalStateException("Make the certificates of docs/operate/security.md with cluster=tally,"
+                    + " and add --java-option=-Dbenchmark.tls=DIR");
         }
         Path files = Path.of(directory, owner);
         return Optional.of(Tls.pem(files.resolve("cert.pem"), files.resolve("key.pem"), files.resolve("ca.pem")));

@@ -111,8 +111,8 @@ final class KeyMaterial {
         } catch (CertificateException untrusted) {
             throw new Denied(
                     Reason.UNTRUSTED_CERTIFICATE,
-                    chain + " is not trusted: have it signed by a trusted CA, or add its CA ("
-                            + untrusted.getMessage() + ")");
+                    chain + " is not trusted: have it signed by a trusted CA, or add its CA (" + untrusted.getMessage()
+                            + ")");
         }
     }
 }

@@ -6,9 +6,9 @@ import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import io.rsocket.RSocket;
+import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.ProtocolException;
-import java.net.ConnectException;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -264,8 +264,7 @@ final class PeerLink {
 
     private PeerException unreachable(@Nullable Throwable cause) {
         String why = state.get() instanceof Closed ? "the transport is stopped" : "not connected";
-        return new PeerException(
-                name + " cannot be reached: " + (cause == null ? why : describe(cause)), false, cause);
+        return new PeerException(name + " cannot be reached: " + (cause == null ? why : describe(cause)), false, cause);
     }
 
     /** The native transports put the name of a system call before the reason. */

@@ -66,8 +66,8 @@ final class PemKeys {
     static List<X509Certificate> authorities(PemFile file, @Nullable Path keyFile) throws GeneralSecurityException {
         List<X509Certificate> authorities = file.certificates();
         if (file.hasKey() && !file.path().equals(keyFile)) {
-            throw file.unusable("has a private key, but is for the certificates of CAs, which everybody gets:"
-                    + " remove the key");
+            throw file.unusable(
+                    "has a private key, but is for the certificates of CAs, which everybody gets:" + " remove the key");
         }
         return authorities;
     }

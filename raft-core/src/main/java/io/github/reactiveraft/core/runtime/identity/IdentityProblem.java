@@ -182,7 +182,8 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
                 view,
                 Cause.DATA_LOST,
                 true,
-                " does not count towards the quorum, because it lost its data or has the wrong directory (it is empty, but " + cluster
+                " does not count towards the quorum, because it lost its data or has the wrong directory (it is empty, but "
+                        + cluster
                         + ", knows it with another one): start it with the directory that it had before, or under another name if "
                         + view.self() + " runs elsewhere; if that directory is lost, "
                         + remedy

@@ -89,11 +89,12 @@ public final class DivergenceDetector {
 
     private void requireAgreement(Tally tally) {
         if (tally.isOutvoted(new Quorum(view.get().membership()))) {
-            throw new IllegalStateException("its state after index "
-                    + tally.own().index() + " is not that of the majority, by digests " + tally.describe()
-                    + ". The log is the same, so its state machine is not deterministic (a clock, random numbers, the"
-                    + " order of a hash collection, or two releases that differ), or its memory is faulty. Keep it"
-                    + " stopped until you have found the cause, then repair it as docs/operate/divergence.md describes");
+            throw new IllegalStateException(
+                    "its state after index "
+                            + tally.own().index() + " is not that of the majority, by digests " + tally.describe()
+                            + ". The log is the same, so its state machine is not deterministic (a clock, random numbers, the"
+                            + " order of a hash collection, or two releases that differ), or its memory is faulty. Keep it"
+                            + " stopped until you have found the cause, then repair it as docs/operate/divergence.md describes");
         }
     }
 
