@@ -39,13 +39,13 @@ public final class ClusterBinding {
     /** How a gateway reaches the nodes. */
     public interface Nodes {
 
-        /** A node that has not answered so long after it was asked is left out of a survey. */
+        /** A node that has not answered so long after it was asked is left out of a survey, unless all are as slow. */
         Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
 
         /** The addresses to ask in a survey, the preferred ones first. */
         Mono<List<String>> addresses();
 
-        /** Asks one node once; empty if it cannot be reached, or does not answer within {@link #ANSWER_TIMEOUT}. */
+        /** Asks one node once; empty if it cannot be reached, or does not answer in time. */
         Mono<NodeReport> report(String address);
 
         /**

@@ -36,17 +36,38 @@ final class NodeSurvey implements ClusterBinding.Nodes {
     /** After one node has answered, a client that waits for the others keeps its turn to start for so long. */
     private static final Duration LONGEST_IDLE_TURN = StartQueue.TOLERATED_DELAY.plusMillis(100);
 
+    /**
+     * Replaces {@link #ANSWER_TIMEOUT} after a survey in which all nodes were too slow. They may be busy with a crowd of
+     * clients, and if each of those gave up and connected again, no answer would ever be in time.
+     */
+    private static final Duration TIMEOUT_OF_BUSY_NODES = Duration.ofSeconds(20);
+
     private final ClusterLinks links;
     private final ClientSettings settings;
     private final Function<String, Mono<List<InetAddress>>> lookup;
-    private volatile Progress progress = new Progress();
+    private volatile Progress progress = new Progress(ANSWER_TIMEOUT);
 
     /** Of one survey; the next one begins after it has ended. */
     private static final class Progress {
         /** Whether the first node that has answered has sent a report or refused the client. */
         private final Sinks.One<EarlyEnd> firstAnswer = Sinks.one();
 
+        private final Duration timeout;
         private volatile boolean hasTimedOut;
+        private volatile boolean hasReport;
+
+        private Progress(Duration timeout) {
+            this.timeout = timeout;
+        }
+
+        private Progress next() {
+            return new Progress(hasTimedOut && !hasReport ? TIMEOUT_OF_BUSY_NODES : ANSWER_TIMEOUT);
+        }
+
+        private void onReport(NodeReport report) {
+            hasReport = true;
+            firstAnswer.tryEmitValue(EarlyEnd.PARTLY_ANSWERED);
+        }
 
         private void onFailure(Throwable failure) {
             if (hasCause(failure, DeniedConnection.class, RaftException.Denied.class, RSocketErrorException.class)) {
@@ -71,8 +92,8 @@ final class NodeSurvey implements ClusterBinding.Nodes {
 
     @Override
     public Mono<List<String>> addresses() {
-        progress = new Progress();
-        return Flux.fromIterable(settings.seeds())
+        progress = progress.next();
+return Flux.fromIterable(settings.seeds())
                 .flatMapSequential(seed -> addressesOf(seed).startWith(seed))
                 .concatWith(Flux.defer(
                         () -> Flux.fromIterable(links.tracker().members().all())))
@@ -107,7 +128,7 @@ final class NodeSurvey implements ClusterBinding.Nodes {
                     return isLinked ? links.connection(node).flatMap(open -> overLink(node, open)) : once(node);
                 })
                 .takeUntilOther(longAfterFirstAnswer(survey))
-                .doOnNext(report -> survey.firstAnswer.tryEmitValue(EarlyEnd.PARTLY_ANSWERED))
+                .doOnNext(survey::onReport)
                 .doOnError(survey::onFailure)
                 .doOnError(failure -> LOG.debug("No report: node={} cause={}", address, failure.toString()))
                 .onErrorComplete();
@@ -169,7 +190,7 @@ final class NodeSurvey implements ClusterBinding.Nodes {
                                 .map(ClusterLinks::report)
                                 .next()
                                 .map(told -> NodeReport.ofLeader(node.toString(), told.change())))
-                .timeout(ANSWER_TIMEOUT, links.timers());
+                .timeout(progress.timeout, links.timers());
     }
 
     static String text(Payload payload) {

@@ -44,6 +44,7 @@ final class ScriptedGateway implements ClientGateway, RequestHandler {
     volatile Diagnosis diagnosis = MembersTextTest.DIAGNOSIS;
     volatile @Nullable ClusterIdentity identity;
     volatile Runnable beforeDiagnosis = () -> {};
+    volatile Mono<?> diagnosisDelay = Mono.empty();
     private final long session;
     private volatile Function<Bytes, Mono<Bytes>> read = Mono::just;
     private volatile LongFunction<Flux<Change<Bytes>>> watch = from -> Flux.never();
@@ -159,7 +160,7 @@ final class ScriptedGateway implements ClientGateway, RequestHandler {
     @Override
     public Mono<Diagnosis> diagnose() {
         beforeDiagnosis.run();
-        return Mono.just(diagnosis);
+        return diagnosisDelay.thenReturn(diagnosis);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.github.reactiveraft.transport.rsocket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.session.ClusterBinding;
 import io.github.reactiveraft.transport.rsocket.StartQueue.EarlyEnd;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
@@ -18,6 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 import reactor.netty.tcp.TcpClient;
 import reactor.test.StepVerifier;
 
@@ -82,6 +84,17 @@ class StartingClientsTest {
                 .expectNext(EarlyEnd.PARTLY_ANSWERED)
                 .expectComplete()
                 .verify(Peers.SOON);
+    }
+
+    /** A crowd of clients that all gave up and asked again would keep such a node from ever catching up. */
+    @Test
+    void aClientFindsItsClusterThoughEveryAnswerIsLate() {
+        gateway.diagnosisDelay = Mono.delay(ClusterBinding.Nodes.ANSWER_TIMEOUT.plusMillis(200));
+        List<Endpoint> seeds = List.of(Endpoint.toReach(peers.start("n1", gateway).address()));
+
+        ClusterLinks client = start(ClientSettings.of("orders").withSeeds(seeds));
+
+        StepVerifier.create(client.binding().bound()).expectComplete().verify(Peers.SOON);
     }
 
     /** The time for the handshake must not delay the news that a host is down. */

@@ -24,7 +24,7 @@ class UnreachedNodeTest {
 
     @BeforeEach
     void start() throws IOException {
-        bound.bind(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0));
+        bound.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         node = new Endpoint("127.0.0.1", bound.getLocalPort());
         links = new ClusterLinks(ClientSettings.of("orders").withSeeds(List.of(node)), null);
     }

@@ -70,7 +70,7 @@ public final class PeerClients {
         return of(views.get().membership().members().keySet());
     }
 
-    /** @throws IllegalArgumentException if the transport has no address of one of the other members */
+    /** Throws {@link IllegalArgumentException} if the transport has no address of one of the other members. */
     public void requireAddresses() {
         members().forEach(peer -> transport.peer(peer.id()));
     }
