@@ -51,7 +51,7 @@ public record Diagnosis(Cause cause, List<NodeId> members, String sentence) {
 
     /**
      * What can be wrong. If several causes hold, the first one here is named, because the cluster gets on soonest if
-     * that one is mended. Later releases may have more causes.
+     * that one is repaired. Later releases may have more causes.
      */
     public enum Cause {
         /** Nothing is wrong. */
@@ -62,7 +62,7 @@ public record Diagnosis(Cause cause, List<NodeId> members, String sentence) {
         NOT_ADDED,
         /** The node was removed from the cluster. */
         REMOVED,
-        /** The node does nothing: something blocks its thread, or its process stands still. */
+        /** The node does nothing: something blocks its thread, or its process is paused. */
         PROCESS_STALLED,
         /** The disk is full, or file descriptors have run out. */
         DISK_FULL,
@@ -104,7 +104,7 @@ public record Diagnosis(Cause cause, List<NodeId> members, String sentence) {
         DATA_OUTDATED,
         /** The member refuses the node's requests for a reason that the sentence quotes. */
         REFUSED,
-        /** The process stood still a moment ago, so others had to miss it. */
+        /** The process was paused a moment ago, so others had to miss it. */
         STALLED_LATELY,
         /** The members are looking for a leader, which takes a moment. */
         ELECTION,

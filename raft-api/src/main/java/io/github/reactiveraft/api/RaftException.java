@@ -113,8 +113,8 @@ public abstract sealed class RaftException extends RuntimeException {
     }
 
     /**
-     * One side does not accept who the other is, or the caller lacks the right: correct certificates, token or rights.
-     * The call is not retried.
+     * One side does not accept who the other is, or the caller lacks a permission: correct the certificates, token or
+     * permissions. The call is not retried.
      */
     public static final class Denied extends Rejected {
         private static final long serialVersionUID = 1L;
@@ -127,7 +127,7 @@ public abstract sealed class RaftException extends RuntimeException {
             HANDSHAKE_FAILED,
             /** The caller has shown neither a certificate nor a token. */
             NO_CREDENTIALS,
-            /** No trusted authority has signed the certificate for this use. */
+            /** No trusted CA has signed the certificate for this use. */
             UNTRUSTED_CERTIFICATE,
             /** The certificate is not valid any more, or not yet. */
             EXPIRED_CERTIFICATE,

@@ -123,7 +123,7 @@ public record RaftSettings(
                 USUAL_BACKGROUND_BYTES);
     }
 
-    /** Settings of a founding member. */
+    /** Settings of an initial member. */
     public RaftSettings(
             String cluster,
             String group,
@@ -203,9 +203,9 @@ public record RaftSettings(
         }
 
         /**
-         * Makes the node join a running cluster instead of founding one: it waits until somebody adds it with
-         * {@link RaftAdmin#changeMembers}. Set no members then. A founder may be set to join once it has run: then it
-         * founds nothing anew if it loses its data.
+         * Makes the node join a running cluster instead of bootstrapping one: it waits until somebody adds it with
+         * {@link RaftAdmin#changeMembers}. Set no members then. An initial member may be set to join once it has run:
+         * then it bootstraps nothing if it loses its data.
          */
         public Spec joining() {
             this.isJoining = true;

@@ -18,7 +18,7 @@ import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Takes the key and the authorities from an SSL bundle, and follows its updates. */
+/** Takes the key and the CAs from an SSL bundle, and follows its updates. */
 final class BundleTls {
 
     private BundleTls() {}

@@ -8,7 +8,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Breaks one thing after the other, drawn from the seed, and mends each some time later. Two may be broken at once,
+ * Breaks one thing after the other, drawn from the seed, and repairs each some time later. Two may be broken at once,
  * which costs a small cluster its majority now and then, but never for long.
  */
 final class Chaos {

@@ -58,7 +58,7 @@ public record Membership(
     }
 
     /**
-     * Voters of which only the names are known, as when a cluster is founded.
+     * Voters of which only the names are known, as when a cluster is bootstrapped.
      *
      * @throws IllegalArgumentException if there are none
      */

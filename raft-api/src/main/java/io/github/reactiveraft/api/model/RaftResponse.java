@@ -128,7 +128,7 @@ public sealed interface RaftResponse {
     /**
      * Answer to {@link RaftRequest.Introduce}.
      *
-     * @param own how the receiver was founded
+     * @param own how the receiver was bootstrapped
      * @param removedAt if the sender of the request is no member: the index of a committed membership without it. Else
      *     0
      */

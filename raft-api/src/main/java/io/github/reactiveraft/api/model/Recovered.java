@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param termRuns where terms start in the log after the base, ascending; empty for an empty log
  * @param lastIndex the last log index; the base's for an empty log
  * @param lastTimestamp the last entry's log time; that of the snapshot for an empty log, 0 without one
- * @param membership the founding membership
+ * @param membership the initial membership
  * @param lastKnown if the log has lost entries by damage that may have been acknowledged: the last entry that it had,
  *     or a later one; otherwise {@link EntryId#NONE}
  * @param stranded those of the lost entries that can still be read after the damage, in the order of the files

@@ -13,7 +13,7 @@ public final class StorageException extends RuntimeException {
     public enum Reason {
         /** Another process, or another node of this one, has the directory open. */
         IN_USE,
-        /** The data belongs to another cluster, group or node, or was founded with other members. */
+        /** The data belongs to another cluster, group or node, or was bootstrapped with other members. */
         IDENTITY,
         /** The data is damaged, not just incomplete after a power cut; nothing was changed. */
         CORRUPT,

@@ -9,7 +9,7 @@ import io.github.reactiveraft.api.model.Membership;
  * @param cluster the cluster's name
  * @param group the consensus group's name
  * @param node the node's name
- * @param founders the founding membership
+ * @param founders the initial membership
  * @param newIncarnation a new random number for every opening: identifies the opening, and also the data if they are
  *     created now
  * @param entryBytes the largest payload that an entry of any member may have; a larger one on disk counts as damage

@@ -173,7 +173,7 @@ public sealed interface Event {
      */
     record Proposed(List<Proposal> proposals, long timestamp) implements Event {
 
-        /** The timestamp; the first release has this name for it. */
+        /** The timestamp; release 0.1 has this name for it. */
         public long wallMillis() {
             return timestamp;
         }
@@ -270,8 +270,8 @@ public sealed interface Event {
     }
 
     /**
-     * A node that is no member here belongs to the same cluster all the same: it was founded with the same members.
-     * This node may not have the entry yet that admitted it, and so must not refuse its requests.
+     * A node that is no member here belongs to the same cluster all the same: it was bootstrapped with the same
+     * members. This node may not have the entry yet that admitted it, and so must not refuse its requests.
      */
     record RelativeMet(NodeId node) implements Event {
         @Override
@@ -282,7 +282,7 @@ public sealed interface Event {
 
     /**
      * Another member has told the membership as of an entry that is committed. This node may have missed that members
-     * were taken in again with other data.
+     * were re-added with other data.
      */
     record MembershipTold(Sender from, EntryId committed, Membership membership) implements Event {
         @Override

@@ -24,7 +24,7 @@ public final class MembershipHistory {
         this.byIndex = byIndex;
     }
 
-    /** The founding membership, or that of the snapshot, and what later entries have made of it. */
+    /** The initial membership, or that of the snapshot, and what later entries have made of it. */
     static MembershipHistory of(Recovered recovered) {
         SnapshotMeta snapshot = recovered.snapshot();
         MembershipHistory base =
@@ -48,7 +48,7 @@ public final class MembershipHistory {
         return byIndex.lastEntry().getValue();
     }
 
-    /** The index of the entry that brought the latest membership; 0 if that is the founding one. */
+    /** The index of the entry that brought the latest membership; 0 if that is the initial one. */
     public long index() {
         return byIndex.lastKey();
     }

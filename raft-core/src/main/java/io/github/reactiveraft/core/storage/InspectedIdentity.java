@@ -7,6 +7,6 @@ import io.github.reactiveraft.api.model.Membership;
  * The node that a directory belongs to.
  *
  * @param incarnation the random number drawn when the directory was created; any {@code long}
- * @param founders the founding members; {@link Membership#NONE} if the node joined an existing cluster
+ * @param founders the initial members; {@link Membership#NONE} if the node joined an existing cluster
  */
 public record InspectedIdentity(String cluster, String group, NodeId node, long incarnation, Membership founders) {}

@@ -87,7 +87,7 @@ class EraTest {
 
         requireRefused(core, Reason.SUPERSEDED, requests(N2, 900));
 
-        // They were founded with the same members, as this one was.
+        // They were bootstrapped with the same members, as this one was.
         core.step(new RelativeMet(N2));
         requireRefused(core, Reason.SUPERSEDED, requests(N2, 900));
     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The first release opens a directory until the members change, and refuses it from then on. */
+/** Release 0.1 opens a directory until the members change, and refuses it from then on. */
 class FormatVersionTest {
 
     private static final Membership CHANGED =

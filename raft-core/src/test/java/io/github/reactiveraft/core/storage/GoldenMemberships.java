@@ -27,7 +27,7 @@ final class GoldenMemberships {
 
     private static final Member KNOWN = new Member("n4.example:7000", 0x7EDC_BA98L);
 
-    /** From the founding members to n1 and n4. */
+    /** From the initial members to n1 and n4. */
     static final Membership JOINT = new Membership(
             voters("n1", "n4"), GoldenFiles.IDENTITY.founders().voters(), members("n1", "n2", "n3", "n4"), null);
 

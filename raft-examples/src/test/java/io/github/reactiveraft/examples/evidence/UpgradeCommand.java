@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
         name = "upgrade",
         sortOptions = false,
         description =
-                "Upgrades two of three members from the first release, takes them back, and upgrades all, under load. A new command is refused until then, and no other one fails. Then the members change.")
+                "Upgrades two of three members from release 0.1, takes them back, and upgrades all, under load. A new command is refused until then, and no other one fails. Then the members change.")
 final class UpgradeCommand extends EvidenceCommand {
 
     private static final int CALLER_COUNT = 16;
@@ -24,7 +24,7 @@ final class UpgradeCommand extends EvidenceCommand {
             names = "--first",
             required = true,
             paramLabel = "JAR",
-            description = "The counter.jar of the first release, which knows no command versions.")
+            description = "The counter.jar of release 0.1, which knows no command versions.")
     private String firstJar = "";
 
     private final MaintenanceRun run = new MaintenanceRun(this::tell);
@@ -78,7 +78,7 @@ final class UpgradeCommand extends EvidenceCommand {
         change(Members.of("n1", "n2", "n3"), load);
     }
 
-    /** The directories were made by the first release. */
+    /** The directories were made by release 0.1. */
     private void change(Members wanted, RemoteLoad load) {
         load.client().admin().changeMembers(wanted).blockLast(MaintenanceRun.LIMIT);
         tell("     members " + wanted);
@@ -96,12 +96,12 @@ final class UpgradeCommand extends EvidenceCommand {
         try {
             load.client().submit(NEW_COMMAND).block(MaintenanceRun.LIMIT);
         } catch (RaftException.Rejected refused) {
-            // Not in the catch clause: nodes of the first release load this class, too.
+            // Not in the catch clause: nodes of release 0.1 load this class, too.
             if (!(refused instanceof RaftException.NewerVersion)) {
                 throw refused;
             }
             return String.valueOf(refused.getMessage());
         }
-        throw new IllegalStateException("The new command was accepted beside a member of the first release");
+        throw new IllegalStateException("The new command was accepted beside a member of release 0.1");
     }
 }

@@ -6,6 +6,6 @@ interface Adversary {
     /** Begins. */
     void start();
 
-    /** Stops, and mends everything that can be mended. */
+    /** Stops, and repairs everything that can be repaired. */
     void end();
 }

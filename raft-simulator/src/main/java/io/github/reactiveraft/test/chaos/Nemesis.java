@@ -13,7 +13,9 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import reactor.core.scheduler.Scheduler;
 
-/** Strikes at random intervals with one of the faults of a plan, and mends after a while what does not mend itself. */
+/**
+ * Strikes at random intervals with one of the faults of a plan, and repairs after a while what does not repair itself.
+ */
 final class Nemesis implements Adversary {
 
     private static final int FILE_WORK_LOOK_COUNT = 1_000;

@@ -43,7 +43,7 @@ final class NetworkNemesis {
         }
     }
 
-    /** Mends every link. */
+    /** Repairs every link. */
     void heal() {
         flapping.dispose();
         partitions.heal();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** Entries and snapshots that change the members. */
 interface LogMembershipsContract extends StorageUnderTest {
 
-    /** The founding members, and a learner of which more than the name is known. */
+    /** The initial members, and a learner of which more than the name is known. */
     private static Membership withLearner(String name) {
         Membership founders = voters("n1", "n2", "n3");
         SortedMap<NodeId, Member> members = new TreeMap<>(founders.members());

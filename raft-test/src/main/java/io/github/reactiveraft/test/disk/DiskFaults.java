@@ -62,7 +62,7 @@ final class DiskFaults {
         failingForce = number;
     }
 
-    /** A guard, a stop and a death are none of what can be mended: they are the end of a process or of the power. */
+    /** A guard, a stop and a death are none of what can be repaired: they are the end of a process or of the power. */
     void mend() {
         isReadFailing = false;
         room(Long.MAX_VALUE);

@@ -44,7 +44,7 @@ public enum Fault {
     POWER_CUT,
     /** A member was stopped as an operator stops it, and started again. */
     PLANNED_STOP,
-    /** A process stood still for a while. */
+    /** A process was paused for a while. */
     PAUSE,
     /** Every task of a process had to wait for a processor. */
     SLOW_NODE,
@@ -67,7 +67,7 @@ public enum Fault {
     DISK_FULL,
     /** File work took many times as long as usual. */
     SLOW_SYNC,
-    /** File work stood still. */
+    /** File work stalled. */
     STALLED_SYNC,
     /** A bit of an entry that had been acknowledged flipped. */
     ROT_ENTRY,

@@ -3,7 +3,7 @@ package io.github.reactiveraft.test.sim;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A process as its file work sees it: it rests with the process, and whenever the disk stands still. */
+/** A process as its file work sees it: it rests with the process, and whenever the disk stalls. */
 final class FileHost implements Host {
 
     private final Host process;

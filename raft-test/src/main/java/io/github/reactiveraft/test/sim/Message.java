@@ -11,7 +11,7 @@ interface Message {
         return earliest;
     }
 
-    /** Whether it waits in front of a cut until the link is mended, as what is sent again and again. */
+    /** Whether it waits in front of a cut until the link is repaired, as what is sent again and again. */
     default boolean isPatient() {
         return false;
     }

@@ -19,8 +19,8 @@ public record NetworkModel(
         PACKETS,
         /**
          * Over one connection from each process to each node that it calls, like TCP: in order and without loss. If the
-         * connection is reset, all messages on the way are lost. If a link is cut, messages wait until it is mended, or
-         * until the connection is given up after 30 to 40 s.
+         * connection is reset, all messages on the way are lost. If a link is cut, messages wait until it is repaired,
+         * or until the connection is given up after 30 to 40 s.
          */
         CONNECTIONS
     }

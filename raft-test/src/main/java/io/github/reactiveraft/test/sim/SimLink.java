@@ -106,7 +106,7 @@ public final class SimLink {
         return delay + delaySpread == 0 && bytesPerSecond == 0 && !isClogged;
     }
 
-    /** Mends or cuts the cable. */
+    /** Repairs or cuts the cable. */
     void mend(boolean enabled) {
         isWhole = enabled;
         release();

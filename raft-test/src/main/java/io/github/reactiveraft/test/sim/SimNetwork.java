@@ -112,7 +112,7 @@ public final class SimNetwork {
         observers.add(observer);
     }
 
-    /** Mends or cuts the link from one node to another. The opposite direction stays as it is. */
+    /** Repairs or cuts the link from one node to another. The opposite direction stays as it is. */
     public void link(NodeId from, NodeId to, boolean isWhole) {
         link(from, to).mend(isWhole);
     }

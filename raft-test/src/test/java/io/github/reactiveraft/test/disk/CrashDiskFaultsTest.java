@@ -16,7 +16,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the disk is told to fail fails, until it is mended, and nothing else does. */
+/** What the disk is told to fail fails, until it is repaired, and nothing else does. */
 class CrashDiskFaultsTest {
 
     private static final int SEED_COUNT = 300;

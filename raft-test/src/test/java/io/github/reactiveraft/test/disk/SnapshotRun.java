@@ -94,7 +94,7 @@ final class SnapshotRun {
                 .isNotEmpty();
         possible = List.of(matching.get(0));
         assertThat(isOfVersion2() || !changesMembers(found))
-                .as("the first release refuses a directory with %s", found.recovered())
+                .as("release 0.1 refuses a directory with %s", found.recovered())
                 .isTrue();
         List<String> names = disk.names("");
         assertThat(names).allMatch(name -> TIDY.matcher(name).matches());

@@ -9,9 +9,8 @@ import io.rsocket.util.RSocketProxy;
 import reactor.core.publisher.Mono;
 
 /**
- * Serves a connection with the metadata type that members of the first release name. That is also RSocket's default, so
- * the caller may be a client that has forgotten to set one. It would take a refusal in the members' format for its
- * result.
+ * Serves a connection with the metadata type that members of release 0.1 name. That is also RSocket's default, so the
+ * caller may be a client that has forgotten to set one. It would take a refusal in the members' format for its result.
  */
 final class FirstReleaseCaller extends RSocketProxy {
 

@@ -38,7 +38,7 @@ final class KeyFiles {
         return matching(keys.generatePrivate(new PKCS8EncodedKeySpec(key)), chain);
     }
 
-    /** The authorities, then any own certificates and key: bytes that can be compared like those of files. */
+    /** The CAs, then any own certificates and key: bytes that can be compared like those of files. */
     static List<byte[]> encoded(Tls.Keys keys) throws GeneralSecurityException {
         KeyStore.PrivateKeyEntry own = keys.own().orElse(null);
         if (own == null) {

@@ -37,8 +37,8 @@ final class NodeSurvey implements ClusterBinding.Nodes {
     private static final Duration LONGEST_IDLE_TURN = StartQueue.TOLERATED_DELAY.plusMillis(100);
 
     /**
-     * Replaces {@link #ANSWER_TIMEOUT} after a survey in which all nodes were too slow. They may be busy with a crowd of
-     * clients, and if each of those gave up and connected again, no answer would ever be in time.
+     * Replaces {@link #ANSWER_TIMEOUT} after a survey in which all nodes were too slow. They may be busy with a crowd
+     * of clients, and if each of those gave up and connected again, no answer would ever be in time.
      */
     private static final Duration TIMEOUT_OF_BUSY_NODES = Duration.ofSeconds(20);
 
@@ -93,7 +93,7 @@ final class NodeSurvey implements ClusterBinding.Nodes {
     @Override
     public Mono<List<String>> addresses() {
         progress = progress.next();
-return Flux.fromIterable(settings.seeds())
+        return Flux.fromIterable(settings.seeds())
                 .flatMapSequential(seed -> addressesOf(seed).startWith(seed))
                 .concatWith(Flux.defer(
                         () -> Flux.fromIterable(links.tracker().members().all())))

@@ -35,7 +35,7 @@ final class OperatorCalls {
         return ask(leader(), request(Operation.TRANSFER, voter), answer -> NodeId.of(MembersText.text(answer)));
     }
 
-    /** A member of the first release does not know the route. While there is one, no other version is in force. */
+    /** A member of release 0.1 does not know the route. While there is one, no other version is in force. */
     Mono<CommandVersions> commandVersions() {
         return ask(
                         leader(),

@@ -31,7 +31,7 @@ final class RunningTransport {
 
     /**
      * The metadata type in a member's setup frame distinguishes it from a client; members send no metadata. Those of
-     * the first release name another type, and accept only what their own limits allow.
+     * release 0.1 name another type, and accept only what their own limits allow.
      */
     static final String MEMBER_MIME = "application/vnd.reactive-raft.member";
 

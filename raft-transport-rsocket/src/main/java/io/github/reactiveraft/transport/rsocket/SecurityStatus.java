@@ -29,7 +29,7 @@ public final class SecurityStatus {
         return material().flatMap(one -> one.own().expiry());
     }
 
-    /** The authorities that are trusted now. */
+    /** The CAs that are trusted now. */
     public List<X509Certificate> authorities() {
         return material().map(KeyMaterial::authorities).orElse(List.of());
     }

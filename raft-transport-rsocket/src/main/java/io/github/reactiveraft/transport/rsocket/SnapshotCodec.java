@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes the bodies of messages with snapshots (§7), or with the founding members, which snapshots have, too.
+ * Encodes the bodies of messages with snapshots (§7), or with the initial members, which snapshots have, too.
  *
  * <pre>
  * InstallSnapshot  term i64, leader name, last included term i64, last included index i64, timestamp i64,
@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>If the names of the voters do not say everything, members are a 0, a length u32 and the bytes of a
- * {@link MembershipCodec}; none in the founding of a node that was started to join a cluster. The first release refuses
- * that as malformed.
+ * {@link MembershipCodec}; none in the founding of a node that was started to join a cluster. Release 0.1 refuses that
+ * as malformed.
  */
 final class SnapshotCodec {
 

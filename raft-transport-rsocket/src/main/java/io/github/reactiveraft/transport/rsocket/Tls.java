@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Where a member or a client has its certificate, its key and the authorities that it trusts. Immutable. The files are
- * read at the start, and again while it runs: replace them to rotate. See {@code docs/operate/security.md}.
+ * Where a member or a client has its certificate, its key and the CAs that it trusts. Immutable. The files are read at
+ * the start, and again while it runs: replace them to rotate. See {@code docs/operate/security.md}.
  *
  * <p>A member's certificate has the subject alternative name {@code URI:urn:raft:CLUSTER:NODE}. That is checked instead
  * of host names, so a member can move.
@@ -33,7 +33,7 @@ public final class Tls {
      * What a member or a client needs for TLS, at one moment.
      *
      * @param own its key with its certificate, then any intermediate ones; empty for a client with a token only
-     * @param authorities the certificates of one or more authorities
+     * @param authorities the certificates of one or more CAs
      */
     public record Keys(Optional<KeyStore.PrivateKeyEntry> own, List<X509Certificate> authorities) {
 
@@ -68,7 +68,7 @@ public final class Tls {
      *
      * @param certificate the own certificate and any intermediate ones, in any order
      * @param key its key: EC, RSA or EdDSA, as PKCS #8, PKCS #1 or SEC 1 without a password. It may be the same file
-     * @param authorities the certificates of one or more authorities
+     * @param authorities the certificates of one or more CAs
      */
     public static Tls pem(Path certificate, Path key, Path authorities) {
         return new Tls(
@@ -83,7 +83,7 @@ public final class Tls {
      * From PKCS #12 or JKS files.
      *
      * @param keyStore has exactly one key, with the password of the store
-     * @param trustStore has the authorities, as trusted certificates
+     * @param trustStore has the CAs, as trusted certificates
      */
     public static Tls keyStores(Path keyStore, char[] keyPassword, Path trustStore, char[] trustPassword) {
         char[] forKey = keyPassword.clone();
@@ -104,7 +104,7 @@ public final class Tls {
         }
     }
 
-    /** For a client with a token and no certificate: only the authorities, from a PEM file. */
+    /** For a client with a token and no certificate: only the CAs, from a PEM file. */
     public static Tls trusting(Path authorities) {
         return new Tls(
                 List.of(authorities),

@@ -106,7 +106,7 @@ final class TlsWatch {
             if (isSame(lastRead, inUse)) {
                 failure = null;
             } else if (isSame(lastRead, before)) {
-                // Not at the first sight: half of a list of authorities is a valid list, too.
+                // Not at the first sight: half of a list of CAs is a valid list, too.
                 use(lastRead);
             }
         } catch (IOException | GeneralSecurityException | RuntimeException unusable) {

@@ -29,7 +29,7 @@ class ClientErrorsTest {
                         ended -> assertThat(ended.availableFrom()).isEqualTo(1));
     }
 
-    /** The text is that of the first release. */
+    /** The text is that of release 0.1. */
     @Test
     void memberThatDoesNotKnowARouteMustBeUpgraded() {
         String text = "REJECTED No such route here; there are raft/v1/orders/main/"

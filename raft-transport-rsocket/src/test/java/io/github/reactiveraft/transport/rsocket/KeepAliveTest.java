@@ -55,7 +55,7 @@ class KeepAliveTest {
         assertThat(gateway.readCount).as("number of requests").hasValue(1);
     }
 
-    /** Other clients, and those of the first release, request a limit. */
+    /** Other clients, and those of release 0.1, request a limit. */
     @Test
     void clockJumpClosesNoConnectionWithARequestedLimit() throws IOException {
         VirtualTimeScheduler wallClock = VirtualTimeScheduler.getOrSet();

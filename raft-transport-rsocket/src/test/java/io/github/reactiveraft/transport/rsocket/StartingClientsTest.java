@@ -90,7 +90,8 @@ class StartingClientsTest {
     @Test
     void aClientFindsItsClusterThoughEveryAnswerIsLate() {
         gateway.diagnosisDelay = Mono.delay(ClusterBinding.Nodes.ANSWER_TIMEOUT.plusMillis(200));
-        List<Endpoint> seeds = List.of(Endpoint.toReach(peers.start("n1", gateway).address()));
+        List<Endpoint> seeds =
+                List.of(Endpoint.toReach(peers.start("n1", gateway).address()));
 
         ClusterLinks client = start(ClientSettings.of("orders").withSeeds(seeds));
 

@@ -38,11 +38,11 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 /**
- * Compares the members that this node was founded with, with those of other nodes of the same cluster name. A first
- * start with a wrong list of members founds a second cluster beside the first. Both sides report it, with both lists. A
- * node that can only be the mistake does not lead: one that was founded alone, not long ago, though others count on it;
- * and one without data, if another has long been in use with other members. A majority of several members that has data
- * goes on in any case. On the loop only.
+ * Compares the members that this node was bootstrapped with, with those of other nodes of the same cluster name. A
+ * first start with a wrong list of members bootstraps a second cluster beside the first. Both sides report it, with
+ * both lists. A node that can only be the mistake does not lead: one that was bootstrapped alone, not long ago, though
+ * others count on it; and one without data, if another has long been in use with other members. A majority of several
+ * members that has data goes on in any case. On the loop only.
  */
 public final class FoundingCheck {
 
@@ -63,14 +63,14 @@ public final class FoundingCheck {
     private Membership founders;
 
     private final Sinks.Many<Boolean> news = Sinks.many().multicast().directBestEffort();
-    /** The nodes that were founded differently; and how, if they could be asked. */
+    /** The nodes that were bootstrapped differently; and how, if they could be asked. */
     private final NavigableMap<NodeId, Optional<Founding>> others = new TreeMap<>();
 
     private volatile @Nullable RaftException problem;
     private boolean hasIntroduced;
     private boolean isTransportTooOld;
 
-    /** @param founders the members that this node was founded with */
+    /** @param founders the members that this node was bootstrapped with */
     public FoundingCheck(
             GroupContext group,
             RaftTransport transport,
@@ -88,7 +88,7 @@ public final class FoundingCheck {
         this.peers = peers;
     }
 
-    /** Tells a node how this one was founded, and its address, until there is an answer; returns that. */
+    /** Tells a node how this one was bootstrapped, and its address, until there is an answer; returns that. */
     Mono<PeerReply> introduce(PeerClient peer) {
         Duration patience = group.timing().electionTimeoutMax();
         Mono<PeerReply> answer = Mono.defer(
@@ -130,13 +130,13 @@ public final class FoundingCheck {
                 .map(reply -> reply.response() instanceof Founded);
     }
 
-    /** A member of the first release does not know the request, and refuses it as malformed. */
+    /** A member of release 0.1 does not know the request, and refuses it as malformed. */
     private static boolean isAnswer(PeerReply reply) {
         return reply.response() instanceof Founded
                 || (reply.response() instanceof Refused refused && refused.reason() == Refused.Reason.MALFORMED);
     }
 
-    /** Tells another node how this one was founded; from any thread. */
+    /** Tells another node how this one was bootstrapped; from any thread. */
     public Mono<RaftResponse> answer(Sender from, Introduce introduction) {
         return Mono.<RaftResponse>fromSupplier(() -> {
                     peers.introduced(from, introduction.address());
@@ -172,7 +172,7 @@ public final class FoundingCheck {
 
     /**
      * A member does not count this node as one. That proves nothing if members have come and gone; the peer then
-     * introduces itself, unless it runs the first release, which cannot be in such a cluster.
+     * introduces itself, unless it runs release 0.1, which cannot be in such a cluster.
      */
     public void refused(NodeId peer) {
         if (!others.containsKey(peer) && !hasChanged(loop.view())) {
@@ -180,7 +180,9 @@ public final class FoundingCheck {
         }
     }
 
-    /** A node of this cluster name made contact. If it is no member, it was founded differently, however that was. */
+    /**
+     * A node of this cluster name made contact. If it is no member, it was bootstrapped differently, however that was.
+     */
     public void contacted(NodeId node) {
         if (!hasJoined() && !loop.view().membership().hasMember(node)) {
             refused(node);
@@ -210,8 +212,8 @@ public final class FoundingCheck {
     }
 
     /**
-     * Ends a leadership that this node must not have. While any node is known that was founded differently, this looks
-     * at each view of the core, and publishes the problem.
+     * Ends a leadership that this node must not have. While any node is known that was bootstrapped differently, this
+     * looks at each view of the core, and publishes the problem.
      */
     public Flux<Event> resignations() {
         return news.asFlux()

@@ -31,7 +31,9 @@ public final class Introductions {
     private final Function<PeerClient, Flux<Event>> introduction;
     private final Supplier<RaftView> views;
 
-    /** @param peers the other members, and other nodes that can be asked, which may have been founded differently */
+    /**
+     * @param peers the other members, and other nodes that can be asked, which may have been bootstrapped differently
+     */
     public Introductions(
             GroupContext group,
             Flux<PeerClient> peers,

@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 
 /**
- * Finds out whether a member that answers with other data was taken in again while this node was away. The log would
- * tell, but that member may be the leader, or the only one that can be elected. So the others are asked.
+ * Finds out whether a member that answers with other data was re-added while this node was away. The log would tell,
+ * but that member may be the leader, or the only one that can be elected. So the others are asked.
  */
 public final class MissedAdmissions {
 

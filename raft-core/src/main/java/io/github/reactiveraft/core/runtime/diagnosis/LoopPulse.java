@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** A regular task on the loop, whose delay shows that the loop or the whole process stands still. */
+/** A regular task on the loop, whose delay shows that the loop or the whole process is paused. */
 final class LoopPulse {
 
     /** For so many of the longest election timeouts, a stall that is over is still worth a word. */
@@ -54,7 +54,7 @@ final class LoopPulse {
         return group.time().nanos() - stalledAt <= mentioned ? stall : null;
     }
 
-    /** Others miss a node that stands still for an election timeout. */
+    /** Others miss a node that is paused for an election timeout. */
     private @Nullable Duration late() {
         Duration passed = Duration.ofNanos(group.time().nanos() - beatAt);
         return passed.minus(interval).compareTo(group.timing().electionTimeoutMin()) >= 0 ? passed : null;

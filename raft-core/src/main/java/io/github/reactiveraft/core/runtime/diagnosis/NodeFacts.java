@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param leaderless how long it has not led nor heard a leader; zero if there is one
  * @param isPatienceOver whether that is longer than elections take
  * @param blocked how long its thread has done nothing, though it should have; null if it works
- * @param stall how long the process stood still a moment ago; null if it did not
+ * @param stall how long the process was paused a moment ago; null if it did not
  * @param wrongMembers why a wrong list of members keeps it from serving; null if none does
  * @param lostData why other members do not count it; null if they do
  * @param lateHeartbeats how rarely the leader is heard, if that is too rare; else null

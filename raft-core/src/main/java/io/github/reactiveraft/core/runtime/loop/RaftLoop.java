@@ -133,7 +133,7 @@ public final class RaftLoop {
     public void step(Event event) {
         Effect.Handler handler = effects.get();
         if (isStepping) {
-            throw new IllegalStateException("No step can be taken inside a step:  " + event);
+            throw new IllegalStateException("No step can be taken inside a step: " + event);
         }
         isStepping = true;
         try {

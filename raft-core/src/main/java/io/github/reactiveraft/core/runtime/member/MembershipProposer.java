@@ -102,7 +102,7 @@ final class MembershipProposer {
         }
         Membership before = now.target();
         if (before != null) {
-            // A member that has lost its data is still to be taken in again.
+            // A member that has lost its data is still to be re-added.
             SortedMap<NodeId, Long> data = new TreeMap<>();
             wanted.members()
                     .forEach(

@@ -170,7 +170,7 @@ public final class MembershipRequests {
                 leader -> leader.send(MessageType.VERSIONS_IN_FORCE.message(), timeouts(REPORT_TIMEOUTS)),
                 (leader, response) ->
                         response instanceof Refused refused && refused.reason() == Refused.Reason.MALFORMED
-                                // The first release leads.
+                                // Release 0.1 leads.
                                 ? CommandVersions.parse("1 " + leader + "=1")
                                 : CommandVersions.parse(Codec.utf8()
                                         .decode(LeaderForwarding.result(leader, response)

@@ -131,7 +131,7 @@ final class VersionSwitch {
                         lost -> new RaftException.Unavailable(group.self() + " has lost its leadership"));
     }
 
-    /** 0 if it does not answer. The first release does not know the question. */
+    /** 0 if it does not answer. Release 0.1 does not know the question. */
     private Mono<Integer> understoodBy(NodeId node) {
         if (node.equals(group.self())) {
             return Mono.just(told());

@@ -265,7 +265,7 @@ public final class PeerClients {
 
     /**
      * Each other member as soon as the membership has it, those of the first view at once. One that has lost its data,
-     * and was taken in again, comes once more.
+     * and was re-added, comes once more.
      */
     public Flux<PeerClient> arrivals(Flux<RaftView> changes) {
         return Flux.defer(() -> {

@@ -196,8 +196,8 @@ public final class PeerContact {
     }
 
     /**
-     * Members of the first release refuse some requests and large batches as malformed, and a snapshot may be gone:
-     * that is no harm.
+     * Members of release 0.1 refuse some requests and large batches as malformed, and a snapshot may be gone: that is
+     * no harm.
      */
     private static boolean isTrouble(RaftRequest request, Refused refused) {
         return !Binding.asksForHandshake(refused)

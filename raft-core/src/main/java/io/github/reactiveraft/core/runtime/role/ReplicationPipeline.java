@@ -187,7 +187,7 @@ final class ReplicationPipeline {
                 .handle((reply, sink) -> forward(cut.request().verifiedIndex(), cut.round(), reply, sink));
     }
 
-    /** A member of the first release refuses requests beyond its own limits, and cannot be asked for them. */
+    /** A member of release 0.1 refuses requests beyond its own limits, and cannot be asked for them. */
     private void learnSize(Cut cut, RaftResponse response, long sentAt) {
         if (!(response instanceof Refused refused) || refused.reason() != Refused.Reason.MALFORMED) {
             size.answered(cut.byteCount(), sentAt);

@@ -94,7 +94,7 @@ public final class SnapshotTaker {
 
     private void capture(Applier.Slice slice) {
         Membership members = memberships.apply(slice.last().index());
-        // The founders are not in the log, so a node that joins knows no members before the first change.
+        // The initial members are not in the log, so a node that joins knows no members before the first change.
         if (members.equals(Membership.NONE)) {
             return;
         }

@@ -89,7 +89,7 @@ public final class ScannedLog {
      * membership counts that can be read, even behind damage.
      *
      * @param owner the name of the node
-     * @param before the membership that the log begins with: that of the snapshot, or the founding one
+     * @param before the membership that the log begins with: that of the snapshot, or the initial one
      */
     public boolean isAlone(String owner, Membership before) {
         Membership latest = latest(before, index);

@@ -55,7 +55,7 @@ public record FoundSnapshots(
         return sound.isEmpty() ? EntryId.NONE : sound.lastKey();
     }
 
-    /** The membership that the newest undamaged snapshot has, or the founding one without a snapshot. */
+    /** The membership that the newest undamaged snapshot has, or the initial one without a snapshot. */
     public Membership membership(Membership founders) {
         return sound.isEmpty() ? founders : sound.lastEntry().getValue().meta().membership();
     }

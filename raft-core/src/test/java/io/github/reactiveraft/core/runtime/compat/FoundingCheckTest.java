@@ -99,7 +99,7 @@ class FoundingCheckTest {
         assertThat(add(first, 6)).isEqualTo(11);
     }
 
-    /** It cannot say how it was founded; but it comes in as one of this cluster. */
+    /** It cannot say how it was bootstrapped; but it comes in as one of this cluster. */
     @Test
     void membersOfTheFirstReleaseAreRecognisedByWhatTheyAsk() {
         UnaryOperator<Wires.End> old = end -> end.answering(FoundingCheckTest::asTheFirstRelease);

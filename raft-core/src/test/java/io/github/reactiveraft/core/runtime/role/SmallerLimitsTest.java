@@ -8,7 +8,7 @@ import io.github.reactiveraft.core.runtime.ScriptedPeer;
 import io.github.reactiveraft.core.runtime.Words;
 import org.junit.jupiter.api.Test;
 
-/** A member of the first release takes no more at a time than its own limits allow, and says so only by refusing. */
+/** A member of release 0.1 takes no more at a time than its own limits allow, and says so only by refusing. */
 class SmallerLimitsTest extends PipelineFixture {
 
     private static final int MOST = 2_000;

@@ -13,7 +13,7 @@ import java.util.HexFormat;
 /** Reads small files that people write, in whichever encoding their editor or shell has chosen. */
 public final class TextFiles {
 
-    /** Ten times the size of a system's whole list of authorities. */
+    /** Ten times the size of a system's whole list of CAs. */
     public static final int MAX_BYTES = 4 * 1024 * 1024;
 
     private TextFiles() {}
