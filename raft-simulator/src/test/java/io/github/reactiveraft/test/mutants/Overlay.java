@@ -24,13 +24,15 @@ record Overlay(String name, Path classes) {
     /** This module is built after the simulator, so only its sources are there. */
     static final Path RECIPES = Path.of("..", "raft-recipes");
 
-    /** Compiles the recipes and their tests, without the adapters. */
+    /** Compiles the recipes and their tests, without the adapters and the examples that the manual has of those. */
     static void compileRecipes(Path classes) throws IOException {
         SortedMap<String, String> sources = new TreeMap<>();
         String recipes = "/java/io/github/reactiveraft/recipes";
         for (String folder : List.of("src/test" + recipes, "src/main" + recipes + "/internal", "src/main" + recipes)) {
             try (Stream<Path> files = Files.list(RECIPES.resolve(folder))) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                for (Path file : files.filter(Files::isRegularFile)
+                        .filter(file -> !file.endsWith("AdapterExamples.java"))
+                        .toList()) {
                     sources.put("src/main/java/" + file.getFileName(), Files.readString(file));
                 }
             }
