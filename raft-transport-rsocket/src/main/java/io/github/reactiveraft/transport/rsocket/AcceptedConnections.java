@@ -22,11 +22,20 @@ final class AcceptedConnections {
 
     private final int maxCount;
     private final Map<Channel, Activity> open = new ConcurrentHashMap<>();
-    private final Map<EventLoop, DeferredReads.Backlog> backlogs = new ConcurrentHashMap<>();
+    private final Map<EventLoop, Queues> queues = new ConcurrentHashMap<>();
     private final AtomicBoolean isFull = new AtomicBoolean();
 
     AcceptedConnections(int maxCount) {
         this.maxCount = maxCount;
+    }
+
+    /** What the connections of one event loop wait in. */
+    private record Queues(WaitingRoom room, DeferredReads.Backlog backlog) {
+
+        static Queues of(EventLoop loop) {
+            DeferredReads.Backlog backlog = new DeferredReads.Backlog(loop);
+            return new Queues(new WaitingRoom(new EventLoopScheduler(loop), backlog::afterTurns), backlog);
+        }
     }
 
     private static final class Activity extends ChannelInboundHandlerAdapter {
@@ -45,12 +54,20 @@ final class AcceptedConnections {
         }
     }
 
-    /** Adds a connection; called on its event loop before anything is read. */
-    void add(Channel channel) {
+    /**
+     * Adds a connection; called on its event loop before anything is read.
+     *
+     * @param onAdmitted runs when the connection leaves the {@link WaitingRoom}
+     */
+    void add(Channel channel, Runnable onAdmitted) {
         Activity activity = new Activity();
         activity.touch();
-        DeferredReads.Backlog backlog = backlogs.computeIfAbsent(channel.eventLoop(), DeferredReads.Backlog::new);
-        channel.pipeline().addFirst(new DeferredReads(backlog, () -> activity.isMember), activity);
+        Queues shared = queues.computeIfAbsent(channel.eventLoop(), Queues::of);
+        channel.pipeline()
+                .addFirst(
+                        shared.room().arrival(onAdmitted),
+                        new DeferredReads(shared.backlog(), () -> activity.isMember),
+                        activity);
         open.put(channel, activity);
         channel.closeFuture().addListener(closed -> open.remove(channel));
         int excess = open.size() - maxCount;

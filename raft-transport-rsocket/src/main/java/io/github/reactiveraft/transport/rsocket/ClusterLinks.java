@@ -14,6 +14,7 @@ import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,20 +45,26 @@ final class ClusterLinks {
     /** The first TLS handshake of a JVM takes seconds on a busy machine. */
     private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
 
+    /** After the leader's first answer, a node that has not answered for so long may keep the client waiting. */
+    private static final Duration LONGEST_WAIT_AFTER_LEADER = Duration.ofSeconds(1);
+
     private final ClientSettings settings;
     private final EventLoops loops = EventLoops.shared();
     private final OpenChannels channels = new OpenChannels();
     private final Map<Endpoint, PeerLink> links = new ConcurrentHashMap<>();
     private final Connector connector;
     private final @Nullable TlsDialer dialer;
+    private final NodeSurvey survey;
     private final ClusterBinding binding;
     private final LeaderTracker tracker;
     private final Sinks.One<Boolean> started = Sinks.one();
+    private final Sinks.Empty<Void> leaderReached = Sinks.empty();
     private final Sinks.Many<StartQueue.EarlyEnd> earlyEnds =
             Sinks.many().multicast().directBestEffort();
     private final Mono<Void> admission;
     private final Disposable subscription;
 
+    private volatile boolean hasReachedLeader;
     private volatile boolean isClosed;
 
     /** @param dialer null for plain connections; its watch is closed with these links */
@@ -73,9 +80,11 @@ final class ClusterLinks {
         UnaryOperator<TcpClient> tcp = dialer == null ? settings.tcp() : this::withTcpTimeout;
         this.connector = new Connector(loops, channels, tcp, PAYLOAD_BYTES, FRAGMENT_BYTES);
         this.admission = StartQueue.SHARED.admission(settings.seeds(), started.asMono(), earlyEnds(), timers());
-        this.binding = new ClusterBinding(new NodeSurvey(this, settings, lookup), settings.clusterId(), timers());
+        this.survey = new NodeSurvey(this, settings, lookup);
+        this.binding = new ClusterBinding(survey, settings.clusterId(), timers());
         this.tracker = new LeaderTracker(settings.seeds(), this::reportsOfOwnCluster, timers());
-        this.subscription = Flux.merge(listen(), surveyWithoutLeader()).subscribe();
+        this.subscription =
+                Flux.merge(listen(), surveyWithoutLeader(), leaveWaitingRooms()).subscribe();
     }
 
     /** A host that is down is noticed as soon as without TLS. */
@@ -106,6 +115,18 @@ final class ClusterLinks {
                 .then();
     }
 
+    /** A client that the leader serves may hold locks, so after a fail-over it must not be waiting at the next one. */
+    private Mono<Void> leaveWaitingRooms() {
+        return leaderReached
+                .asMono()
+                .thenMany(Flux.defer(() -> Flux.fromIterable(Map.copyOf(links).entrySet())))
+                .filter(link -> link.getValue().awaitsFirstAnswer())
+                .delaySequence(LONGEST_WAIT_AFTER_LEADER, timers())
+                .filter(link -> link.getValue().awaitsFirstAnswer() && links.remove(link.getKey(), link.getValue()))
+                .doOnNext(link -> link.getValue().disconnect())
+                .then();
+    }
+
     ClusterBinding binding() {
         return binding;
     }
@@ -120,11 +141,18 @@ final class ClusterLinks {
 
     /** A new connection, which the subscriber must close. */
     Mono<RSocket> connect(Endpoint node) {
-        Duration timeout = settings.connectTimeout().plus(dialer == null ? Duration.ZERO : HANDSHAKE_TIMEOUT);
-        Mono<RSocket> attempt = connector
-                .connect(node, ClientRequest.SETUP_MIME, dialer)
+        return admission.then(Mono.defer(() -> attempt(node)));
+    }
+
+    /** A busy node may let the client wait, unless that node or the leader has served it before. */
+    private Mono<RSocket> attempt(Endpoint node) {
+        PeerLink link = links.get(node);
+        boolean canWait = !hasReachedLeader && (link == null || !link.hasWorked());
+        Duration handshake = Collections.max(List.of(HANDSHAKE_TIMEOUT, canWait ? survey.timeout() : Duration.ZERO));
+        Duration timeout = settings.connectTimeout().plus(dialer == null ? Duration.ZERO : handshake);
+        return connector
+                .connect(node, ClientRequest.SETUP_MIME, dialer, canWait)
                 .timeout(timeout, Mono.error(() -> PeerLink.connectTimedOut(timeout)), timers());
-        return admission.then(attempt);
     }
 
     /** The cluster has answered, so this client need not wait in the {@link StartQueue} any more. */
@@ -220,6 +248,8 @@ final class ClusterLinks {
                         }))
                 .doOnNext(report -> {
                     if (member.equals(report.address())) {
+                        hasReachedLeader = true;
+                        leaderReached.tryEmitEmpty();
                         onStarted();
                     }
                 })

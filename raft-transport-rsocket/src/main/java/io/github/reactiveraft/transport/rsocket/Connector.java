@@ -32,8 +32,10 @@ record Connector(
     /**
      * Opens a connection for each subscriber. The MIME type tells the server whether a member or a client connects.
      * Without a dialer, the connection is plain.
+     *
+     * @param canWait whether a busy node may keep the connection in its {@link WaitingRoom}
      */
-    Mono<RSocket> connect(Endpoint endpoint, String metadataMimeType, @Nullable TlsDialer dialer) {
+    Mono<RSocket> connect(Endpoint endpoint, String metadataMimeType, @Nullable TlsDialer dialer, boolean canWait) {
         HostResolver names = new HostResolver();
         TcpClient tcp = customizer
                 .apply(TcpClient.newConnection()
@@ -46,8 +48,9 @@ record Connector(
         FrameClientTransport transport =
                 new FrameClientTransport(tcp, names::tryNextAddress, loops.scheduler(), payloadBytes);
         return dialer == null
-                ? transport.connect(rsocket(metadataMimeType))
-                : Mono.defer(() -> dialer.connect(endpoint, rsocket(metadataMimeType), transport));
+                ? transport.connect(
+                        canWait ? rsocket(metadataMimeType).dataMimeType(WaitingRoom.MARK) : rsocket(metadataMimeType))
+                : Mono.defer(() -> dialer.connect(endpoint, rsocket(metadataMimeType), transport, canWait));
     }
 
     private RSocketConnector rsocket(String metadataMimeType) {

@@ -58,6 +58,11 @@ final class DeferredReads extends ChannelInboundHandlerAdapter {
             }
         }
 
+        /** Runs a task after as many turns as there are connections that wait now. */
+        void afterTurns(Runnable task) {
+            turns.execute(task);
+        }
+
         private void serveNext() {
             DeferredReads next =
                     isTurnOfOldest ? byAge.first() : byArrival.iterator().next();

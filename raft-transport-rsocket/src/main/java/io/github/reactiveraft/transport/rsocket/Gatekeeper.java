@@ -74,7 +74,7 @@ final class Gatekeeper {
         return settings.connectsPlain() ? null : new TlsDialer(watch, denials, cluster, peer, null);
     }
 
-    /** Called before anything is read from a new connection. */
+    /** Called before the first bytes of a connection are handled. */
     void guard(Channel channel) {
         channel.pipeline().addBefore(NettyPipeline.ReactiveBridge, null, new HandshakeHandler(watch, denials));
     }

@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.RaftException.Denied.Reason;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -15,6 +16,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Objects;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,7 @@ final class KeyMaterial {
     private final List<X509Certificate> authorities;
     private final X509TrustManager trust;
     private final SslProvider client;
+    private final SslProvider waitingClient;
     private final @Nullable SslProvider server;
 
     KeyMaterial(KeyFiles.@Nullable OwnKey key, List<X509Certificate> authorities)
@@ -40,18 +43,36 @@ final class KeyMaterial {
         this.authorities = authorities;
         this.trust = trusting(authorities);
         SslContextBuilder calling = SslContextBuilder.forClient();
-        this.client = provider(key == null ? calling : calling.keyManager(key.key(), key.chain()));
+        SslContext context = context(key == null ? calling : calling.keyManager(key.key(), key.chain()));
+        this.client = provider(context).build();
+        this.waitingClient = provider(context)
+                .handlerConfigurator(KeyMaterial::markAsWaiting)
+                .build();
         this.server = key == null
                 ? null
-                : provider(SslContextBuilder.forServer(key.key(), key.chain()).clientAuth(ClientAuth.OPTIONAL));
+                : provider(context(SslContextBuilder.forServer(key.key(), key.chain())
+                                .clientAuth(ClientAuth.OPTIONAL)))
+                        .build();
     }
 
-    private static SslProvider provider(SslContextBuilder builder) throws SSLException {
-        SslContext context = builder.sslProvider(io.netty.handler.ssl.SslProvider.JDK)
+    private static SslContext context(SslContextBuilder builder) throws SSLException {
+        return builder.sslProvider(io.netty.handler.ssl.SslProvider.JDK)
                 .protocols(PROTOCOL)
                 .trustManager(new DeferredTrust())
                 .build();
-        return SslProvider.builder().sslContext(context).build();
+    }
+
+    private static SslProvider.Builder provider(SslContext context) {
+        return SslProvider.builder().sslContext(context);
+    }
+
+    /** A node agrees on no application protocol, but sees the name before it does any work for the handshake. */
+    private static void markAsWaiting(SslHandler handler) {
+        SSLParameters parameters = handler.engine().getSSLParameters();
+        parameters.setApplicationProtocols(new String[] {WaitingRoom.MARK});
+        handler.engine().setSSLParameters(parameters);
+        // The client limits the whole attempt.
+        handler.setHandshakeTimeoutMillis(0);
     }
 
     private static X509TrustManager trusting(List<X509Certificate> authorities)
@@ -74,8 +95,9 @@ final class KeyMaterial {
         return authorities;
     }
 
-    SslProvider client() {
-        return client;
+    /** @param canWait whether a busy node may keep the connection in its {@link WaitingRoom} */
+    SslProvider client(boolean canWait) {
+        return canWait ? waitingClient : client;
     }
 
     SslProvider server() {

@@ -130,6 +130,12 @@ final class PeerLink {
         return hasWorked;
     }
 
+    /** Whether it is connecting or connected, and has never got an answer. */
+    boolean awaitsFirstAnswer() {
+        State now = state.get();
+        return !hasWorked && (now instanceof Connecting || now instanceof Open);
+    }
+
     /** The connection, opened if necessary; fails with {@link PeerException} if there is none now. */
     Mono<Open> connection() {
         return Mono.defer(() -> {

@@ -97,10 +97,11 @@ final class RunningTransport {
                         .childOption(ChannelOption.TCP_NODELAY, true))
                 .doOnChannelInit((observer, channel, remote) -> {
                     channels.add(channel);
-                    acceptedConnections.add(channel);
-                    if (gatekeeper != null) {
-                        gatekeeper.guard(channel);
-                    }
+                    acceptedConnections.add(channel, () -> {
+                        if (gatekeeper != null) {
+                            gatekeeper.guard(channel);
+                        }
+                    });
                 });
         return tcp.doOnConnection(connection -> connection.addHandlerLast(DeadConnectionHandler.forAccepted()))
                 .doOnConnection(connection -> accept(
@@ -227,7 +228,7 @@ final class RunningTransport {
                         first,
                         endpoint -> new PeerLink(
                                 id + " at " + endpoint,
-                                connector.connect(endpoint, MEMBER_MIME, dialer),
+                                connector.connect(endpoint, MEMBER_MIME, dialer, false),
                                 loops.first(),
                                 settings.connectTimeout(),
                                 settings.backoff(),

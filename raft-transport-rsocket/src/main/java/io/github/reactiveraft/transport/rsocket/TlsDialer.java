@@ -23,12 +23,16 @@ record TlsDialer(
         @Nullable NodeId expected,
         @Nullable Supplier<String> token) {
 
-    /** Opens one connection with the present key material. */
-    Mono<RSocket> connect(Endpoint endpoint, RSocketConnector connector, FrameClientTransport plain) {
+    /**
+     * Opens one connection with the present key material.
+     *
+     * @param canWait whether a busy node may keep the connection in its {@link WaitingRoom}
+     */
+    Mono<RSocket> connect(Endpoint endpoint, RSocketConnector connector, FrameClientTransport plain, boolean canWait) {
         if (token != null) {
             connector.setupPayload(BearerToken.setup(token.get()));
         }
-        return plain.secured(watch.current().client(), this::verify)
+        return plain.secured(watch.current().client(canWait), this::verify)
                 .connect(connector)
                 .flatMap(Greeting::send)
                 .onErrorMap(error -> failure(endpoint, error));

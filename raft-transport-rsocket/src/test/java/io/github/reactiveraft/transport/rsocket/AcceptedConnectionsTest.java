@@ -100,7 +100,10 @@ class AcceptedConnectionsTest {
     void idleClientIsDisconnectedWhenAcceptFails() {
         AcceptedConnections accepted = new AcceptedConnections(100);
         List<EmbeddedChannel> channels = List.of(new EmbeddedChannel(), new EmbeddedChannel(), new EmbeddedChannel());
-        channels.forEach(accepted::add);
+        channels.forEach(channel -> {
+            accepted.add(channel, () -> {});
+            channel.pipeline().fireChannelActive();
+        });
         accepted.markMember(channels.get(0));
         Busy.during(Duration.ofMillis(1));
         channels.get(1).writeInbound(Unpooled.wrappedBuffer(new byte[1]));

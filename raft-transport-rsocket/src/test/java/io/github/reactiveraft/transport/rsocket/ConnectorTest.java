@@ -30,8 +30,9 @@ class ConnectorTest {
             Endpoint endpoint = Endpoint.toReach("127.0.0.1:" + server.getLocalPort());
             // On the loop, so that the connection cannot be there before the attempt is known.
             loops.first()
-                    .execute(() -> attempt.update(
-                            connector.connect(endpoint, "text/plain", null).subscribe()));
+                    .execute(() -> attempt.update(connector
+                            .connect(endpoint, "text/plain", null, false)
+                            .subscribe()));
             try (Socket accepted = server.accept()) {
                 accepted.setSoTimeout((int) Peers.SOON.toMillis());
                 accepted.getInputStream().readAllBytes();

@@ -111,7 +111,7 @@ class StartingClientsTest {
         TlsWatch unread = new TlsWatch(Tls.trusting(Path.of("ca.pem")), "client", any -> {});
         links.add(new ClusterLinks(settings, new TlsDialer(unread, new Denials("client"), "orders", null, null)));
 
-        var unused = links.get(0).connect(settings.seeds().get(0));
+        links.get(0).connect(settings.seeds().get(0)).onErrorComplete().block(Peers.SOON);
 
         assertThat(timeouts).containsOnly(1_000);
     }
