@@ -31,8 +31,10 @@
         <module>raft-api</module>
         <module>raft-core</module>
         <module>raft-transport-rsocket</module>
+        <module>raft-config</module>
         <module>raft-micrometer</module>
         <module>raft-recipes</module>
+        <module>raft-commands</module>
         <module>raft-cli</module>
         <module>raft-examples</module>
     </modules>
@@ -171,6 +173,11 @@
             <dependency>
                 <groupId>io.github.reactiveraft</groupId>
                 <artifactId>raft-transport-rsocket</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.github.reactiveraft</groupId>
+                <artifactId>raft-config</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -336,6 +343,59 @@
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-shade-plugin</artifactId>
                     <version>3.6.2</version>
+                    <!-- A program in one file. Its module sets main.class, and the outputFile of an execution. -->
+                    <configuration>
+                        <createDependencyReducedPom>false</createDependencyReducedPom>
+                        <artifactSet>
+                            <excludes>
+                                <!-- Native QUIC for five platforms is a third of the size, and HTTP/3 is not used. -->
+                                <exclude>io.netty:netty-codec-native-quic</exclude>
+                            </excludes>
+                        </artifactSet>
+                        <filters>
+                            <filter>
+                                <artifact>*:*</artifact>
+                                <excludes>
+                                    <exclude>META-INF/*.SF</exclude>
+                                    <exclude>META-INF/*.DSA</exclude>
+                                    <exclude>META-INF/*.RSA</exclude>
+                                    <exclude>META-INF/INDEX.LIST</exclude>
+                                    <exclude>META-INF/MANIFEST.MF</exclude>
+                                    <exclude>module-info.class</exclude>
+                                    <exclude>META-INF/versions/*/module-info.class</exclude>
+                                    <exclude>META-INF/versions/*/OSGI-INF/**</exclude>
+                                </excludes>
+                            </filter>
+                        </filters>
+                        <transformers>
+                            <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                                <mainClass>${main.class}</mainClass>
+                                <manifestEntries>
+                                    <Multi-Release>true</Multi-Release>
+                                    <Implementation-Version>${project.version}</Implementation-Version>
+                                    <!-- Without this, JDK 24 and later warn at every start that Netty loads native code. -->
+                                    <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+                                    <Automatic-Module-Name/>
+                                </manifestEntries>
+                            </transformer>
+                            <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                            <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                                <resource>META-INF/LICENSE</resource>
+                            </transformer>
+                            <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                                <resource>META-INF/LICENSE.txt</resource>
+                            </transformer>
+                            <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                                <resource>META-INF/NOTICE</resource>
+                            </transformer>
+                            <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                                <resource>META-INF/NOTICE.txt</resource>
+                            </transformer>
+                            <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                                <resource>META-INF/io.netty.versions.properties</resource>
+                            </transformer>
+                        </transformers>
+                    </configuration>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
@@ -623,13 +683,10 @@
             </activation>
             <modules>
                 <module>raft-test</module>
-                <module>raft-simulator</module>
                 <module>raft-server</module>
                 <module>raft-spring-boot-starter</module>
                 <module>raft-spring-boot-example</module>
-                <module>raft-benchmarks/probe</module>
-                <module>raft-benchmarks</module>
-                <module>raft-release-checks</module>
+                <module>verification</module>
             </modules>
         </profile>
         <!-- A build without checks and tests: mvnw -Dquick package; with -Dquick=demo, only the counter service. Its classes are in a
@@ -763,7 +820,7 @@
         <profile>
             <id>rivals</id>
             <modules>
-                <module>raft-benchmarks/rivals</module>
+                <module>verification/benchmarks/rivals</module>
             </modules>
         </profile>
         <profile>

@@ -33,6 +33,11 @@
             </dependency>
             <dependency>
                 <groupId>io.github.reactiveraft</groupId>
+                <artifactId>raft-config</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.github.reactiveraft</groupId>
                 <artifactId>raft-micrometer</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -15,29 +15,19 @@
 
     <properties>
         <module.name>io.github.reactiveraft.cli</module.name>
+        <main.class>io.github.reactiveraft.cli.RaftApp</main.class>
         <release.phase>none</release.phase>
     </properties>
 
     <dependencies>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
-            <artifactId>raft-core</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.github.reactiveraft</groupId>
-            <artifactId>raft-transport-rsocket</artifactId>
+            <artifactId>raft-commands</artifactId>
+            <version>${project.version}</version>
         </dependency>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
             <artifactId>raft-recipes</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>info.picocli</groupId>
-            <artifactId>picocli</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>tools.jackson.core</groupId>
-            <artifactId>jackson-databind</artifactId>
         </dependency>
         <!-- Errors are one line; the library logs nothing beside it. -->
         <dependency>
@@ -49,7 +39,7 @@
         </dependency>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
-            <artifactId>raft-benchmarks-probe</artifactId>
+            <artifactId>raft-processes</artifactId>
             <version>${project.version}</version>
             <scope>test</scope>
         </dependency>
@@ -87,51 +77,30 @@
                         <phase>package</phase>
                         <configuration>
                             <outputFile>${project.basedir}/target/raft.jar</outputFile>
-                            <createDependencyReducedPom>false</createDependencyReducedPom>
-
-                            <filters>
-                                <filter>
-                                    <artifact>*:*</artifact>
-                                    <excludes>
-                                        <exclude>META-INF/*.SF</exclude>
-                                        <exclude>META-INF/*.DSA</exclude>
-                                        <exclude>META-INF/*.RSA</exclude>
-                                        <exclude>META-INF/INDEX.LIST</exclude>
-                                        <exclude>META-INF/MANIFEST.MF</exclude>
-                                        <exclude>module-info.class</exclude>
-                                        <exclude>META-INF/versions/*/module-info.class</exclude>
-                                        <exclude>META-INF/versions/*/OSGI-INF/**</exclude>
-                                    </excludes>
-                                </filter>
-                            </filters>
-                            <transformers>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                                    <mainClass>io.github.reactiveraft.cli.RaftApp</mainClass>
-                                    <manifestEntries>
-                                        <Multi-Release>true</Multi-Release>
-                                        <Implementation-Version>${project.version}</Implementation-Version>
-                                        <!-- Without this, JDK 24 and later warn at every start that Netty loads native code. -->
-                                        <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-                                        <Automatic-Module-Name/>
-                                    </manifestEntries>
-                                </transformer>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                                    <resource>META-INF/LICENSE</resource>
-                                </transformer>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                                    <resource>META-INF/LICENSE.txt</resource>
-                                </transformer>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                                    <resource>META-INF/NOTICE</resource>
-                                </transformer>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                                    <resource>META-INF/NOTICE.txt</resource>
-                                </transformer>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                                    <resource>META-INF/io.netty.versions.properties</resource>
-                                </transformer>
-                            </transformers>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-resources-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>release-folder</id>
+                        <goals>
+                            <goal>copy-resources</goal>
+                        </goals>
+                        <phase>verify</phase>
+                        <configuration>
+                            <outputDirectory>${release.folder}</outputDirectory>
+                            <resources>
+                                <resource>
+                                    <directory>${project.basedir}/target</directory>
+                                    <includes>
+                                        <include>raft.jar</include>
+                                    </includes>
+                                </resource>
+                            </resources>
                         </configuration>
                     </execution>
                 </executions>

@@ -14,6 +14,7 @@
 
     <properties>
         <module.name>io.github.reactiveraft.examples</module.name>
+        <main.class>io.github.reactiveraft.examples.counter.cli.CounterApp</main.class>
         <test.forks>2</test.forks>
         <release.phase>none</release.phase>
     </properties>
@@ -21,7 +22,7 @@
     <dependencies>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
-            <artifactId>raft-cli</artifactId>
+            <artifactId>raft-commands</artifactId>
             <version>${project.version}</version>
         </dependency>
         <dependency>
@@ -65,7 +66,7 @@
         </dependency>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
-            <artifactId>raft-benchmarks-probe</artifactId>
+            <artifactId>raft-processes</artifactId>
             <version>${project.version}</version>
             <scope>test</scope>
         </dependency>
@@ -82,21 +83,6 @@
             <scope>test</scope>
         </dependency>
         <dependency>
-            <groupId>org.seleniumhq.selenium</groupId>
-            <artifactId>selenium-chrome-driver</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.rsocket</groupId>
-            <artifactId>rsocket-transport-netty</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.springframework</groupId>
-            <artifactId>spring-messaging</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
             <groupId>com.tngtech.archunit</groupId>
             <artifactId>archunit-junit5</artifactId>
             <scope>test</scope>
@@ -104,12 +90,6 @@
         <dependency>
             <groupId>io.projectreactor.tools</groupId>
             <artifactId>blockhound-junit-platform</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.micrometer</groupId>
-            <artifactId>micrometer-tracing-bridge-brave</artifactId>
-            <version>1.8.0</version>
             <scope>test</scope>
         </dependency>
     </dependencies>
@@ -135,49 +115,17 @@
                 </executions>
             </plugin>
 
-            <!-- Tests with real processes need the packaged counter.jar; their names end in IT. -->
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-failsafe-plugin</artifactId>
-                <version>3.6.1</version>
-                <configuration>
-                    <argLine>-Xmx256m ${test.jvm.arguments}</argLine>
-                    <groups>${test.groups}</groups>
-                    <excludedGroups>${test.excluded.groups}</excludedGroups>
-                    <systemPropertyVariables>
-                        <counter.jar>${project.build.directory}/counter.jar</counter.jar>
-                        <logback.configurationFile>${maven.multiModuleProjectDirectory}/config/logback-test.xml</logback.configurationFile>
-                    </systemPropertyVariables>
-                    <trimStackTrace>false</trimStackTrace>
-                    <properties>
-                        <configurationParameters>junit.jupiter.execution.timeout.testable.method.default = ${test.timeout}</configurationParameters>
-                    </properties>
-                </configuration>
-                <executions>
-                    <execution>
-                        <goals>
-                            <goal>integration-test</goal>
-                            <goal>verify</goal>
-                        </goals>
-                    </execution>
-                </executions>
-            </plugin>
 
-            <!-- For scripts/evidence, which runs programs from the test classes. -->
+            <!-- What the system tests share with these. -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-dependency-plugin</artifactId>
+                <artifactId>maven-jar-plugin</artifactId>
                 <executions>
                     <execution>
-                        <id>test-class-path</id>
+                        <id>test-support</id>
                         <goals>
-                            <goal>build-classpath</goal>
+                            <goal>test-jar</goal>
                         </goals>
-                        <phase>${test.class.path.phase}</phase>
-                        <configuration>
-                            <includeScope>test</includeScope>
-                            <outputFile>${project.build.directory}/test-class-path</outputFile>
-                        </configuration>
                     </execution>
                 </executions>
             </plugin>
@@ -194,56 +142,6 @@
                         <phase>package</phase>
                         <configuration>
                             <outputFile>${project.basedir}/target/counter.jar</outputFile>
-                            <createDependencyReducedPom>false</createDependencyReducedPom>
-                            <artifactSet>
-                                <excludes>
-                                    <!-- Native QUIC for five platforms is a third of the size, and HTTP/3 is not used. -->
-                                    <exclude>io.netty:netty-codec-native-quic</exclude>
-                                </excludes>
-                            </artifactSet>
-                            <filters>
-                                <filter>
-                                    <artifact>*:*</artifact>
-                                    <excludes>
-                                        <exclude>META-INF/*.SF</exclude>
-                                        <exclude>META-INF/*.DSA</exclude>
-                                        <exclude>META-INF/*.RSA</exclude>
-                                        <exclude>META-INF/INDEX.LIST</exclude>
-                                        <exclude>META-INF/MANIFEST.MF</exclude>
-                                        <exclude>module-info.class</exclude>
-                                        <exclude>META-INF/versions/*/module-info.class</exclude>
-                                        <exclude>META-INF/versions/*/OSGI-INF/**</exclude>
-                                    </excludes>
-                                </filter>
-                            </filters>
-                            <transformers>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                                    <mainClass>io.github.reactiveraft.examples.counter.cli.CounterApp</mainClass>
-                                    <manifestEntries>
-                                        <Multi-Release>true</Multi-Release>
-                                        <Implementation-Version>${project.version}</Implementation-Version>
-                                        <!-- Without this, JDK 24 and later warn at every start that Netty loads native code. -->
-                                        <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-                                        <Automatic-Module-Name/>
-                                    </manifestEntries>
-                                </transformer>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                                    <resource>META-INF/LICENSE</resource>
-                                </transformer>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                                    <resource>META-INF/LICENSE.txt</resource>
-                                </transformer>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                                    <resource>META-INF/NOTICE</resource>
-                                </transformer>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                                    <resource>META-INF/NOTICE.txt</resource>
-                                </transformer>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                                    <resource>META-INF/io.netty.versions.properties</resource>
-                                </transformer>
-                            </transformers>
                         </configuration>
                     </execution>
                 </executions>

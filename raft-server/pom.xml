@@ -14,6 +14,7 @@
 
     <properties>
         <module.name>io.github.reactiveraft.server</module.name>
+        <main.class>io.github.reactiveraft.server.ServerApp</main.class>
         <release.phase>none</release.phase>
     </properties>
 
@@ -24,7 +25,7 @@
         </dependency>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
-            <artifactId>raft-cli</artifactId>
+            <artifactId>raft-commands</artifactId>
             <version>${project.version}</version>
         </dependency>
         <dependency>
@@ -43,9 +44,16 @@
             <groupId>ch.qos.logback</groupId>
             <artifactId>logback-classic</artifactId>
         </dependency>
+        <!-- The tests use the raft command, as operators do. -->
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
-            <artifactId>raft-benchmarks-probe</artifactId>
+            <artifactId>raft-cli</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-processes</artifactId>
             <version>${project.version}</version>
             <scope>test</scope>
         </dependency>
@@ -110,56 +118,30 @@
                         <phase>package</phase>
                         <configuration>
                             <outputFile>${project.basedir}/target/raft-server.jar</outputFile>
-                            <createDependencyReducedPom>false</createDependencyReducedPom>
-                            <artifactSet>
-                                <excludes>
-                                    <!-- Native QUIC for five platforms is a third of the size, and HTTP/3 is not used. -->
-                                    <exclude>io.netty:netty-codec-native-quic</exclude>
-                                </excludes>
-                            </artifactSet>
-                            <filters>
-                                <filter>
-                                    <artifact>*:*</artifact>
-                                    <excludes>
-                                        <exclude>META-INF/*.SF</exclude>
-                                        <exclude>META-INF/*.DSA</exclude>
-                                        <exclude>META-INF/*.RSA</exclude>
-                                        <exclude>META-INF/INDEX.LIST</exclude>
-                                        <exclude>META-INF/MANIFEST.MF</exclude>
-                                        <exclude>module-info.class</exclude>
-                                        <exclude>META-INF/versions/*/module-info.class</exclude>
-                                        <exclude>META-INF/versions/*/OSGI-INF/**</exclude>
-                                    </excludes>
-                                </filter>
-                            </filters>
-                            <transformers>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                                    <mainClass>io.github.reactiveraft.server.ServerApp</mainClass>
-                                    <manifestEntries>
-                                        <Multi-Release>true</Multi-Release>
-                                        <Implementation-Version>${project.version}</Implementation-Version>
-                                        <!-- Without this, JDK 24 and later warn at every start that Netty loads native code. -->
-                                        <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-                                        <Automatic-Module-Name/>
-                                    </manifestEntries>
-                                </transformer>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                                    <resource>META-INF/LICENSE</resource>
-                                </transformer>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                                    <resource>META-INF/LICENSE.txt</resource>
-                                </transformer>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                                    <resource>META-INF/NOTICE</resource>
-                                </transformer>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                                    <resource>META-INF/NOTICE.txt</resource>
-                                </transformer>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                                    <resource>META-INF/io.netty.versions.properties</resource>
-                                </transformer>
-                            </transformers>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-resources-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>release-folder</id>
+                        <goals>
+                            <goal>copy-resources</goal>
+                        </goals>
+                        <phase>verify</phase>
+                        <configuration>
+                            <outputDirectory>${release.folder}</outputDirectory>
+                            <resources>
+                                <resource>
+                                    <directory>${project.basedir}/target</directory>
+                                    <includes>
+                                        <include>raft-server.jar</include>
+                                    </includes>
+                                </resource>
+                            </resources>
                         </configuration>
                     </execution>
                 </executions>

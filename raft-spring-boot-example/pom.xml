@@ -60,7 +60,7 @@
         </dependency>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
-            <artifactId>raft-benchmarks-probe</artifactId>
+            <artifactId>raft-processes</artifactId>
             <version>${project.version}</version>
             <scope>test</scope>
         </dependency>

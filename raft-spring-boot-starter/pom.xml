@@ -36,11 +36,7 @@
     <dependencies>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
-            <artifactId>raft-core</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.github.reactiveraft</groupId>
-            <artifactId>raft-transport-rsocket</artifactId>
+            <artifactId>raft-config</artifactId>
         </dependency>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
@@ -94,7 +90,7 @@
         </dependency>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
-            <artifactId>raft-benchmarks-probe</artifactId>
+            <artifactId>raft-processes</artifactId>
             <version>${project.version}</version>
             <scope>test</scope>
         </dependency>

@@ -94,8 +94,8 @@ spec:
               peers=$peers,counter-2=counter-2.counter-members:7001
               [ "${POD##*-}" -lt 3 ] || { join=--join; peers=$peers,$POD=$POD.counter-members:7001; }
               exec java -Djava.security.properties=/etc/counter/dns.security -jar /opt/counter/counter.jar node \
-                --id "$POD" --listen 0.0.0.0:7001 --http 0.0.0.0:8080 --peers "$peers" $join --strict-bootstrap \
-                --refill-empty-disks --data /var/lib/counter/data --tls "/etc/counter/$POD" --admin admin
+                --node "$POD" --listen 0.0.0.0:7001 --http 0.0.0.0:8080 --members "$peers" $join --strict-bootstrap \
+                --readmit-empty-members --directory /var/lib/counter/data --tls "/etc/counter/$POD" --admin admin
           ports:
             - {name: raft, containerPort: 7001}
             - {name: http, containerPort: 8080}

@@ -85,8 +85,8 @@ spec:
               peers=$peers,raft-2=raft-2.raft-members:7001
               [ "${POD##*-}" -lt 3 ] || { join=--join; peers=$peers,$POD=$POD.raft-members:7001; }
               exec java -Djava.security.properties=/etc/raft/dns.security -jar /opt/raft/raft-server.jar node \
-                --id "$POD" --listen 0.0.0.0:7001 --http 0.0.0.0:8080 --peers "$peers" $join --strict-bootstrap \
-                --refill-empty-disks --data /var/lib/raft/data --tls "/etc/raft/$POD" --admin admin
+                --node "$POD" --listen 0.0.0.0:7001 --http 0.0.0.0:8080 --members "$peers" $join --strict-bootstrap \
+                --readmit-empty-members --directory /var/lib/raft/data --tls "/etc/raft/$POD" --admin admin
           ports:
             - {name: raft, containerPort: 7001}
             - {name: http, containerPort: 8080}

@@ -5,6 +5,8 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.cli.option.DurationConverter;
+import io.github.reactiveraft.cli.report.BackupLine;
+import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
 import java.io.InputStream;
@@ -57,8 +59,8 @@ final class BackupCommand extends ClusterCommand {
     }
 
     @Override
-    boolean isOutputData() {
-        return path.equals(StreamedBackup.PIPE);
+    protected boolean isOutputData() {
+        return path.equals(PIPE);
     }
 
     @Override
@@ -70,8 +72,9 @@ final class BackupCommand extends ClusterCommand {
         if (isOutputData()) {
             InputStream content =
                     StreamedBackup.joined(source.toIterable(PIECES_AHEAD).iterator());
-            StreamedBackup.verify(content, app().out(), progress("Saving")).printTo(this);
-            return RaftApp.DONE;
+            StreamedBackup.verify(content, program(RaftApp.class).out(), progress("Saving"))
+                    .printTo(this);
+            return ExitCodes.DONE;
         }
         Flux<Backup> saved = schedule == null
                 ? Backups.save(source, path, progress("Saving")).flux()
@@ -85,7 +88,7 @@ final class BackupCommand extends ClusterCommand {
         for (Backup backup : saved.toIterable()) {
             BackupLine.of(backup).printTo(this);
         }
-        return RaftApp.DONE;
+        return ExitCodes.DONE;
     }
 
     private Flux<ByteBuffer> source(RaftClient<?, ?, ?> client) {

@@ -20,7 +20,7 @@ abstract class ClusterCommand extends ConnectedCommand {
     abstract int run(RaftClient<?, ?, byte[]> client);
 
     @Override
-    final int run() {
+    protected final int run() {
         return connected(ANY_BYTES, this::run);
     }
 

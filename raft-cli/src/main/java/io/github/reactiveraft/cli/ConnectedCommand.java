@@ -3,6 +3,7 @@ package io.github.reactiveraft.cli;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.cli.report.ReportingCommand;
 import java.util.function.ToIntFunction;
 import picocli.CommandLine.Mixin;
 
@@ -15,7 +16,7 @@ abstract class ConnectedCommand extends ReportingCommand {
     /** Returns the exit code of the work. */
     final <C, Q, R> int connected(Codecs<C, Q, R> codecs, ToIntFunction<RaftClient<C, Q, R>> work) {
         RaftClient<C, Q, R> client = await(connection
-                .client(codecs, app(), this::tell)
+                .client(codecs, program(RaftApp.class), this::tell)
                 .connect()
                 .onErrorMap(
                         RaftException.Fatal.class,

@@ -4,8 +4,8 @@ import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.cli.access.TokenFiles;
 import io.github.reactiveraft.cli.option.DurationConverter;
-import io.github.reactiveraft.cli.option.Lists;
 import io.github.reactiveraft.cli.option.TlsOptions;
+import io.github.reactiveraft.config.internal.Syntax;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -69,8 +69,8 @@ final class ConnectionOptions {
         String name = given(cluster, "RAFT_CLUSTER", app).orElseThrow(() -> missing("--cluster NAME", "RAFT_CLUSTER"));
         RSocketRaftClient<C, Q, R> any = RSocketRaftClient.of(codecs, name.strip())
                 .group(group)
-                .seeds(Lists.items(addresses).stream()
-                        // People copy them from the --peers of a node, or write them as URLs.
+                .seeds(Syntax.items(addresses).stream()
+                        // People copy them from the --members of a node, or write them as URLs.
                         .map(seed -> seed.replaceFirst("^([^=:]+=)?(tcp://)?", ""))
                         .toArray(String[]::new))
                 .patience(timeout);

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.recipes.Recipes;
 import io.github.reactiveraft.recipes.ReplicatedMap;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,6 @@ final class DelCommand extends RecipeCommand {
                     + (expected == null ? "" : " with version " + expected));
         }
         print(new Removed(key), Shown.name(key) + " is removed");
-        return RaftApp.DONE;
+        return ExitCodes.DONE;
     }
 }

@@ -3,6 +3,7 @@ package io.github.reactiveraft.cli;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.cli.report.ExitCodes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -27,6 +28,6 @@ final class DiagnoseCommand extends ClusterCommand {
         print(
                 new Finding(diagnosis.cause(), members, diagnosis.sentence(), id),
                 withClusterId(diagnosis.sentence(), id));
-        return diagnosis.isHealthy() ? RaftApp.DONE : RaftApp.REFUSED;
+        return diagnosis.isHealthy() ? ExitCodes.DONE : ExitCodes.REFUSED;
     }
 }

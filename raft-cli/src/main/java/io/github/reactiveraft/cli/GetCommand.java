@@ -1,6 +1,7 @@
 package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.recipes.Recipes;
 import io.github.reactiveraft.recipes.Versioned;
 import java.io.IOException;
@@ -40,17 +41,17 @@ final class GetCommand extends RecipeCommand {
         }
         if (isJsonWanted()) {
             print(Shown.Entry.of(key, found.version(), found.value()), "");
-            return RaftApp.DONE;
+            return ExitCodes.DONE;
         }
         byte[] value = found.value();
         try {
-            OutputStream out = app().out();
+            OutputStream out = program(RaftApp.class).out();
             out.write(isHex ? HexFormat.of().formatHex(value).getBytes(StandardCharsets.US_ASCII) : value);
             out.write((isBare ? "" : System.lineSeparator()).getBytes(StandardCharsets.US_ASCII));
             out.flush();
         } catch (IOException broken) {
             throw new UncheckedIOException("Cannot write the value: " + broken.getMessage(), broken);
         }
-        return RaftApp.DONE;
+        return ExitCodes.DONE;
     }
 }

@@ -1,5 +1,7 @@
 package io.github.reactiveraft.cli;
 
+import io.github.reactiveraft.cli.report.ExitCodes;
+import io.github.reactiveraft.cli.report.Table;
 import io.github.reactiveraft.recipes.ClaimInfo;
 import io.github.reactiveraft.recipes.Claims;
 import io.github.reactiveraft.recipes.RecipeName;
@@ -53,7 +55,7 @@ final class HoldersCommand extends RecipeCommand {
                 .toList();
         if (rows.isEmpty()) {
             tell(nobodyHolds(recipe));
-            return RaftApp.DONE;
+            return ExitCodes.DONE;
         }
         Table table = new Table("STATE", "TOKEN", "MODE", "SESSION", "OWNER", "CLIENT");
         for (Row row : rows) {
@@ -73,7 +75,7 @@ final class HoldersCommand extends RecipeCommand {
             tell("These are the first of " + claims.holderCount() + " holders and " + claims.waiterCount()
                     + " waiters");
         }
-        return RaftApp.DONE;
+        return ExitCodes.DONE;
     }
 
     static String nobodyHolds(RecipeName recipe) {

@@ -98,7 +98,7 @@ final class LockCommand extends RecipeCommand {
     }
 
     @Override
-    boolean isOutputData() {
+    protected boolean isOutputData() {
         return true;
     }
 

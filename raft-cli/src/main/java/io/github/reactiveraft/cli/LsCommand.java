@@ -1,6 +1,7 @@
 package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.recipes.Recipes;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -55,6 +56,6 @@ final class LsCommand extends RecipeCommand {
         if (isEmpty) {
             tell("The map " + Shown.name(map) + " has no such keys; 'raft names' lists the maps");
         }
-        return RaftApp.DONE;
+        return ExitCodes.DONE;
     }
 }

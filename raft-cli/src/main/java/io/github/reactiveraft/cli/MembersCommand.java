@@ -5,7 +5,9 @@ import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.cli.option.Lists;
+import io.github.reactiveraft.cli.report.ExitCodes;
+import io.github.reactiveraft.cli.report.Table;
+import io.github.reactiveraft.config.internal.Syntax;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -84,7 +86,7 @@ final class MembersCommand extends ClusterCommand {
                             print(new Step(step.member().value(), step.kind(), step.percent()), step.toString()));
             show(client, await(client.admin().members()));
         }
-        return RaftApp.DONE;
+        return ExitCodes.DONE;
     }
 
     private Members wanted(Members now) {
@@ -101,12 +103,12 @@ final class MembersCommand extends ClusterCommand {
             }
             wanted = wanted.without(member);
         }
-        return preferred == null ? wanted : wanted.ledBy(Lists.items(preferred).toArray(String[]::new));
+        return preferred == null ? wanted : wanted.ledBy(Syntax.items(preferred).toArray(String[]::new));
     }
 
     /** An empty value, as of a variable that is not set, must not pass for no option at all. */
     private static List<String> listed(List<String> values) {
-        List<String> items = Lists.items(values);
+        List<String> items = Syntax.items(values);
         if (items.isEmpty() && !values.isEmpty()) {
             throw new IllegalArgumentException("An option names no member: give it one or more, or leave it out");
         }

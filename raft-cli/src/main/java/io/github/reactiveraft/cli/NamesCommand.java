@@ -1,5 +1,8 @@
 package io.github.reactiveraft.cli;
 
+import io.github.reactiveraft.cli.report.ExitCodes;
+import io.github.reactiveraft.cli.report.ReportingCommand;
+import io.github.reactiveraft.cli.report.Table;
 import io.github.reactiveraft.recipes.NameInfo;
 import io.github.reactiveraft.recipes.RecipeUsage;
 import io.github.reactiveraft.recipes.Recipes;
@@ -46,6 +49,6 @@ final class NamesCommand extends RecipeCommand {
                 "All recipes use %.1f MiB of their quota of %.0f MiB",
                 usage.usedBytes() / MIB,
                 usage.quotaBytes() / MIB));
-        return RaftApp.DONE;
+        return ExitCodes.DONE;
     }
 }

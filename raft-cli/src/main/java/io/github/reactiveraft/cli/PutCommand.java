@@ -2,6 +2,7 @@ package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.cli.option.DurationConverter;
+import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.recipes.Recipes;
 import io.github.reactiveraft.recipes.ReplicatedMap;
 import java.io.IOException;
@@ -64,7 +65,7 @@ final class PutCommand extends RecipeCommand {
                     + (Objects.equals(expected, 0L) ? " has a value" : " does not have version " + expected));
         }
         print(new Written(key, version), Shown.name(key) + " has version " + version);
-        return RaftApp.DONE;
+        return ExitCodes.DONE;
     }
 
     private Mono<Long> write(ReplicatedMap<byte[]> target, byte[] bytes) {
@@ -98,7 +99,7 @@ final class PutCommand extends RecipeCommand {
         // In hex, a byte takes two characters, and tools add spaces and line ends.
         int limit = isHex ? 4 * MAX_VALUE_BYTES : MAX_VALUE_BYTES;
         try {
-            byte[] input = app().in().readNBytes(limit + 1);
+            byte[] input = program(RaftApp.class).in().readNBytes(limit + 1);
             if (input.length > limit) {
                 throw new IllegalArgumentException("A value takes at most 1 MiB, but standard input has more");
             }

@@ -2,6 +2,8 @@ package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.cli.log.LogCommand;
 import io.github.reactiveraft.cli.option.Version;
+import io.github.reactiveraft.cli.report.ExitCodes;
+import io.github.reactiveraft.cli.report.RestoreCommand;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -59,12 +61,6 @@ import picocli.CommandLine.ScopeType;
         })
 public final class RaftApp {
 
-    static final int DONE = 0;
-    static final int REFUSED = 1;
-    static final int WRONG_USE = 2;
-    static final int NO_ANSWER = 3;
-    static final int DENIED = 4;
-
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
@@ -113,11 +109,11 @@ public final class RaftApp {
                 .setParameterExceptionHandler((wrong, all) -> usual.handleParseException(withoutToken(wrong, all), all))
                 .execute(arguments);
         Optional<IOException> loss = out.loss();
-        if (exitCode != DONE || loss.isEmpty()) {
+        if (exitCode != ExitCodes.DONE || loss.isEmpty()) {
             return exitCode;
         }
         err.println("Cannot write the output: " + loss.get().getMessage());
-        return WRONG_USE;
+        return ExitCodes.WRONG_USE;
     }
 
     /** The parser repeats what it does not know, which would be the token of somebody who guesses at the option. */

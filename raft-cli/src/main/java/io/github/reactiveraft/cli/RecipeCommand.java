@@ -1,6 +1,7 @@
 package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.recipes.RecipeMachine;
 import io.github.reactiveraft.recipes.Recipes;
 import picocli.CommandLine.ITypeConverter;
@@ -18,7 +19,7 @@ abstract class RecipeCommand extends ConnectedCommand {
     }
 
     @Override
-    final int run() {
+    protected final int run() {
         return connected(new RecipeMachine(), client -> {
             Recipes recipes = configure(Recipes.builder(client)).build();
             try {
@@ -32,7 +33,7 @@ abstract class RecipeCommand extends ConnectedCommand {
     /** Tells why there is nothing to show or to do, and returns the exit code for that. */
     final int refuse(String message) {
         report(new RaftException.Rejected(message, null), message);
-        return RaftApp.REFUSED;
+        return ExitCodes.REFUSED;
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.cli;
 
+import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.recipes.RecipeAdmin;
 import io.github.reactiveraft.recipes.RecipeName;
 import io.github.reactiveraft.recipes.Recipes;
@@ -75,6 +76,6 @@ final class RevokeCommand extends RecipeCommand {
                 new Revoked(done.leaseCount(), done.passesOnIn().toMillis()),
                 "Revoked " + done.leaseCount() + (done.leaseCount() == 1 ? " lease" : " leases")
                         + (done.leaseCount() == 0 ? "" : ", to pass on within " + Shown.time(done.passesOnIn())));
-        return RaftApp.DONE;
+        return ExitCodes.DONE;
     }
 }

@@ -1,5 +1,7 @@
 package io.github.reactiveraft.cli;
 
+import io.github.reactiveraft.cli.report.ExitCodes;
+import io.github.reactiveraft.cli.report.Table;
 import io.github.reactiveraft.recipes.Recipes;
 import io.github.reactiveraft.recipes.SessionInfo;
 import picocli.CommandLine.Command;
@@ -24,6 +26,6 @@ final class SessionsCommand extends RecipeCommand {
                     line.client());
         }
         printRows(table);
-        return RaftApp.DONE;
+        return ExitCodes.DONE;
     }
 }

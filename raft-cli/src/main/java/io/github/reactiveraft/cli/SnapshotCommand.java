@@ -2,6 +2,7 @@ package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.cli.report.ExitCodes;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -19,6 +20,6 @@ final class SnapshotCommand extends ClusterCommand {
         long index = await(
                 node == null ? client.admin().takeSnapshot() : client.admin().takeSnapshot(NodeId.of(node)));
         print(Map.of("index", index), "The snapshot has everything up to index " + index);
-        return RaftApp.DONE;
+        return ExitCodes.DONE;
     }
 }

@@ -3,6 +3,8 @@ package io.github.reactiveraft.cli;
 import io.github.reactiveraft.api.MemberStatus;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.cli.report.ExitCodes;
+import io.github.reactiveraft.cli.report.Table;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -68,6 +70,6 @@ final class StatusCommand extends ClusterCommand {
         print(new Status(rows, id), withClusterId(table.toString(), id));
         boolean isWell = rows.stream().anyMatch(row -> row.role() == Role.LEADER)
                 && rows.stream().allMatch(row -> row.problem() == null);
-        return isWell ? RaftApp.DONE : RaftApp.REFUSED;
+        return isWell ? ExitCodes.DONE : ExitCodes.REFUSED;
     }
 }

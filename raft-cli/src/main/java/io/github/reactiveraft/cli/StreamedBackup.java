@@ -1,5 +1,7 @@
 package io.github.reactiveraft.cli;
 
+import io.github.reactiveraft.cli.report.BackupLine;
+import io.github.reactiveraft.cli.report.ReportingCommand;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
 import io.github.reactiveraft.core.backup.format.BackupReader;
@@ -10,15 +12,11 @@ import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.Enumeration;
 import java.util.Iterator;
 
 /** Verifies a backup that passes through a pipe, so that it needs no file. */
 final class StreamedBackup {
-
-    /** The name of standard input and output. */
-    static final Path PIPE = Path.of("-");
 
     private StreamedBackup() {}
 
@@ -26,7 +24,7 @@ final class StreamedBackup {
     static BackupLine verify(InputStream content, OutputStream copy, BackupProgress progress) {
         Copying passing = new Copying(content, copy);
         try {
-            BackupReader reader = new BackupReader(PIPE, passing);
+            BackupReader reader = new BackupReader(ReportingCommand.PIPE, passing);
             Backup backup = reader.read(reader.head().expectedBytes(), chunk -> {}, progress);
             copy.flush();
             return BackupLine.of(

@@ -2,6 +2,7 @@ package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.cli.report.ExitCodes;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -20,6 +21,6 @@ final class TransferCommand extends ClusterCommand {
                         ? client.admin().transferLeadership()
                         : client.admin().transferLeadership(NodeId.of(node)));
         print(Map.of("leader", leader.value()), leader + " leads");
-        return RaftApp.DONE;
+        return ExitCodes.DONE;
     }
 }

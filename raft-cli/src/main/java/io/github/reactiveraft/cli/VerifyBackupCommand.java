@@ -1,5 +1,8 @@
 package io.github.reactiveraft.cli;
 
+import io.github.reactiveraft.cli.report.BackupLine;
+import io.github.reactiveraft.cli.report.ExitCodes;
+import io.github.reactiveraft.cli.report.ReportingCommand;
 import io.github.reactiveraft.core.Backups;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -13,11 +16,12 @@ final class VerifyBackupCommand extends ReportingCommand {
     private Path file = Path.of("");
 
     @Override
-    int run() {
-        BackupLine line = file.equals(StreamedBackup.PIPE)
-                ? StreamedBackup.verify(app().in(), OutputStream.nullOutputStream(), progress("Verifying"))
+    protected int run() {
+        BackupLine line = file.equals(PIPE)
+                ? StreamedBackup.verify(
+                        program(RaftApp.class).in(), OutputStream.nullOutputStream(), progress("Verifying"))
                 : BackupLine.of(Backups.verify(file, progress("Verifying")));
         line.printTo(this);
-        return RaftApp.DONE;
+        return ExitCodes.DONE;
     }
 }

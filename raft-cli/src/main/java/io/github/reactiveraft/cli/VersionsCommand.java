@@ -2,6 +2,8 @@ package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.cli.report.ExitCodes;
+import io.github.reactiveraft.cli.report.Table;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -15,6 +17,6 @@ final class VersionsCommand extends ClusterCommand {
         Table table = new Table("NODE", "UNDERSTANDS");
         versions.understood().forEach((node, version) -> table.add(node, version == 0 ? "no answer" : version));
         print(versions, "Version " + versions.inForce() + " is in force" + System.lineSeparator() + table);
-        return RaftApp.DONE;
+        return ExitCodes.DONE;
     }
 }

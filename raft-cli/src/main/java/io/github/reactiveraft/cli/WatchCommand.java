@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.cli.json.Json;
+import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.recipes.MapChange;
 import io.github.reactiveraft.recipes.RecipeMachine;
 import io.github.reactiveraft.recipes.Recipes;
@@ -66,7 +67,7 @@ final class WatchCommand extends ConnectedCommand {
             @Nullable String hex) {}
 
     @Override
-    int run() {
+    protected int run() {
         if (count < 1) {
             throw new IllegalArgumentException("--count takes 1 or more, but is " + count);
         }
@@ -104,7 +105,7 @@ final class WatchCommand extends ConnectedCommand {
                 break;
             }
         }
-        return RaftApp.DONE;
+        return ExitCodes.DONE;
     }
 
     private int watchAll(RaftClient<?, ?, byte[]> client) {
@@ -120,7 +121,7 @@ final class WatchCommand extends ConnectedCommand {
                 break;
             }
         }
-        return RaftApp.DONE;
+        return ExitCodes.DONE;
     }
 
     private Flux<Change<byte[]>> changes(RaftClient<?, ?, byte[]> client) {

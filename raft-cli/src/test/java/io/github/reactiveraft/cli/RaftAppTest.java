@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
-import io.github.reactiveraft.benchmarks.process.FreePorts;
 import io.github.reactiveraft.core.RaftServer;
+import io.github.reactiveraft.processes.FreePorts;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -30,7 +30,7 @@ final class DemoCommand extends RunCommand<Running> {
     private int port;
 
     @Option(
-            names = "--data",
+            names = {"--directory", "--data"},
             paramLabel = "DIR",
             description = "Where to keep the nodes' data for the next start (default: a new directory).")
     private @Nullable Path data;
@@ -54,7 +54,7 @@ final class DemoCommand extends RunCommand<Running> {
     public void announce(Running nodes, PrintWriter out) {
         String seeds =
                 members.stream().map(member -> member.listen().toString()).collect(Collectors.joining(","));
-        out.println("Three nodes run until Ctrl-C; --data "
+        out.println("Three nodes run until Ctrl-C; --directory "
                 + members.get(0).data().resolveSibling("") + " goes on from there. Connect with:");
         out.println("export RAFT_CLUSTER=" + ServerApp.DEFAULT_CLUSTER + " RAFT_SEEDS=" + seeds);
         out.flush();

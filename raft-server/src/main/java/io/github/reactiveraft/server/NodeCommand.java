@@ -37,7 +37,8 @@ import reactor.netty.DisposableServer;
 @Command(
         name = "node",
         sortOptions = false,
-        description = "One node in a process of its own. Start all with the same --peers; each keeps its --data.")
+        description =
+                "One node in a process of its own. Start all with the same --members; each keeps its --directory.")
 final class NodeCommand extends RunCommand<NodeCommand.Service> {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeCommand.class);
@@ -74,7 +75,7 @@ final class NodeCommand extends RunCommand<NodeCommand.Service> {
     public Mono<Service> start() {
 
         RecipeMachine machine = new RecipeMachine();
-        var starting = options.start(() -> machine);
+        var starting = options.start(machine);
         RecipeQuota quota = quota(Runtime.getRuntime().maxMemory());
         if (backups != null) {
             backups.prepare();
@@ -82,9 +83,9 @@ final class NodeCommand extends RunCommand<NodeCommand.Service> {
         return starting
                 // Loading Micrometer and the HTTP server would hold up the node's thread.
                 .publishOn(Schedulers.boundedElastic())
-                .doOnNext(nodes -> keep(quota, nodes.first()))
-                .flatMap(nodes -> Mono.defer(() -> serve(nodes.first(), machine))
-                        .onErrorResume(failure -> nodes.close().then(Mono.error(failure))));
+                .doOnNext(node -> keep(quota, node))
+                .flatMap(node -> Mono.defer(() -> serve(node, machine))
+                        .onErrorResume(failure -> node.close().then(Mono.error(failure))));
     }
 
     /** Checked before the node starts, because restoring a state that is too large would end it without advice. */

@@ -29,7 +29,7 @@ final class ScheduledBackups {
             names = "--backups",
             required = true,
             paramLabel = "DIR",
-            description = "Save backups into this directory, best on another disk than --data.")
+            description = "Save backups into this directory, best on another disk than --directory.")
     private Path directory = Path.of("");
 
     @Option(

@@ -1,8 +1,8 @@
 package io.github.reactiveraft.server;
 
-import io.github.reactiveraft.cli.RestoreCommand;
 import io.github.reactiveraft.cli.log.LogCommand;
 import io.github.reactiveraft.cli.option.Version;
+import io.github.reactiveraft.cli.report.RestoreCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

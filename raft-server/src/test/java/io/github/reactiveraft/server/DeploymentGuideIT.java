@@ -3,8 +3,8 @@ package io.github.reactiveraft.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.github.reactiveraft.benchmarks.process.ChildProcess;
-import io.github.reactiveraft.benchmarks.process.FreePorts;
+import io.github.reactiveraft.processes.ChildProcess;
+import io.github.reactiveraft.processes.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package io.github.reactiveraft.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.reactiveraft.benchmarks.process.ChildProcess;
-import io.github.reactiveraft.benchmarks.process.FreePorts;
 import io.github.reactiveraft.cli.RaftApp;
+import io.github.reactiveraft.processes.ChildProcess;
+import io.github.reactiveraft.processes.FreePorts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -8,6 +8,7 @@ import io.github.reactiveraft.api.RaftTiming;
 import io.github.reactiveraft.api.SessionPolicy;
 import io.github.reactiveraft.api.SnapshotPolicy;
 import io.github.reactiveraft.cli.RaftApp;
+import io.github.reactiveraft.config.internal.Setting;
 import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.core.storage.StorageSettings;
 import io.github.reactiveraft.recipes.Recipes;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** The reference pages promise to be complete, so a new setting, command or option must get its line there. */
 class ReferencePagesTest {
@@ -80,7 +82,10 @@ class ReferencePagesTest {
 
     private static List<String> options(CommandLine command) {
         return command.getCommandSpec().options().stream()
-                .flatMap(option -> Stream.of(option.names()))
+                .filter(option -> !option.hidden())
+                .map(OptionSpec::longestName)
+                // The test of raft-config looks for these.
+                .filter(name -> Stream.of(Setting.values()).noneMatch(setting -> name.equals("--" + setting.key())))
                 .toList();
     }
 

@@ -8,7 +8,7 @@ import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.benchmarks.process.FreePorts;
+import io.github.reactiveraft.processes.FreePorts;
 import io.github.reactiveraft.recipes.Lease;
 import io.github.reactiveraft.recipes.RecipeMachine;
 import io.github.reactiveraft.recipes.RecipeMessage;

@@ -9,11 +9,11 @@ import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.joran.spi.JoranException;
 import io.github.reactiveraft.api.CommandVersions;
-import io.github.reactiveraft.benchmarks.process.FreePorts;
 import io.github.reactiveraft.cli.node.RunCommand;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.BackupProgress;
 import io.github.reactiveraft.examples.members.Running;
+import io.github.reactiveraft.processes.FreePorts;
 import io.github.reactiveraft.recipes.Recipes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -221,7 +221,7 @@ class ServerAppTest {
         "--backups=DIR --backup-keep=0, takes 1 or more",
         "--backups=DIR --backup-every=0s, takes 1s to 365d",
         "--backups=DIR/short.token, needs a directory",
-        "--max-feature-level=-1, takes 0 or more",
+        "--max-feature-level=-1, is 0 or more",
         "--quota=1k, takes 1MiB to 64GiB",
         "--quota=64GiB, needs a heap of",
         "--heartbeat=1s --election-timeout=1s, at least two heartbeats",

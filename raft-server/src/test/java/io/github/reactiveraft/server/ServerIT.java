@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftClient;
-import io.github.reactiveraft.benchmarks.process.ChildProcess;
-import io.github.reactiveraft.benchmarks.process.FreePorts;
 import io.github.reactiveraft.cli.RaftApp;
+import io.github.reactiveraft.processes.ChildProcess;
+import io.github.reactiveraft.processes.FreePorts;
 import io.github.reactiveraft.recipes.Lease;
 import io.github.reactiveraft.recipes.Recipes;
 import java.io.File;

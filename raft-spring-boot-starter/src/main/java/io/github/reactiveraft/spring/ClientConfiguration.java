@@ -7,6 +7,9 @@ import static io.github.reactiveraft.spring.StartChecks.started;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.config.internal.Setting;
+import io.github.reactiveraft.config.internal.Syntax;
+import io.github.reactiveraft.config.internal.Values;
 import io.github.reactiveraft.recipes.RecipeMachine;
 import io.github.reactiveraft.recipes.RecipeMessage;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
@@ -14,6 +17,7 @@ import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import io.github.reactiveraft.transport.rsocket.Tls;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.ssl.SslBundles;
@@ -21,6 +25,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 
 /** Makes the application a client of a cluster in other processes. It starts even if that cluster is down. */
 @Configuration(proxyBeanMethods = false)
@@ -30,6 +35,7 @@ final class ClientConfiguration {
     private final ObjectProvider<SslBundles> bundles;
     private final List<RaftCustomizer> customizers;
     private final OpenWatches watches;
+    private final Values settings;
 
     /** A cluster, and the prefix of the properties that describe it. */
     private record Remote(
@@ -42,10 +48,12 @@ final class ClientConfiguration {
 
     ClientConfiguration(
             RaftProperties properties,
+            Environment environment,
             ObjectProvider<SslBundles> bundles,
             List<RaftCustomizer> customizers,
             OpenWatches watches) {
         this.watches = watches;
+        this.settings = new NodeProperties(properties, environment).values();
         this.properties = properties;
         this.bundles = bundles;
         this.customizers = customizers;
@@ -66,12 +74,9 @@ final class ClientConfiguration {
                 "Neither raft.node nor raft.seeds is set",
                 "Set raft.node, raft.members and raft.directory for a node, raft.seeds for a client, or raft.enabled=false");
         require(
-                properties.members().isEmpty()
-                        && properties.directory() == null
-                        && properties.listen() == null
-                        && !properties.join()
-                        && !properties.strictBootstrap()
-                        && properties.maxFeatureLevel() == null
+                Stream.of(Setting.MEMBERS, Setting.DIRECTORY, Setting.LISTEN, Setting.MAX_FEATURE_LEVEL)
+                                .noneMatch(settings::has)
+                        && Stream.of(Setting.JOIN, Setting.STRICT_BOOTSTRAP).noneMatch(settings::isOn)
                         && properties.recipes().quota() == null
                         && properties.tokens().isEmpty(),
                 "raft.members, directory, listen, join, strict-bootstrap, max-feature-level, recipes.quota and tokens"
@@ -103,6 +108,23 @@ final class ClientConfiguration {
                         "raft.recipes", recipes.cluster(), recipes.clusterId(), recipes.seeds(), tls, recipes.token()));
     }
 
+    /** Applies the settings that a remote client has, too. The other cluster of the recipes shares only the timeout. */
+    private <C, Q, R> RSocketRaftClient<C, Q, R> tuned(RSocketRaftClient<C, Q, R> client, boolean isOwnCluster) {
+        var timed = settings.parsed(Setting.TIMEOUT, text -> client.patience(Syntax.duration(text)));
+        if (!isOwnCluster) {
+            return timed;
+        }
+        var grouped = settings.parsed(Setting.GROUP, text -> timed.group(text.strip()));
+        int entryBytes = settings.smallNumber(Setting.ENTRY_BYTES);
+        int pendingCount = settings.smallNumber(Setting.PENDING_COUNT);
+        long pendingBytes = settings.number(Setting.PENDING_BYTES);
+        return settings.checked(
+                () -> grouped.entryBytes(entryBytes).pending(pendingCount, pendingBytes),
+                Setting.ENTRY_BYTES,
+                Setting.PENDING_COUNT,
+                Setting.PENDING_BYTES);
+    }
+
     private @Nullable Tls tls(String property, @Nullable String bundle) {
         return bundle == null ? null : checked(property, () -> BundleTls.of(bundles.getObject(), bundle));
     }
@@ -118,13 +140,11 @@ final class ClientConfiguration {
                 remote.prefix + ".token has an unresolved placeholder",
                 "Set the variable that it names");
         var named = checked(remote.prefix + ".cluster", () -> RSocketRaftClient.of(codecs, remote.cluster));
-        var seeded = checked(
-                remote.prefix + ".seeds", () -> named.seeds(TypedValues.seeds(remote.prefix + ".seeds", remote.seeds)));
-        var patient = checked("raft.patience", () -> seeded.patience(properties.patience()));
+        var seeded = checked(remote.prefix + ".seeds", () -> named.seeds(TypedValues.seeds(remote.seeds)));
+        var tuned = StartChecks.configured(() -> tuned(seeded, remote.prefix.equals("raft")));
         String id = remote.clusterId;
-        var pinned = id == null
-                ? patient
-                : checked(remote.prefix + ".cluster-id", () -> patient.clusterId(ClusterId.parse(id)));
+        var pinned =
+                id == null ? tuned : checked(remote.prefix + ".cluster-id", () -> tuned.clusterId(ClusterId.parse(id)));
         var client = token == null ? pinned : checked(remote.prefix + ".token", () -> pinned.token(token));
         if (remote.tls != null) {
             client = client.tls(remote.tls);

@@ -1,14 +1,15 @@
 package io.github.reactiveraft.spring;
 
 import static io.github.reactiveraft.spring.StartChecks.checked;
+import static io.github.reactiveraft.spring.StartChecks.configured;
 import static io.github.reactiveraft.spring.StartChecks.require;
 import static io.github.reactiveraft.spring.StartChecks.started;
-import static java.util.Objects.requireNonNull;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
-import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.config.NodeConfig;
+import io.github.reactiveraft.config.internal.Setting;
 import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.recipes.RecipeMachine;
 import io.github.reactiveraft.recipes.RecipeMessage;
@@ -19,8 +20,6 @@ import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -36,7 +35,6 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
-import org.springframework.util.StringUtils;
 
 /** Makes the application a member of its cluster. */
 @Configuration(proxyBeanMethods = false)
@@ -49,13 +47,10 @@ final class NodeConfiguration {
 
     private final RaftProperties properties;
     private final MachineBean machine;
-    private final List<RaftCustomizer> customizers;
-    private final NodeId self;
-    private final Place place;
-    private final StateMachine<?, ?, ?> replica;
 
-    /** Where the node keeps its data and listens, and whom it starts with. */
-    private record Place(Path directory, String listen, SortedMap<NodeId, String> addresses, boolean isAlone) {}
+    private final List<RaftCustomizer> customizers;
+    private final NodeConfig config;
+    private final StateMachine<?, ?, ?> replica;
 
     NodeConfiguration(
             RaftProperties properties,
@@ -66,8 +61,7 @@ final class NodeConfiguration {
         this.properties = properties;
         this.machine = machine;
         this.customizers = customizers;
-        this.self = checked("raft.node", () -> NodeId.of(requireNonNull(properties.node())));
-        checked("raft.cluster", () -> NodeId.of(properties.clusterOf(machine)));
+
         require(
                 (properties.seeds().isEmpty() || areSeedsOfCommandLine(environment)) && properties.token() == null,
                 "raft.seeds and raft.token are for a remote client, but raft.node is set",
@@ -77,10 +71,13 @@ final class NodeConfiguration {
                 "raft.recipes.quota is set, but this node runs your state machine",
                 "Set the quota on the members that run the recipes");
         this.replica = machine.machine();
-        Place configured = configuredPlace(environment);
-        this.place = inTest.flatMap(test -> test.substituteFor(configured.directory, configured.listen))
-                .map(this::alone)
-                .orElse(configured);
+        NodeProperties settings = new NodeProperties(properties, environment);
+        settings.set(Setting.CLUSTER, properties.clusterOf(machine));
+        NodeConfig given = settings.config();
+        NodeId self = configured(given::settings).node();
+        inTest.flatMap(test -> test.substituteFor(configured(given::directory), configured(given::listenAddress)))
+                .ifPresent(directory -> runAlone(settings, self, directory));
+        this.config = settings.config().customize(spec -> customizers.forEach(customizer -> customizer.settings(spec)));
     }
 
     /** Spring Boot takes RAFT_SEEDS, which operators export for the {@code raft} command, for {@code raft.seeds}. */
@@ -99,30 +96,15 @@ final class NodeConfiguration {
         return true;
     }
 
-    private Place configuredPlace(ConfigurableEnvironment environment) {
-        SortedMap<NodeId, String> addresses = properties.addresses();
-        require(
-                addresses.containsKey(self),
-                "raft.members does not have this node, " + self,
-                "Add " + self + "=host:port to raft.members, or correct raft.node");
-        require(
-                StringUtils.hasText(properties.directory()),
-                "raft.directory is not set",
-                "Set it to a directory that outlasts restarts, and that no other node uses");
-        String listen = properties.listen();
-        return new Place(
-                DataDirectory.of(requireNonNull(properties.directory()), environment),
-                listen == null ? requireNonNull(addresses.get(self)) : TypedValues.address("raft.listen", listen),
-                addresses,
-                false);
-    }
-
-    private Place alone(Path directory) {
+    private static void runAlone(NodeProperties settings, NodeId self, Path directory) {
         LOG.info(
                 "Another test context has the directory or the address of {}, so this one runs a cluster of one in {}",
                 self,
                 directory);
-        return new Place(directory, "127.0.0.1:0", new TreeMap<>(), true);
+        settings.set(Setting.MEMBERS, self + "=127.0.0.1:0");
+        settings.set(Setting.DIRECTORY, directory.toString());
+        settings.set(Setting.LISTEN, "");
+        settings.set(Setting.JOIN, "");
     }
 
     @Bean(TRANSPORT)
@@ -131,19 +113,15 @@ final class NodeConfiguration {
             ObjectProvider<SslBundles> bundles,
             Optional<Authenticator> authenticator,
             Optional<Authorizer> authorizer) {
-        RSocketRaftTransport listening = checked(
-                properties.listen() == null ? "raft.members" : "raft.listen",
-                () -> RSocketRaftTransport.listening(place.listen));
-        RSocketRaftTransport transport = checked("raft.members", () -> listening.peers(place.addresses));
         Optional<Authenticator> tokens = tokens(authenticator);
-        String bundle = properties.ssl().bundle();
-        if (bundle == null) {
+        RSocketRaftTransport transport = configured(secured(bundles)::transport);
+        if (properties.ssl().bundle() == null) {
             require(
                     tokens.isEmpty() && authorizer.isEmpty(),
                     "Tokens and an Authorizer protect nothing without TLS",
                     "Set raft.ssl.bundle");
         } else {
-            transport = transport.tls(checked("raft.ssl.bundle", () -> BundleTls.of(bundles.getObject(), bundle)));
+
             transport = tokens.map(transport::tokens).orElse(transport);
             transport = authorizer.map(transport::authorizer).orElse(transport);
         }
@@ -151,6 +129,13 @@ final class NodeConfiguration {
             transport = customizer.transport(transport);
         }
         return transport;
+    }
+
+    private NodeConfig secured(ObjectProvider<SslBundles> bundles) {
+        String bundle = properties.ssl().bundle();
+        return bundle == null
+                ? config
+                : config.tls(checked("raft.ssl.bundle", () -> BundleTls.of(bundles.getObject(), bundle)));
     }
 
     private Optional<Authenticator> tokens(Optional<Authenticator> bean) {
@@ -173,15 +158,9 @@ final class NodeConfiguration {
     @Lazy(false)
     @Conditional(NodeCondition.Certain.class)
     RaftNode<?, ?, ?> raftNode(RSocketRaftTransport raftTransport, OpenWatches watches) {
-        RaftSettings settings = checked("raft.members or a RaftCustomizer", () -> RaftSettings.of(this::describe));
+        RaftServer<?, ?, ?> server = configured(() -> config.server(replica, raftTransport));
         RecipeQuota quota = properties.quota();
-        RaftNode<?, ?, ?> node = started(
-                () -> properties
-                        .configure(RaftServer.of(replica, settings))
-                        .transport(raftTransport)
-                        .directory(place.directory)
-                        .start(),
-                "Remove the cause, or correct the properties raft.*");
+        RaftNode<?, ?, ?> node = started(server::start, "Remove the cause, or correct the properties raft.*");
         if (machine.runsRecipes()) {
             keep(quota, node);
         }
@@ -197,18 +176,5 @@ final class NodeConfiguration {
     private static void keep(RecipeQuota quota, RaftNode<?, ?, ?> node) {
         quota.keep((RaftNode<RecipeMessage, RecipeMessage, RecipeMessage>) node)
                 .subscribe(none -> {}, failure -> LOG.warn("node={} no longer tells its quota", node.id(), failure));
-    }
-
-    private void describe(RaftSettings.Spec spec) {
-        spec.cluster(properties.clusterOf(machine)).node(self.value());
-        if (place.isAlone) {
-            spec.members(self.value());
-        } else if (properties.join()) {
-            spec.joining();
-        } else {
-            place.addresses.keySet().forEach(member -> spec.members(member.value()));
-        }
-        properties.tune(spec);
-        customizers.forEach(customizer -> customizer.settings(spec));
     }
 }

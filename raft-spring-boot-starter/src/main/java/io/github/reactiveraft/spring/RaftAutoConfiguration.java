@@ -35,7 +35,7 @@ import org.springframework.core.env.Environment;
 @Conditional(Switches.Starter.class)
 @EnableConfigurationProperties(RaftProperties.class)
 @Import({
-    EmptyValues.class,
+    KnownProperties.class,
     MachineBean.class,
     OpenWatches.class,
     Shutdown.class,

@@ -1,28 +1,21 @@
 package io.github.reactiveraft.spring;
 
 import static io.github.reactiveraft.spring.StartChecks.checked;
-import static io.github.reactiveraft.spring.StartChecks.require;
 import static io.github.reactiveraft.spring.TypedValues.items;
 import static io.github.reactiveraft.spring.TypedValues.text;
 
-import io.github.reactiveraft.api.NodeId;
-import io.github.reactiveraft.api.RaftSettings;
-import io.github.reactiveraft.api.SessionPolicy;
-import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.recipes.RecipeQuota;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
 /**
- * The properties {@code raft.*}. Not public, so that it can get more components.
+ * The properties {@code raft.*}, except most of those that {@link NodeProperties} reads. Not public, so that it can get more components.
  *
  * @param enabled Whether to start a node or a client.
  * @param cluster Name of the cluster, the same for all members and clients. It is stored with the data. Defaults to
@@ -30,17 +23,11 @@ import org.springframework.util.unit.DataSize;
  * @param node Name of this node. Leave it out for a remote client.
  * @param members Initial members as name=host:port, the same on all of them. For a node that joins: itself and some
  *     members.
- * @param directory Directory for the log and the snapshots of this node.
- * @param listen Address to listen on, as host:port. Defaults to the address of this node in raft.members.
- * @param join Whether the node waits to be added to a running cluster, instead of bootstrapping one.
- * @param strictBootstrap Whether a new cluster is bootstrapped only when all of raft.members answer and are empty.
- * @param maxFeatureLevel Highest feature level to switch on, so that an upgrade can be rolled back. Level 0 is release
- *     0.2; level 1 gives the cluster its id. Defaults to no limit.
- * @param readmitEmptyMembers Whether a member that comes back without its data is re-added.
+ *
  * @param seeds Addresses of members, as host:port. They make the application a remote client.
  * @param clusterId Id of the only cluster that a remote client works with. Without it, the client follows a cluster
  *     that replaces the first one.
- * @param patience How long a command or a read waits for a leader.
+ * @param patience The older name of raft.timeout.
  * @param token Bearer token of a remote client. Needs an SSL bundle.
  * @param tokens Bearer tokens that this node accepts, by the name of the client. Needs an SSL bundle.
  */
@@ -50,15 +37,10 @@ record RaftProperties(
         @Nullable String cluster,
         @Nullable String node,
         @DefaultValue List<String> members,
-        @Nullable String directory,
-        @Nullable String listen,
-        @DefaultValue("false") Boolean join,
-        @DefaultValue("false") Boolean strictBootstrap,
-        @Nullable Integer maxFeatureLevel,
-        @DefaultValue("false") Boolean readmitEmptyMembers,
+
         @DefaultValue List<String> seeds,
         @Nullable String clusterId,
-        @DefaultValue("10s") Duration patience,
+        @Nullable Duration patience,
         @Nullable String token,
         @DefaultValue Map<String, String> tokens,
         @DefaultValue Timing timing,
@@ -72,24 +54,23 @@ record RaftProperties(
         cluster = text(cluster);
         node = text(node);
         members = items(members);
-        directory = text(directory) == null ? null : directory;
-        listen = text(listen);
+
         seeds = items(seeds);
         clusterId = text(clusterId);
         token = text(token);
     }
 
     /**
-     * Elections and heartbeats.
+     * The older names for elections and heartbeats.
      *
      * @param heartbeat Longest time in which a leader sends a follower nothing.
      * @param electionTimeoutMin Shortest time without a leader before a follower starts an election.
      * @param electionTimeoutMax Longest time without a leader before a follower starts an election.
      */
     record Timing(
-            @DefaultValue("100ms") Duration heartbeat,
-            @DefaultValue("500ms") Duration electionTimeoutMin,
-            @DefaultValue("1s") Duration electionTimeoutMax) {}
+            @Nullable Duration heartbeat,
+            @Nullable Duration electionTimeoutMin,
+            @Nullable Duration electionTimeoutMax) {}
 
     /**
      * TLS.
@@ -138,47 +119,12 @@ record RaftProperties(
         return Objects.requireNonNullElse(cluster, machine.runsRecipes() ? RECIPES_CLUSTER : "raft");
     }
 
-    SortedMap<NodeId, String> addresses() {
-        SortedMap<NodeId, String> addresses = new TreeMap<>();
-        for (String member : members) {
-            String[] parts = member.split("=", 2);
-            require(parts.length == 2, "raft.members has '" + member + "'", "Write name=host:port");
-            NodeId id = checked("raft.members", () -> NodeId.of(parts[0]));
-            String address = TypedValues.address("raft.members", parts[1]);
-            require(
-                    !addresses.containsKey(id) && !addresses.containsValue(address),
-                    "raft.members repeats the name or the address of " + member,
-                    "Give each member its own");
-            addresses.put(id, address);
-        }
-        return addresses;
-    }
-
     /** The quota of a member of the recipes. */
     RecipeQuota quota() {
         DataSize size = recipes.quota;
         return size == null
                 ? RecipeQuota.defaults()
                 : checked("raft.recipes.quota", () -> RecipeQuota.ofBytes(size.toBytes()));
-    }
-
-    /** Sets what real and simulated nodes have in common. */
-    void tune(RaftSettings.Spec spec) {
-        checked(
-                "raft.timing",
-                () -> spec.timing(timing.heartbeat, timing.electionTimeoutMin, timing.electionTimeoutMax));
-        spec.sessions(checked("raft.patience", () -> SessionPolicy.defaults().withPatience(patience)));
-        if (readmitEmptyMembers) {
-            spec.readmitEmptyMembers();
-        }
-    }
-
-    /** Sets how a real node bootstraps its cluster, and which features it switches on. */
-    RaftServer<?, ?, ?> configure(RaftServer<?, ?, ?> server) {
-        Integer level = maxFeatureLevel;
-        RaftServer<?, ?, ?> limited =
-                level == null ? server : checked("raft.max-feature-level", () -> server.maxFeatureLevel(level));
-        return strictBootstrap ? limited.strictBootstrap() : limited;
     }
 
     /** Without the tokens. */

@@ -3,6 +3,7 @@ package io.github.reactiveraft.spring;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.config.NodeConfig;
 import io.github.reactiveraft.recipes.RecipeMessage;
 import io.github.reactiveraft.recipes.Recipes;
 import io.github.reactiveraft.test.RaftCluster;
@@ -21,11 +22,12 @@ import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 
 /** The beans of {@link RaftTest}. None is closed: they hold nothing real, and closing would wait for virtual time. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(RaftProperties.class)
-@Import(EmptyValues.class)
+@Import(KnownProperties.class)
 final class SliceConfiguration {
 
     @Bean
@@ -42,15 +44,22 @@ final class SliceConfiguration {
     @Bean
     @SuppressWarnings("unchecked") // All machines come from one bean definition, so they have the same types.
     RaftCluster<?, ?, ?> raftCluster(
-            ConfigurableListableBeanFactory beans, RaftProperties properties, List<RaftCustomizer> customizers) {
+            ConfigurableListableBeanFactory beans,
+            RaftProperties properties,
+            Environment environment,
+            List<RaftCustomizer> customizers) {
         ExtensionContext test = SliceExtension.currentTest();
         RaftTest slice = SliceExtension.annotationOf(test.getRequiredTestClass());
         MachineBean bean = new MachineBean(beans);
+        NodeConfig config = new NodeProperties(properties, environment).config();
         RaftCluster<?, ?, ?> cluster = RaftClusterExtension.clustersOf(test)
                 .simulated(
                         () -> (StateMachine<Object, Object, Object>) bean.machine(),
                         spec -> spec.nodes(slice.nodes()).settings(settings -> {
-                            properties.tune(settings);
+                            StartChecks.configured(() -> {
+                                config.tune(settings);
+                                return settings;
+                            });
                             customizers.forEach(customizer -> customizer.settings(settings));
                         }));
         cluster.awaitConverged().block();

@@ -30,6 +30,15 @@ final class StartChecks {
         }
     }
 
+    /** For the settings of a node, whose errors name their properties. */
+    static <T> T configured(Supplier<T> use) {
+        try {
+            return use.get();
+        } catch (IllegalArgumentException wrong) {
+            throw new RaftStartException(String.valueOf(wrong.getMessage()), "Correct the properties raft.*", wrong);
+        }
+    }
+
     /** Blocks until a node or a client has started. */
     static <T> T started(Supplier<? extends Mono<? extends T>> start, String action) {
         try {

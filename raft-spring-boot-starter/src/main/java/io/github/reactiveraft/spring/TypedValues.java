@@ -1,9 +1,8 @@
 package io.github.reactiveraft.spring;
 
-import static io.github.reactiveraft.spring.StartChecks.require;
 
+import io.github.reactiveraft.config.internal.Syntax;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,7 +13,6 @@ import org.springframework.core.env.Environment;
 final class TypedValues {
 
     private static final Logger LOG = LoggerFactory.getLogger(TypedValues.class);
-    private static final Pattern SEPARATORS = Pattern.compile("[\\s,;]+");
 
     private static final List<String> DURATIONS = List.of(
             "raft.patience",
@@ -32,28 +30,13 @@ final class TypedValues {
 
     /** Also splits at spaces, line breaks and semicolons, and leaves out empty items. */
     static List<String> items(List<String> values) {
-        return values.stream()
-                .filter(value -> text(value) != null)
-                .flatMap(value -> SEPARATORS.splitAsStream(value.replaceAll("\\s*=\\s*", "=")))
-                .filter(item -> !item.isEmpty())
-                .toList();
-    }
-
-    /** Takes {@code host:port} and {@code tcp://host:port}. */
-    static String address(String property, String value) {
-        String address = value.replaceFirst("(?i)^tcp://", "").replaceFirst("/$", "");
-        require(!address.contains("${"), property + " has an unresolved placeholder", "Set the variable in " + value);
-        require(
-                !address.contains("://"),
-                property + " has the URL '" + value + "', but nodes speak RSocket over TCP",
-                "Write host:port, with the port in raft.members. For TLS, set raft.ssl.bundle");
-        return address;
+        return Syntax.items(values.stream().filter(value -> text(value) != null).toList());
     }
 
     /** Also takes the items of {@code raft.members}, with a name before the address. */
-    static String[] seeds(String property, List<String> values) {
+    static String[] seeds(List<String> values) {
         return values.stream()
-                .map(value -> address(property, value.substring(value.indexOf('=') + 1)))
+                .map(value -> Syntax.address(value.substring(value.indexOf('=') + 1)))
                 .toArray(String[]::new);
     }
 

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftNode;
-import io.github.reactiveraft.benchmarks.process.FreePorts;
+import io.github.reactiveraft.processes.FreePorts;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -2,7 +2,7 @@ package io.github.reactiveraft.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.reactiveraft.benchmarks.process.ChildProcess;
+import io.github.reactiveraft.processes.ChildProcess;
 import io.github.reactiveraft.recipes.Recipes;
 import java.io.File;
 import java.nio.file.Path;

@@ -25,15 +25,19 @@ class StartFailuresTest extends ApplicationFixture {
             NODE raft.node=n9                         | raft.members does not have this node, n9
             NODE raft.node=a/b                        | raft.node is not valid
             NODE raft.cluster=a/b                     | raft.cluster is not valid
-            NODE raft.members=ADDRESS                 | Write name=host:port
+            NODE raft.members=ADDRESS                 | write name=host:port
             NODE raft.members=n1=127.0.0.1            | raft.members is not valid: '127.0.0.1' has no port
-            NODE raft.members=n1=ADDRESS,n2=ADDRESS   | repeats the name or the address
+            NODE raft.members=n1=ADDRESS,n2=ADDRESS   | Two members share an address
             NODE raft.listen=7001                     | raft.listen is not valid
             NODE raft.directory=                      | raft.directory is not set
-            NODE raft.directory=${test.dir}/${unset}      | raft.directory has an unresolved placeholder
+            NODE raft.directory=${test.dir}/${unset}      | has an unresolved placeholder
             NODE raft.seeds=ADDRESS                   | are for a remote client
             NODE raft.max-feature-level=-1            | raft.max-feature-level is not valid
             NODE raft.timing.heartbeat=1s             | raft.timing is not valid
+            NODE raft.watchBytes=lots                 | raft.watch-bytes is not valid
+            NODE raft.watch-byte=1                    | [raft.watch-byte] were left unbound
+            NODE raft.patience=1s raft.timeout=2s     | Both raft.patience and raft.timeout are set
+            raft.seeds=ADDRESS raft.pending-count=0   | raft.pending-count is not valid
             NODE raft.recipes.session-timeout=0       | raft.recipes.session-timeout is not valid
             NODE raft.ssl.bundle=missing              | raft.ssl.bundle is not valid
             NODE raft.ssl.bundel=typo                 | [raft.ssl.bundel] were left unbound
@@ -42,16 +46,16 @@ class StartFailuresTest extends ApplicationFixture {
             NODE raft.tokens.a=s3cret-s3cret-s3cret   | protect nothing without TLS
             NODE raft.directory=classpath:data        | no directory of a file system
             NODE raft.directory=file://volume/data    | a URL with a host
-            NODE raft.directory=~other/data           | only a shell would understand
-            NODE raft.directory=$HOME/data            | only a shell would understand
-            NODE raft.directory="data"                | only a shell would understand
+            NODE raft.directory=~other/data           | Only a shell would understand
+            NODE raft.directory=$HOME/data            | Only a shell would understand
+            NODE raft.directory="data"                | Only a shell would understand
             NODE raft.timing.electionTimeoutMax=2     | raft.timing is not valid
             NODE raft.recipes.session-timeout=30      | raft.recipes.session-timeout is not valid
             NODE raft.recipes.quota=512               | raft.recipes.quota is not valid
             raft.seeds=ADDRESS raft.recipes.quota=1GB | are for a node
             NODE raft.enabled=ture                    | raft.enabled is not valid
             raft.seeds=http://ADDRESS                 | nodes speak RSocket over TCP
-            raft.seeds=${SEEDS_THAT_ARE_UNSET}        | raft.seeds has an unresolved placeholder
+            raft.seeds=${SEEDS_THAT_ARE_UNSET}        | has an unresolved placeholder
             raft.seeds=127.0.0.1                      | raft.seeds is not valid
             raft.seeds=ADDRESS raft.join=true         | are for a node
             raft.seeds=ADDRESS raft.strict-bootstrap=true | are for a node

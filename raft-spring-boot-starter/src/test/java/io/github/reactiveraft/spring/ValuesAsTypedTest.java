@@ -3,47 +3,66 @@ package io.github.reactiveraft.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.RaftSettings;
+import io.github.reactiveraft.api.RaftTiming;
+import io.github.reactiveraft.config.internal.Setting;
 import io.github.reactiveraft.recipes.Recipes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
-import org.springframework.mock.env.MockEnvironment;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class ValuesAsTypedTest extends ApplicationFixture {
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "/home/ann/my data",
-                "/home/ann/my data  ",
-                "file:/home/ann/my data",
-                "file:///home/ann/my%20data/",
-                "FILE://localhost/home/ann/my data",
-                "~/my data",
-                "file:~/my data"
-            })
-    void directoryIsTheOneThatWasMeant(String typed) {
-        assertThat(DataDirectory.of(typed, new MockEnvironment().withProperty("user.home", "/home/ann")))
-                .isEqualTo(Path.of("/home/ann/my data"));
+    @CsvSource({
+        "raft.election-timeout=800ms, 160, 800, 1600",
+        "raft.timing.election-timeout-min=800ms, 100, 800, 1000",
+        "raft.timing.election-timeout-min=2s, 100, 2000, 4000"
+    })
+    void theOlderNamesKeepTheirDefaults(String property, long heartbeat, long shortest, long longest) {
+        var application = start(node(1, 1) + " raft.cluster=any " + property);
+
+        RaftSettings settings = new NodeProperties(
+                        application.getBean(RaftProperties.class), application.getEnvironment())
+                .config()
+                .settings();
+        assertThat(settings.timing())
+                .isEqualTo(new RaftTiming(
+                        Duration.ofMillis(heartbeat), Duration.ofMillis(shortest), Duration.ofMillis(longest)));
     }
 
+    /** For the completion in editors. */
     @Test
-    void dataStayWhereAnEarlierReleasePutThem() throws IOException {
-        Path literal = Files.createDirectory(directory.resolve("data "));
+    void theMetadataHaveEachSettingOfANode() throws IOException {
+        JsonNode metadata = new JsonMapper()
+                .readTree(Files.readString(
+                        Path.of("src/main/resources/META-INF/additional-spring-configuration-metadata.json")));
 
-        assertThat(DataDirectory.of(literal.toString(), new MockEnvironment())).isEqualTo(literal);
+        assertThat(metadata.get("properties")
+                        .valueStream()
+                        .map(one -> one.get("name").asString() + ": "
+                                + one.path("description").asString("")))
+                .containsAll(Stream.of(Setting.values())
+                        .filter(setting -> !List.of(Setting.CLUSTER, Setting.NODE, Setting.MEMBERS)
+                                .contains(setting))
+                        .map(setting -> "raft." + setting.key() + ": " + setting.description())
+                        .toList());
     }
 
     @Test
@@ -51,7 +70,7 @@ class ValuesAsTypedTest extends ApplicationFixture {
         String empty = Stream.of(
                         ("enabled cluster node members directory listen join strict-bootstrap max-feature-level"
                                         + " readmit-empty-members seeds cluster-id patience token timing.heartbeat ssl.bundle"
-                                        + " timing.election-timeout-min timing.election-timeout-max recipes.session-timeout"
+                                        + " election-timeout watch-bytes timing.election-timeout-min timing.election-timeout-max recipes.session-timeout"
                                         + " recipes.quota recipes.seeds recipes.cluster recipes.cluster-id recipes.ssl-bundle recipes.token")
                                 .split(" "))
                 .map(name -> "raft." + name + "=${UNSET_VARIABLE:} ")
@@ -60,7 +79,7 @@ class ValuesAsTypedTest extends ApplicationFixture {
         var node = start(empty + node(1, 1));
         var client = start(empty + "raft.seeds=" + address(1));
 
-        assertThat(node.getBean(RaftProperties.class).patience()).isEqualTo(Duration.ofSeconds(10));
+        assertThat(node.getBean(RaftProperties.class).patience()).isNull();
         assertThat(count(node)).isEqualTo(1);
         assertThat(count(client)).isEqualTo(2);
     }

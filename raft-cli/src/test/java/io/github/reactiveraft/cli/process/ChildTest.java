@@ -2,7 +2,7 @@ package io.github.reactiveraft.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.reactiveraft.benchmarks.process.ChildProcess;
+import io.github.reactiveraft.processes.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -50,7 +50,7 @@ public final class KvApp implements Callable<Integer> {
     private final Disposable.Composite watches = Disposables.composite();
 
     @Option(
-            names = "--data",
+            names = {"--directory", "--data"},
             paramLabel = "DIR",
             description = "Where to keep the nodes' data, to find it again next time (default: a new directory).")
     private @Nullable Path data;

@@ -1,10 +1,8 @@
 package io.github.reactiveraft.examples.readme;
 
 import io.github.reactiveraft.api.RaftNode;
-import io.github.reactiveraft.api.RaftSettings;
-import io.github.reactiveraft.core.RaftServer;
-import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
-import java.nio.file.Path;
+import io.github.reactiveraft.config.NodeConfig;
+import java.util.Map;
 import reactor.core.publisher.Mono;
 
 /** Starting a node and using it. */
@@ -15,16 +13,14 @@ public final class TallyNode {
     /** Starts the first of three members. */
     public static Mono<RaftNode<Long, String, Long>> start() {
         // snippet: start
-        RaftSettings settings =
-                RaftSettings.of(s -> s.cluster("tally").node("n1").members("n1", "n2", "n3"));
+        NodeConfig config = NodeConfig.of(Map.of(
+                "cluster", "tally",
+                "node", "n1",
+                "members", "n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001",
+                "directory", "/var/lib/tally",
+                "strict-bootstrap", "true"));
 
-        Mono<RaftNode<Long, String, Long>> starting = RaftServer.of(new Tally(), settings)
-                .transport(RSocketRaftTransport.listening("10.0.0.1:7001")
-                        .peer("n2", "10.0.0.2:7001")
-                        .peer("n3", "10.0.0.3:7001"))
-                .directory(Path.of("/var/lib/tally"))
-                .strictBootstrap()
-                .start();
+        Mono<RaftNode<Long, String, Long>> starting = config.server(new Tally()).start();
         // end
         return starting;
     }

@@ -35,7 +35,7 @@ class AddressTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"", "n1", "n1=", "=h:1", "n 1=h:1", "n1=h:1,", "n1=h:1,n1=h:2", "n1=h:1,n2=h:1", "n1=h:1;n2=h:2"
+            strings = {"", "n1", "n1=", "=h:1", "n 1=h:1", "n1=h:1,", "n1=h:1,n1=h:2", "n1=h:1,n2=h:1", "n1=h:1,,n2=h:2"
             })
     void whatAreNoPeersIsRefused(String text) {
         assertThatIllegalArgumentException().isThrownBy(() -> Peers.parse(text));

@@ -5,17 +5,30 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.SnapshotPolicy;
+import io.github.reactiveraft.config.NodeConfig;
 import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Properties;
 import reactor.core.publisher.Mono;
 
 /** What docs/develop/node.md shows. */
 final class EmbeddedNode {
 
     private EmbeddedNode() {}
+
+    // snippet: from-file
+    static Mono<RaftNode<Long, String, Long>> start(Path file) throws IOException {
+        Properties settings = new Properties();
+        settings.load(new StringReader(Files.readString(file)));
+        return NodeConfig.of(settings).server(new Tally()).start();
+    }
+    // end
 
     // snippet: start
     static Mono<RaftNode<Long, String, Long>> start(String name) {

@@ -3,8 +3,8 @@ package io.github.reactiveraft.spring.example;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.reactiveraft.benchmarks.process.ChildProcess;
-import io.github.reactiveraft.benchmarks.process.FreePorts;
+import io.github.reactiveraft.processes.ChildProcess;
+import io.github.reactiveraft.processes.FreePorts;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

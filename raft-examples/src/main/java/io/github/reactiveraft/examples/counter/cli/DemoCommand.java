@@ -41,7 +41,7 @@ final class DemoCommand extends RunCommand<CounterService> {
     private int port;
 
     @Option(
-            names = "--data",
+            names = {"--directory", "--data"},
             paramLabel = "DIR",
             description = "Where to keep the nodes' data, to go on counting next time (default: a new directory).")
     private @Nullable Path data;
@@ -73,7 +73,7 @@ final class DemoCommand extends RunCommand<CounterService> {
                 member.id() + " listens on " + member.listen() + " and keeps its data in " + member.data()));
         Path kept = members.get(0).data().resolveSibling("");
         out.println("Counting at http://" + LOOPBACK + ":"
-                + service.door().address().getPort() + "/ until Ctrl-C; --data " + kept + " goes on from there");
+                + service.door().address().getPort() + "/ until Ctrl-C; --directory " + kept + " goes on from there");
         out.flush();
     }
 }

@@ -7,6 +7,7 @@ import io.github.reactiveraft.examples.counter.CounterStateMachine;
 import io.github.reactiveraft.examples.members.Address;
 import io.github.reactiveraft.examples.members.Nodes;
 import java.io.PrintWriter;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import reactor.core.publisher.Mono;
@@ -14,7 +15,8 @@ import reactor.core.publisher.Mono;
 @Command(
         name = "node",
         sortOptions = false,
-        description = "One node in a process of its own. Start all with the same --peers; each keeps its --data.")
+        description =
+                "One node in a process of its own. Start all with the same --members; each keeps its --directory.")
 final class NodeCommand extends RunCommand<CounterService> {
 
     @Mixin
@@ -23,7 +25,10 @@ final class NodeCommand extends RunCommand<CounterService> {
     @Override
     public Mono<CounterService> start() {
         return CounterService.node(
-                options.start(CounterStateMachine::new), options.cluster(), options.http(), options::security);
+                options.start(new CounterStateMachine()).map(node -> new Nodes<>(List.of(node))),
+                options.cluster(),
+                options.http(),
+                options::security);
     }
 
     @Override

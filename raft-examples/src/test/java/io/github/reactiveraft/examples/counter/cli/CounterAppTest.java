@@ -2,7 +2,7 @@ package io.github.reactiveraft.examples.counter.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.reactiveraft.benchmarks.process.FreePorts;
+import io.github.reactiveraft.processes.FreePorts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -118,9 +118,7 @@ class CounterAppTest {
     void wrongOptionIsNamedTogetherWithWhatItTakes() {
         execute("node", "--id", "n1", "--listen", "7001", "--http", "h:2", "--peers", "n1=h:1", "--data", "d");
 
-        assertThat(err.toString())
-                .startsWith("Invalid value for option '--listen': "
-                        + "'7001' is no address: write host:port, as in 127.0.0.1:7001");
+        assertThat(err.toString()).startsWith("--listen is not valid: '7001' has no port: write host:port");
     }
 
     @Test

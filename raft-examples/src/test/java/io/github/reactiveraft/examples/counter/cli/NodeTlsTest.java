@@ -8,7 +8,7 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException.Denied;
 import io.github.reactiveraft.examples.counter.CounterStateMachine;
 import io.github.reactiveraft.examples.members.FreePorts;
-import io.github.reactiveraft.examples.security.Guide;
+import io.github.reactiveraft.examples.support.Guide;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
 import io.github.reactiveraft.transport.rsocket.Tls;
 import java.io.IOException;

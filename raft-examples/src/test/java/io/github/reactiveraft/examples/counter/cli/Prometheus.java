@@ -2,8 +2,8 @@ package io.github.reactiveraft.examples.counter.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.reactiveraft.benchmarks.process.FreePorts;
-import io.github.reactiveraft.examples.process.Installed;
+import io.github.reactiveraft.examples.support.Installed;
+import io.github.reactiveraft.processes.FreePorts;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;

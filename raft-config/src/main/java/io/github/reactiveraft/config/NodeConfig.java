@@ -1,0 +1,199 @@
+package io.github.reactiveraft.config;
+
+import static io.github.reactiveraft.config.internal.Setting.CLUSTER;
+import static io.github.reactiveraft.config.internal.Setting.DIRECTORY;
+import static io.github.reactiveraft.config.internal.Setting.GROUP;
+import static io.github.reactiveraft.config.internal.Setting.JOIN;
+import static io.github.reactiveraft.config.internal.Setting.LISTEN;
+import static io.github.reactiveraft.config.internal.Setting.MAX_FEATURE_LEVEL;
+import static io.github.reactiveraft.config.internal.Setting.MEMBERS;
+import static io.github.reactiveraft.config.internal.Setting.NODE;
+import static io.github.reactiveraft.config.internal.Setting.STRICT_BOOTSTRAP;
+import static io.github.reactiveraft.config.internal.Setting.TLS_CHECK_INTERVAL;
+import static io.github.reactiveraft.config.internal.Setting.UNSAFE_ACCEPT_PLAIN;
+import static io.github.reactiveraft.config.internal.Setting.UNSAFE_CONNECT_PLAIN;
+
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftSettings;
+import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.config.internal.DataDirectory;
+import io.github.reactiveraft.config.internal.Setting;
+import io.github.reactiveraft.config.internal.Syntax;
+import io.github.reactiveraft.config.internal.Values;
+import io.github.reactiveraft.core.RaftServer;
+import io.github.reactiveraft.core.storage.RaftStorage;
+import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
+import io.github.reactiveraft.transport.rsocket.Tls;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of a node as names and texts, as in a properties file. {@code raft-server} and the Spring Boot starter
+ * read theirs with this class, so the names are the same everywhere. The manual's page of settings lists them.
+ *
+ * <pre>{@code
+ * NodeConfig config = NodeConfig.of(Map.of(
+ *         "cluster", "tally",
+ *         "node", "n1",
+ *         "members", "n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001",
+ *         "directory", "/var/lib/tally",
+ *         "election-timeout", "2s"));
+ * Mono<RaftNode<Long, String, Long>> node = config.server(new Tally()).start();
+ * }</pre>
+ *
+ * <p>Immutable. An empty text is the same as none. A setting that is unknown, malformed, out of range, or missing where
+ * it is needed causes an {@link IllegalArgumentException} that names it.
+ */
+public final class NodeConfig {
+
+    private final Values values;
+    private final Tuning tuning;
+    private final @Nullable Tls tls;
+    private final Consumer<RaftSettings.Spec> changes;
+
+    private NodeConfig(Values values, @Nullable Tls tls, Consumer<RaftSettings.Spec> changes) {
+        this.values = values;
+        this.tuning = new Tuning(values);
+        this.tls = tls;
+        this.changes = changes;
+    }
+
+    /** Reads settings by their names, such as {@code election-timeout}. */
+    public static NodeConfig of(Map<String, String> settings) {
+        return of(settings, UnaryOperator.identity());
+    }
+
+    /** Likewise, from properties and their defaults. */
+    public static NodeConfig of(Properties settings) {
+        return of(
+                settings.stringPropertyNames().stream().collect(Collectors.toMap(name -> name, settings::getProperty)));
+    }
+
+    /**
+     * Likewise, for a program whose users write the names differently.
+     *
+     * @param labels gives what messages call a setting, as in {@code name -> "--" + name}
+     */
+    public static NodeConfig of(Map<String, String> settings, UnaryOperator<String> labels) {
+        return new NodeConfig(new Values(settings, labels), null, spec -> {});
+    }
+
+    /** Secures the node's connections with these keys. */
+    public NodeConfig tls(Tls keys) {
+        return new NodeConfig(values, keys, changes);
+    }
+
+    /** Changes the node's settings in Java, after the texts and earlier such changes. */
+    public NodeConfig customize(Consumer<RaftSettings.Spec> change) {
+        return new NodeConfig(values, tls, changes.andThen(change));
+    }
+
+    /** Describes the node, with its transport and its directory; nothing runs before {@link RaftServer#start}. */
+    public <C, Q, R> RaftServer<C, Q, R> server(StateMachine<C, Q, R> machine) {
+        return server(machine, transport());
+    }
+
+    /** Likewise, with a {@link #transport()} that you have changed, as for tokens or an authorizer. */
+    public <C, Q, R> RaftServer<C, Q, R> server(StateMachine<C, Q, R> machine, RSocketRaftTransport transport) {
+        RaftServer<C, Q, R> server = RaftServer.of(machine, settings())
+                .transport(transport)
+                .storage(RaftStorage.in(directory()).with(tuning.storage()).log());
+        server = tuning.ifSet(server, MAX_FEATURE_LEVEL, values::smallNumber, RaftServer::maxFeatureLevel);
+        return values.isOn(STRICT_BOOTSTRAP) ? server.strictBootstrap() : server;
+    }
+
+    /** The names of the cluster and its members, and everything that {@link #tune} sets. */
+    public RaftSettings settings() {
+        String cluster = values.parsed(CLUSTER, NodeConfig::name).value();
+        String group = values.parsed(GROUP, NodeConfig::name).value();
+        boolean isJoining = isJoining();
+        String[] initial = members().keySet().stream().map(NodeId::value).toArray(String[]::new);
+        return RaftSettings.of(spec -> {
+            spec.cluster(cluster).group(group).node(node().value());
+            tune(isJoining ? spec.joining() : spec.members(initial));
+        });
+    }
+
+    /**
+     * Sets the timing, the limits, and the policies for snapshots and sessions, but no names. So it also serves the
+     * simulated nodes of a test.
+     */
+    public void tune(RaftSettings.Spec spec) {
+        tuning.applyTo(spec);
+        changes.accept(spec);
+    }
+
+    /** A new transport that knows the addresses of the members. */
+    public RSocketRaftTransport transport() {
+        String address = listenAddress();
+        Map<NodeId, String> peers = members();
+        // Port 0 stands for any free one, which only a node without peers can use.
+        if (peers.size() == 1 && address.endsWith(":0")) {
+            peers.remove(node());
+        }
+        RSocketRaftTransport listening =
+                values.checked(() -> RSocketRaftTransport.listening(address), values.has(LISTEN) ? LISTEN : MEMBERS);
+        return secured(tuning.appliedTo(values.checked(() -> listening.peers(peers), MEMBERS)));
+    }
+
+    /** Where the node listens, as {@code host:port}. */
+    public String listenAddress() {
+        boolean isGiven = values.has(LISTEN) || (isJoining() && !members().containsKey(node()));
+        return isGiven
+                ? values.parsed(LISTEN, Syntax::address)
+                : Objects.requireNonNull(members().get(node()));
+    }
+
+    /** Where the node keeps its data. The setting may begin with {@code ~} or {@code file:}. */
+    public Path directory() {
+        return values.parsed(DIRECTORY, DataDirectory::of);
+    }
+
+    private RSocketRaftTransport secured(RSocketRaftTransport transport) {
+        if (tls == null) {
+            for (Setting setting : List.of(UNSAFE_CONNECT_PLAIN, UNSAFE_ACCEPT_PLAIN)) {
+                if (values.isOn(setting)) {
+                    throw new IllegalArgumentException(
+                            values.label(setting) + " needs TLS: without it, all connections are plaintext");
+                }
+            }
+            return transport;
+        }
+        RSocketRaftTransport secured =
+                transport.tls(tuning.ifSet(tls, TLS_CHECK_INTERVAL, values::duration, Tls::checkEvery));
+        if (values.isOn(UNSAFE_CONNECT_PLAIN)) {
+            return secured.unsafeConnectPlain();
+        }
+        return values.isOn(UNSAFE_ACCEPT_PLAIN) ? secured.unsafeAcceptPlain() : secured;
+    }
+
+    private boolean isJoining() {
+        boolean isInitialMember = members().containsKey(node());
+        if (!isInitialMember && !values.isOn(JOIN) && !values.isOn(STRICT_BOOTSTRAP)) {
+            throw new IllegalArgumentException(
+                    values.label(MEMBERS) + " does not have this node, " + node() + ". Correct " + values.label(NODE)
+                            + ", or set " + values.label(JOIN) + " for a new node of a running cluster");
+        }
+        return values.isOn(JOIN) || !isInitialMember;
+    }
+
+    private NodeId node() {
+        return values.parsed(NODE, NodeConfig::name);
+    }
+
+    private SortedMap<NodeId, String> members() {
+        return values.parsed(MEMBERS, Syntax::members);
+    }
+
+    private static NodeId name(String text) {
+        return NodeId.of(text.strip());
+    }
+}

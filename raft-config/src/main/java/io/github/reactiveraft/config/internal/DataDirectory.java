@@ -1,0 +1,88 @@
+package io.github.reactiveraft.config.internal;
+
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the name of a node's directory. What is no plain path must not become a folder below the working directory,
+ * which a container loses.
+ */
+public final class DataDirectory {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
+
+    private DataDirectory() {}
+
+    /** Like {@link #of(String, String)}, for the user of this process. */
+    public static Path of(String typed) {
+        return of(typed, System.getProperty("user.home", ""));
+    }
+
+    /**
+     * Takes a path, also after {@code file:} or {@code ~}.
+     *
+     * @throws IllegalArgumentException with the right form
+     */
+    public static Path of(String typed, String home) {
+        String path = Syntax.resolved(typed).strip();
+        boolean isPlain = path.equals(typed) && !path.matches("(?s)([\"'~$%]|[a-zA-Z][\\w+.-]+:).*");
+        if (!isPlain && isTakenLiterally(typed)) {
+            LOG.warn(
+                    "The data are in {}, because an earlier release took the directory {} literally. Stop the node, and move them",
+                    Path.of(typed).toAbsolutePath(),
+                    typed);
+            return Path.of(typed);
+        }
+        return Path.of(withHome(withoutScheme(path), home));
+    }
+
+    /** A node that moved on to the directory that was meant would come back without its data. */
+    private static boolean isTakenLiterally(String typed) {
+        try {
+            return Files.isDirectory(Path.of(typed));
+        } catch (InvalidPathException noPath) {
+            return false;
+        }
+    }
+
+    private static String withoutScheme(String path) {
+        if (!path.matches("(?is)file:.*")) {
+            require(
+                    !path.matches("(?is)(classpath\\*?:|optional:|[a-z][\\w+.-]+:/).*"),
+                    "'" + path + "' is no directory of a file system: write a path, such as /var/lib/raft");
+            return path;
+        }
+        String rest = path.substring("file:".length()).replaceFirst("^//(localhost)?(?=/)", "");
+        require(
+                !rest.isEmpty() && !rest.startsWith("//"),
+                "'" + path + "' is a URL with a host or without a path: write file:///absolute/path, or only the path");
+        // In a path, a plus sign is no space.
+        return URLDecoder.decode(rest.replace("+", "%2B"), StandardCharsets.UTF_8)
+                .replaceFirst("^/(?=[A-Za-z]:/)", "");
+    }
+
+    private static String withHome(String path, String home) {
+        if (path.matches("(?s)~([/\\\\].*)?")) {
+            require(
+                    Path.of(home).isAbsolute(),
+                    "It begins with ~, but this user has no home directory: write the whole path");
+            return home + path.substring(1);
+        }
+        require(
+                !path.matches("(?s)[\"'~$%].*"),
+                "Only a shell would understand the beginning of " + path
+                        + ": write the path without quotes and variables." + " If the name is meant, begin with ./");
+        return path;
+    }
+
+    private static void require(boolean holds, String problem) {
+        if (!holds) {
+            throw new IllegalArgumentException(problem);
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** TLS, tokens and rights, with the files that the commands of docs/operate/security.md make. */
-@NullMarked
-package io.github.reactiveraft.examples.security;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** What the tests of the examples share with the system tests. */
+@NullMarked
+package io.github.reactiveraft.examples.support;
+
+import org.jspecify.annotations.NullMarked;

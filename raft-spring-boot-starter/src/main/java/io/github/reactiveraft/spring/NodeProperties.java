@@ -1,0 +1,83 @@
+package io.github.reactiveraft.spring;
+
+import static io.github.reactiveraft.spring.StartChecks.configured;
+import static io.github.reactiveraft.spring.StartChecks.require;
+
+import io.github.reactiveraft.api.RaftTiming;
+import io.github.reactiveraft.config.NodeConfig;
+import io.github.reactiveraft.config.internal.Setting;
+import io.github.reactiveraft.config.internal.Values;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
+/** Reads the properties that are {@linkplain Setting settings of a node}: {@code raft.} and the setting's name. */
+final class NodeProperties {
+
+    private static final Duration USUAL_LONGEST_TIMEOUT = RaftTiming.defaults().electionTimeoutMax();
+
+    private final Map<String, String> texts = new HashMap<>();
+    /** For the settings that the application has set under their names of release 0.2. */
+    private final Map<String, String> oldNames = new HashMap<>();
+
+    NodeProperties(RaftProperties properties, Environment environment) {
+        Binder binder = Binder.get(environment);
+        for (Setting setting : Setting.values()) {
+            String text = setting == Setting.MEMBERS
+                    ? String.join(",", properties.members())
+                    : binder.bind("raft." + setting.key(), String.class).orElse("");
+            if (!text.isBlank()) {
+                texts.put(setting.key(), text);
+            }
+        }
+        if (properties.patience() != null) {
+            putOld("raft.patience", Setting.TIMEOUT, properties.patience());
+        }
+        putOld(properties.timing());
+    }
+
+    /** Each of these has a default of its own. Where that of the maximum cannot fit, it follows the minimum. */
+    private void putOld(RaftProperties.Timing timing) {
+        if (timing.equals(new RaftProperties.Timing(null, null, null))) {
+            return;
+        }
+        RaftTiming usual = RaftTiming.defaults();
+        Duration shortest = Objects.requireNonNullElse(timing.electionTimeoutMin(), usual.electionTimeoutMin());
+        Duration longest =
+                shortest.compareTo(USUAL_LONGEST_TIMEOUT) < 0 ? USUAL_LONGEST_TIMEOUT : shortest.multipliedBy(2);
+        putOld("raft.timing", Setting.HEARTBEAT, Objects.requireNonNullElse(timing.heartbeat(), usual.heartbeat()));
+        putOld("raft.timing", Setting.ELECTION_TIMEOUT, shortest);
+        putOld(
+                "raft.timing",
+                Setting.ELECTION_TIMEOUT_MAX,
+                Objects.requireNonNullElse(timing.electionTimeoutMax(), longest));
+    }
+
+    private void putOld(String property, Setting setting, Duration value) {
+        require(
+                texts.put(setting.key(), value.toString()) == null,
+                "Both " + property + " and raft." + setting.key() + " are set",
+                "Remove " + property + ", which is the older way");
+        oldNames.put(setting.key(), property);
+    }
+
+    /** Replaces what the application has set; an empty text removes it. */
+    void set(Setting setting, String text) {
+        texts.put(setting.key(), text);
+    }
+
+    NodeConfig config() {
+        return configured(() -> NodeConfig.of(texts, this::label));
+    }
+
+    Values values() {
+        return configured(() -> new Values(texts, this::label));
+    }
+
+    private String label(String name) {
+        return oldNames.getOrDefault(name, "raft." + name);
+    }
+}

@@ -1,0 +1,64 @@
+package io.github.reactiveraft.benchmarks.contract;
+
+import io.github.reactiveraft.benchmarks.system.Ballast;
+import io.github.reactiveraft.benchmarks.system.MeasuredSystem;
+import io.github.reactiveraft.benchmarks.system.MemberSpec;
+import io.github.reactiveraft.benchmarks.system.RunningMember;
+import io.github.reactiveraft.processes.FreePorts;
+import io.github.reactiveraft.processes.Pause;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/** Three members of a system in this process, which run until it ends. */
+record Members(List<String> addresses, List<RunningMember> running) {
+
+    private static final int COUNT = 3;
+
+    static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    /** Longer than most defaults, so that a busy machine changes no leader. */
+    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(2);
+
+    /** Starts them at the same time, because some wait for the others. */
+    static Members start(MeasuredSystem system, boolean isDurable, long snapshotEntries)
+            throws IOException, InterruptedException, ExecutionException {
+        List<String> addresses =
+                FreePorts.find(COUNT).stream().map(port -> "127.0.0.1:" + port).toList();
+        Path directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "members");
+        ExecutorService starters = Executors.newFixedThreadPool(COUNT);
+        List<Future<RunningMember>> starting = new ArrayList<>();
+        for (int number = 0; number < COUNT; number++) {
+            Path own = Files.createDirectory(directory.resolve("member" + number));
+            MemberSpec spec = new MemberSpec(
+                    number, addresses, own, isDurable, ELECTION_TIMEOUT, snapshotEntries, new Ballast(1));
+            starting.add(starters.submit(() -> system.serve(spec)));
+        }
+        List<RunningMember> running = new ArrayList<>();
+        for (Future<RunningMember> member : starting) {
+            running.add(member.get());
+        }
+        starters.shutdown();
+        return new Members(addresses, List.copyOf(running));
+    }
+
+    /** Waits for a leader and returns it. */
+    RunningMember leader() {
+        for (int attempt = 0; attempt < 600; attempt++) {
+            List<RunningMember> leaders =
+                    running.stream().filter(RunningMember::isLeader).toList();
+            if (leaders.size() == 1) {
+                return leaders.get(0);
+            }
+            Pause.of(POLL_INTERVAL);
+        }
+        throw new AssertionError("no member, or more than one, considers itself the leader");
+    }
+}

@@ -1,0 +1,160 @@
+package io.github.reactiveraft.benchmarks.cli;
+
+import io.github.reactiveraft.benchmarks.cluster.ClassPaths;
+import io.github.reactiveraft.benchmarks.results.JsonLines;
+import io.github.reactiveraft.benchmarks.results.Origin;
+import io.github.reactiveraft.benchmarks.results.Report;
+import io.github.reactiveraft.benchmarks.results.Sample;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+@Command(
+        name = "compare",
+        sortOptions = false,
+        description = {
+            "Measures the systems in turns, and writes docs/reference/benchmarks.md with plots.",
+            "Keeps all samples: a system that was measured completely is not measured again."
+        })
+final class CompareCommand implements Callable<Integer> {
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Option(
+            names = "--systems",
+            split = ",",
+            defaultValue = "ours,limit,ratis,jraft,jgroups,etcd",
+            paramLabel = "NAME",
+            description = "Which (default: ${DEFAULT-VALUE}; there are also ours-metrics, ours-tls, released,"
+                    + " limit-batched and jgroups-pipe); those that were not built are left out.")
+    private List<String> systems = List.of();
+
+    @Option(
+            names = "--release",
+            paramLabel = "JAR",
+            description = "The benchmarks.jar of an earlier release; adds the system 'released'."
+                    + " A copy stays beside this jar, for the other commands too.")
+    private @Nullable Path release;
+
+    @Option(
+            names = "--key",
+            negatable = true,
+            defaultValue = "true",
+            fallbackValue = "true",
+            description = "Measure only the few most telling points (the default).")
+    private boolean isKeyOnly;
+
+    @Option(
+            names = "--state",
+            defaultValue = "verification/benchmarks/target/compare",
+            paramLabel = "DIR",
+            description = "Where samples are kept (default: ${DEFAULT-VALUE}).")
+    private Path state = Path.of("");
+
+    @Option(names = "--report-only", description = "Measure nothing; only write the report.")
+    private boolean isReportOnly;
+
+    @Mixin
+    private PageOption docs = new PageOption();
+
+    @Mixin
+    private MeasuringOptions measuring = new MeasuringOptions();
+
+    @Mixin
+    private ClusterOptions cluster = new ClusterOptions();
+
+    @Override
+    public Integer call() throws IOException {
+        measuring.check(spec);
+        Progress progress = new Progress(spec.commandLine().getErr());
+        Files.createDirectories(state);
+        if (release != null) {
+            Output.require(spec, Files.isRegularFile(release), "--release takes a jar, but there is no " + release);
+            Files.copy(release, ClassPaths.released(), StandardCopyOption.REPLACE_EXISTING);
+            systems = Stream.concat(systems.stream(), Stream.of(ClassPaths.RELEASED))
+                    .distinct()
+                    .toList();
+        }
+        boolean isAllMeasured = isReportOnly || compare(progress);
+        report(progress);
+        return isAllMeasured ? 0 : Output.FAILED;
+    }
+
+    private boolean compare(Progress progress) throws IOException {
+        Grid grid = new Grid(isKeyOnly);
+        List<String> due = new ArrayList<>();
+        for (String system : new LinkedHashSet<>(systems)) {
+            if (!ClassPaths.isThere(system)) {
+                progress.note(SystemOption.missing(system) + "; left out");
+            } else if (isComplete(samples(system), grid)) {
+                progress.note(system + " was measured before; delete " + samplesOf(system) + " to do it again");
+            } else {
+                Files.deleteIfExists(samplesOf(system));
+                Files.deleteIfExists(originOf(system));
+                due.add(system);
+            }
+        }
+        List<String> working = due;
+        for (List<Point> points : grid.clusters()) {
+            try (Alternation all = new Alternation(
+                    working, system -> cluster.spec(system, true, Grid.MOST_IN_FLIGHT, Duration.ZERO), progress)) {
+                all.measure(points, measuring, sample -> JsonLines.append(samplesOf(sample.system()), sample));
+                working = all.systems();
+            }
+        }
+        working.forEach(system -> JsonLines.append(originOf(system), Machine.origin(system)));
+        return working.equals(due);
+    }
+
+    private boolean isComplete(List<Sample> samples, Grid grid) {
+        return grid.points().stream()
+                .allMatch(point -> samples.stream().filter(point::isOf).count() >= measuring.repeat());
+    }
+
+    private void report(Progress progress) throws IOException {
+        List<Sample> samples = new ArrayList<>();
+        List<Origin> origins = new ArrayList<>();
+        for (String system : systems) {
+            samples.addAll(samples(system));
+            origins.addAll(JsonLines.read(originOf(system), Origin.class));
+        }
+        if (samples.isEmpty()) {
+            progress.note("Nothing was measured, so there is nothing to report");
+            return;
+        }
+        Report report = new Report(samples, origins);
+        Path page = docs.page();
+        Files.writeString(page, report.into(Files.exists(page) ? Files.readString(page) : "# Benchmarks\n"));
+        for (Map.Entry<String, String> chart : report.charts().entrySet()) {
+            docs.writeChart(chart.getKey(), chart.getValue());
+        }
+        progress.note("Written: " + page + " and " + report.charts().keySet() + " beside it");
+    }
+
+    private List<Sample> samples(String system) {
+        return JsonLines.read(samplesOf(system), Sample.class);
+    }
+
+    private Path samplesOf(String system) {
+        return state.resolve(system + ".jsonl");
+    }
+
+    private Path originOf(String system) {
+        return state.resolve(system + ".origin.json");
+    }
+}

@@ -1,0 +1,112 @@
+package io.github.reactiveraft.benchmarks.cluster;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
+
+/** Finds the classes of the measured systems. A rival runs without our classes, except for the probe. */
+public final class ClassPaths {
+
+    /** The name for the system "ours" of an earlier release. */
+    public static final String RELEASED = "released";
+
+    /** The systems in this module, now or then. */
+    private static final Set<String> OWN =
+            Set.of("ours", "ours-tls", "ours-metrics", RELEASED, "recipes", "limit", "limit-batched");
+
+    /** The attribute in a jar's manifest that has the system's version. */
+    private static final String VERSION = "Implementation-Version";
+
+    private static final String PIPE = "-pipe";
+
+    private static final String UNKNOWN = "unknown";
+
+    private ClassPaths() {}
+
+    /** Whether a system is ours or one of the limits for it. */
+    public static boolean isOwn(String system) {
+        return OWN.contains(system);
+    }
+
+    /** Whether a system was built. */
+    public static boolean isThere(String system) {
+        if (system.equals(RELEASED)) {
+            return Files.isRegularFile(released());
+        }
+        return isOwn(system) || (Files.isRegularFile(rival(system)) && Files.isRegularFile(probe()));
+    }
+
+    /** The jar of a rival, which may not exist. Variants with other clients share a jar. */
+    public static Path rival(String name) {
+        String system = name.endsWith(PIPE) ? name.substring(0, name.length() - PIPE.length()) : name;
+        return module().resolve(Path.of("rivals", system, "target", "rival-" + system + ".jar"));
+    }
+
+    /** The version of a system, from its jar. */
+    public static String version(String system) {
+        Path jar = isOwn(system) ? own(system) : rival(system);
+        if (!Files.isRegularFile(jar)) {
+            return UNKNOWN;
+        }
+        try (JarFile file = new JarFile(jar.toFile())) {
+            Manifest manifest = file.getManifest();
+            String version =
+                    manifest == null ? null : manifest.getMainAttributes().getValue(VERSION);
+            return version == null ? UNKNOWN : version;
+        } catch (IOException unreadable) {
+            return UNKNOWN;
+        }
+    }
+
+    /** The class path of a system, for {@code -cp}. */
+    static String of(String system) {
+        if (isOwn(system)) {
+            Path own = own(system);
+            return Files.isDirectory(own) ? System.getProperty("java.class.path") : own.toString();
+        }
+        return probe() + File.pathSeparator + rival(system);
+    }
+
+    /** The benchmarks.jar of an earlier release, which may not exist. It runs with its own probe. */
+    public static Path released() {
+        return here().resolveSibling("released.jar");
+    }
+
+    /** The name that a system has on its class path. */
+    static String nameWithin(String system) {
+        return system.equals(RELEASED) ? "ours" : system;
+    }
+
+    private static Path own(String system) {
+        return system.equals(RELEASED) ? released() : here();
+    }
+
+    private static Path probe() {
+        return module().resolve(Path.of("probe", "target", "probe.jar"));
+    }
+
+    /** The directory of this module; this code is in its target directory. */
+    private static Path module() {
+        Path target = here().getParent();
+        Path module = target == null ? null : target.getParent();
+        return module == null ? Path.of("") : module;
+    }
+
+    private static Path here() {
+        try {
+            return Path.of(ClassPaths.class
+                            .getProtectionDomain()
+                            .getCodeSource()
+                            .getLocation()
+                            .toURI())
+                    .toAbsolutePath();
+        } catch (URISyntaxException impossible) {
+            throw new IllegalStateException("The location of this code is malformed", impossible);
+        }
+    }
+}

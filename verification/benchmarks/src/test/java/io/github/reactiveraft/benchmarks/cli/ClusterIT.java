@@ -1,0 +1,57 @@
+package io.github.reactiveraft.benchmarks.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.benchmarks.results.JsonLines;
+import io.github.reactiveraft.benchmarks.results.Sample;
+import io.github.reactiveraft.processes.ChildProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real processes out of the one file; that it measures at all, not how much. */
+class ClusterIT {
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void measuresOurClusterAndLeavesNothingBehind() throws IOException {
+        Path data = Files.createDirectory(directory.resolve("data"));
+        List<String> arguments = List.of(
+                "-jar",
+                System.getProperty("benchmarks.jar", "target/benchmarks.jar"),
+                "cluster",
+                "--system=ours",
+                "--mode=durable,read",
+                "--payload=16",
+                "--concurrency=16",
+                "--seconds=1",
+                "--warmup=1",
+                "--max-warmup=1",
+                "--repeat=1",
+                "--heap=128m",
+                "--java-option=-XX:TieredStopAtLevel=1",
+                "--directory=" + data,
+                "--json");
+
+        try (ChildProcess process = ChildProcess.start(directory, ChildProcess.java("128m", arguments))) {
+            assertThat(process.exitCode())
+                    .as(() -> process.errLines().toString())
+                    .isZero();
+        }
+
+        assertThat(JsonLines.read(directory.resolve("out.txt"), Sample.class))
+                .hasSize(2)
+                .allSatisfy(sample -> {
+                    assertThat(sample.opsPerSecond()).isPositive();
+                    assertThat(sample.failures()).isZero();
+                    assertThat(sample.serverCpuMicros()).isPositive();
+                    assertThat(sample.forces()).isNotNull();
+                });
+        assertThat(data).isEmptyDirectory();
+    }
+}

@@ -1,0 +1,115 @@
+package io.github.reactiveraft.processes;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Figures from Linux's {@code /proc} for a process or the whole machine. They are 0 for a process that has ended. */
+public final class LinuxMetrics {
+
+    private static final Path ROOT = Path.of("/proc");
+
+    /** The unit of times in {@code /proc}. */
+    private static final long TICK_NANOS = 10_000_000;
+
+    private static final int KERNEL_THREAD_PARENT = 2;
+
+    /** Positions in {@code /proc/PID/stat}, after the name in parentheses. */
+    private static final int PARENT = 1;
+
+    private static final int USER_TIME = 11;
+    private static final int SYSTEM_TIME = 12;
+
+    /** Positions in the first line of {@code /proc/stat}. */
+    private static final List<Integer> BUSY_TIMES = List.of(1, 2, 3, 6, 7, 8);
+
+    private LinuxMetrics() {}
+
+    /** Whether the process runs; false for a zombie, whose parent has not read its exit code yet. */
+    static boolean isAlive(long pid) {
+        String state = statFields(Long.toString(pid))[0];
+        return !state.isEmpty() && !state.equals("Z") && !state.equals("X");
+    }
+
+    /** The processor time of the JIT compilers in a process; 0 if it is no JVM. */
+    static long compilerNanos(long pid) {
+        try (Stream<Path> threads = Files.list(ROOT.resolve(pid + "/task"))) {
+            return threads.filter(thread -> text(thread.resolve("comm")).contains("CompilerThre"))
+                    .map(thread -> statFields(ROOT.relativize(thread).toString()))
+                    .filter(fields -> fields.length > SYSTEM_TIME)
+                    .mapToLong(LinuxMetrics::cpuNanos)
+                    .sum();
+        } catch (IOException ended) {
+            return 0;
+        }
+    }
+
+    private static long cpuNanos(String[] fields) {
+        return (Long.parseLong(fields[USER_TIME]) + Long.parseLong(fields[SYSTEM_TIME])) * TICK_NANOS;
+    }
+
+    private static String[] statFields(String pid) {
+        String line = text(ROOT.resolve(pid).resolve("stat"));
+        return line.substring(line.lastIndexOf(')') + 1).strip().split(" ");
+    }
+
+    /** The busy time of all processors together. */
+    public static long busyNanos() {
+        String[] fields =
+                text(ROOT.resolve("stat")).lines().findFirst().orElse("").split(" +", -1);
+        return BUSY_TIMES.stream()
+                        .mapToLong(field -> Long.parseLong(fields[field]))
+                        .sum()
+                * TICK_NANOS;
+    }
+
+    /** The processor time of the kernel's own threads, which work when files are forced to disk. */
+    public static long kernelNanos() {
+        try (Stream<Path> all = Files.list(ROOT)) {
+            return all.map(path -> path.getFileName().toString())
+                    .filter(name -> Character.isDigit(name.charAt(0)))
+                    .map(LinuxMetrics::statFields)
+                    .filter(fields ->
+                            fields.length > SYSTEM_TIME && Long.parseLong(fields[PARENT]) == KERNEL_THREAD_PARENT)
+                    .mapToLong(LinuxMetrics::cpuNanos)
+                    .sum();
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    static long writtenBytes(long pid) {
+        return number(text(ROOT.resolve(Long.toString(pid)).resolve("io")), "write_bytes:");
+    }
+
+    static long peakMemoryBytes(long pid) {
+        return 1024 * number(text(ROOT.resolve(Long.toString(pid)).resolve("status")), "VmHWM:");
+    }
+
+    /** The bytes sent over the loopback interface by all processes. */
+    public static long loopbackBytes() {
+        return number(text(ROOT.resolve(Path.of("net", "dev"))), "lo:");
+    }
+
+    /** The number after a label, 0 if there is none. */
+    private static long number(String text, String label) {
+        return text.lines()
+                .map(String::strip)
+                .filter(line -> line.startsWith(label))
+                .mapToLong(line ->
+                        Long.parseLong(line.substring(label.length()).strip().split("\\s+", 2)[0]))
+                .findFirst()
+                .orElse(0);
+    }
+
+    private static String text(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException ended) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Starts, stops and measures other processes. */
+@NullMarked
+package io.github.reactiveraft.processes;
+
+import org.jspecify.annotations.NullMarked;

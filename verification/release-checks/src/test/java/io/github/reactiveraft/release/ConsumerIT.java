@@ -1,0 +1,87 @@
+package io.github.reactiveraft.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.processes.ChildProcess;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A project outside the checkout has the README's dependencies and code, and gets the library from the release folder.
+ */
+class ConsumerIT {
+
+    private static final String EXAMPLE =
+            "../../raft-examples/src/%s/java/io/github/reactiveraft/examples/readme/%s.java";
+
+    @TempDir
+    Path project;
+
+    @Test
+    void buildsAndPassesItsTest() throws IOException {
+        Matcher dependencies = Pattern.compile("```xml\n(.*?)```", Pattern.DOTALL)
+                .matcher(Files.readString(Path.of("../..", "README.md")));
+        assertThat(dependencies.find()).isTrue();
+        Files.writeString(
+                project.resolve("pom.xml"),
+                Files.readString(Path.of("src/test/resources/consumer-pom.xml"))
+                        .replace("<!-- README -->", dependencies.group(1)));
+        copy("main", "Tally");
+        copy("main", "TallyNode");
+        copy("test", "TallyTest");
+        ConsumerProject consumer = new ConsumerProject(project, "plain");
+
+        consumer.build(20);
+
+        assertThat(consumer.versionsOf("netty-")).hasSize(1);
+        assertThat(consumer.jars())
+                .map(Path::toString)
+                .anyMatch(jar -> jar.matches(".*native-epoll.*linux-x86_64.jar"))
+                .anyMatch(jar -> jar.matches(".*native-epoll.*linux-aarch_64.jar"));
+        runsOnTheModulePath(consumer);
+    }
+
+    private void runsOnTheModulePath(ConsumerProject consumer) throws IOException {
+        String modules = consumer.jars().stream()
+                .map(Path::toString)
+                .filter(jar -> !jar.matches(".*/(junit-|raft-test-|reactor-test-|opentest4j-|apiguardian-)[^/]*"))
+                .collect(Collectors.joining(File.pathSeparator));
+        String classes = project.resolve("module").toString();
+        String sources = "src/test/resources/module-consumer/";
+        Release.run(
+                "javac",
+                "-p",
+                modules,
+                "-d",
+                classes,
+                sources + "module-info.java",
+                sources + "tally/Main.java",
+                String.format(Locale.ROOT, EXAMPLE, "main", "Tally"));
+
+        try (ChildProcess node = consumer.java(
+                "node",
+                "--add-modules",
+                "ALL-MODULE-PATH",
+                "-p",
+                classes + File.pathSeparator + modules,
+                "-m",
+                "tally/tally.Main",
+                project.resolve("data").toString())) {
+            assertThat(node.exitCode()).as("%s", node.errLines()).isZero();
+            assertThat(node.outLines()).contains("total 5");
+        }
+    }
+
+    private void copy(String kind, String name) throws IOException {
+        Path sources = Files.createDirectories(project.resolve("src/" + kind + "/java"));
+        Files.copy(Path.of(String.format(Locale.ROOT, EXAMPLE, kind, name)), sources.resolve(name + ".java"));
+    }
+}

@@ -1,0 +1,182 @@
+package io.github.reactiveraft.release;
+
+import static io.github.reactiveraft.release.CounterProcesses.COUNT;
+import static io.github.reactiveraft.release.CounterProcesses.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.core.Backups;
+import io.github.reactiveraft.core.backup.Backup;
+import io.github.reactiveraft.core.backup.BackupProgress;
+import io.github.reactiveraft.examples.counter.CounterQuery;
+import io.github.reactiveraft.examples.counter.CounterResult;
+import io.github.reactiveraft.examples.counter.CounterStateMachine;
+import io.github.reactiveraft.processes.ChildProcess;
+import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import reactor.core.publisher.Mono;
+
+/** Real processes of earlier releases, with their directories, backups and clients, meet the present code. */
+@Tag("sweep")
+class UpgradeIT {
+
+    private static final String PRESENT = Release.CLASS_PATH;
+    private static final String READMIT = "--refill-empty-disks";
+
+    @TempDir
+    static Path releases;
+
+    private static String first = "";
+    private static String second = "";
+
+    @TempDir
+    Path directory;
+
+    @BeforeAll
+    static void build() throws IOException {
+        first = Release.classPathWith(Release.V0_1.build(releases));
+        second = Release.classPathWith(Release.V0_2.build(releases));
+    }
+
+    @Test
+    void noCommandFailsThroughUpgradeRollbackSwitchAndWipedDisks() throws IOException {
+        try (CounterProcesses nodes = new CounterProcesses(directory)) {
+            nodes.startAll(second, READMIT);
+            List<ChildProcess> loads =
+                    List.of(load("0.1", first, nodes), load("0.2", second, nodes), load("now", PRESENT, nodes));
+            loads.forEach(load -> load.awaitLine("running"));
+
+            nodes.roll(PRESENT, READMIT, "--max-feature-level", "0");
+            assertThat(nodes.format(0)).isLessThan(3);
+            nodes.roll(second, READMIT);
+            nodes.roll(PRESENT, READMIT, "--strict-bootstrap");
+            ClusterId id = ask(nodes, client -> client.clusterIds().next());
+            for (int node = 0; node < COUNT; node++) {
+                nodes.wipe(node);
+                nodes.start(node, PRESENT, READMIT, "--strict-bootstrap");
+                nodes.awaitReady(node);
+            }
+
+            long acknowledged = 0;
+            for (ChildProcess load : loads) {
+                acknowledged += finish(load);
+            }
+            assertThat(value(nodes)).isEqualTo(acknowledged);
+            assertThat(UpgradeIT.<ClusterId>ask(
+                            nodes, client -> client.clusterIds().next()))
+                    .isEqualTo(id);
+
+            Path file = directory.resolve("switched.backup");
+            List<String> backup = List.of(
+                    "-cp",
+                    second,
+                    "io.github.reactiveraft.cli.RaftApp",
+                    "backup",
+                    file.toString(),
+                    "--cluster",
+                    "counter",
+                    "--seeds",
+                    nodes.seeds()[0]);
+            try (ChildProcess released =
+                    ChildProcess.start(directory.resolve("raft-0.2"), ChildProcess.java("128m", backup))) {
+                assertThat(released.exitCode()).as("%s", released.errLines()).isZero();
+            }
+            assertThat(Backups.clusterIdentity(Backups.verify(file, BackupProgress.NONE)))
+                    .contains(ClusterIdentity.of(id));
+
+            nodes.start(0, second);
+            assertThat(nodes.process(0).exitCode()).isNotZero();
+            assertThat(nodes.process(0).errLines()).anyMatch(line -> line.contains("has format version 3"));
+        }
+    }
+
+    @Test
+    void membersOfTheFirstReleaseAreUpgradedOneByOneUnderLoad() throws IOException {
+        try (CounterProcesses nodes = new CounterProcesses(directory)) {
+            nodes.startAll(first);
+            ChildProcess load = load("0.1", first, nodes);
+            load.awaitLine("running");
+
+            nodes.roll(PRESENT);
+
+            ask(nodes, client -> client.clusterIds().next());
+            assertThat(finish(load)).isEqualTo(value(nodes));
+            assertThat(ask(nodes, client -> client.admin().members()).addresses())
+                    .hasSize(COUNT);
+        }
+    }
+
+    @Test
+    void backupOfTheLastReleaseIsRestoredOnOneNodeAndTheOthersJoinEmpty() throws IOException {
+        try (CounterProcesses nodes = new CounterProcesses(directory)) {
+            nodes.startAll(second);
+            ask(nodes, client -> client.submit(42L));
+            Backup backup = ask(
+                    nodes,
+                    client -> Backups.save(
+                            client.admin().takeBackup(), directory.resolve("0.2.backup"), BackupProgress.NONE));
+            for (int node = 0; node < COUNT; node++) {
+                nodes.wipe(node);
+            }
+
+            ClusterIdentity restored = Backups.restore(
+                    backup, NodeId.of("n0"), Members.of("n0", "n1", "n2"), nodes.data(0), BackupProgress.NONE);
+            nodes.startAll(PRESENT, "--strict-bootstrap");
+            IntStream.range(0, COUNT).forEach(nodes::awaitReady);
+            nodes.stop(0);
+
+            assertThat(value(nodes)).isEqualTo(42);
+            assertThat(UpgradeIT.<ClusterId>ask(
+                            nodes, client -> client.clusterIds().next()))
+                    .isEqualTo(restored.id());
+        }
+    }
+
+    private ChildProcess load(String name, String classPath, CounterProcesses nodes) {
+        List<String> arguments =
+                new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classPath));
+        arguments.add(CounterLoad.class.getName());
+        arguments.addAll(List.of(nodes.seeds()));
+        return ChildProcess.start(directory.resolve("client-" + name), ChildProcess.java("128m", arguments));
+    }
+
+    /** Ends a load, and returns how many commands it has had acknowledged. None may have failed. */
+    private static long finish(ChildProcess load) throws IOException {
+        try (load) {
+            load.input().close();
+            String[] words = load.awaitLine("acknowledged").split(" ", 4);
+            assertThat(words[3]).as("failed commands").isEqualTo("[]");
+            assertThat(Long.parseLong(words[1])).isPositive();
+            return Long.parseLong(words[1]);
+        }
+    }
+
+    private static long value(CounterProcesses nodes) {
+        return ((CounterResult.Value) ask(nodes, client -> client.read(CounterQuery.VALUE))).value();
+    }
+
+    private static <T> T ask(
+            CounterProcesses nodes, Function<RaftClient<Long, CounterQuery, CounterResult>, Mono<T>> question) {
+        Mono<RaftClient<Long, CounterQuery, CounterResult>> client = RSocketRaftClient.of(
+                        new CounterStateMachine(), "counter")
+                .seeds(nodes.seeds())
+                .patience(SOON)
+                .connect();
+        return Objects.requireNonNull(
+                Mono.usingWhen(client, question, RaftClient::close).block(SOON));
+    }
+}
