@@ -638,6 +638,7 @@
                 <version>3.12.0</version>
                 <configuration>
                     <doclint>none</doclint>
+                    <excludePackageNames>*.internal:*.internal.*:*.compat</excludePackageNames>
                     <detectJavaApiLink>false</detectJavaApiLink>
                     <notimestamp>true</notimestamp>
                     <quiet>true</quiet>

@@ -109,7 +109,7 @@
                         <configuration>
                             <excludes>
                                 <!-- Sockets run in real time. -->
-                                <exclude>io/github/reactiveraft/transport/rsocket/MonotonicClock.class</exclude>
+                                <exclude>io/github/reactiveraft/transport/rsocket/internal/connection/MonotonicClock.class</exclude>
                             </excludes>
                         </configuration>
                     </execution>

@@ -5,6 +5,16 @@ import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.session.GatewayClient;
+import io.github.reactiveraft.transport.rsocket.internal.client.ClientCalls;
+import io.github.reactiveraft.transport.rsocket.internal.client.ClientSettings;
+import io.github.reactiveraft.transport.rsocket.internal.client.ClusterLinks;
+import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
+import io.github.reactiveraft.transport.rsocket.internal.connection.EventLoops;
+import io.github.reactiveraft.transport.rsocket.internal.tls.Denials;
+import io.github.reactiveraft.transport.rsocket.internal.tls.TlsDialer;
+import io.github.reactiveraft.transport.rsocket.internal.tls.TlsWatch;
+import io.github.reactiveraft.transport.rsocket.internal.wire.BearerToken;
+import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
@@ -167,7 +177,7 @@ public final class RSocketRaftClient<C, Q, R> {
     }
 
     private Mono<RaftClient<C, Q, R>> createSecured(Tls files) {
-        TlsWatch watch = new TlsWatch(files, "client", any -> {});
+        TlsWatch watch = new TlsWatch(files.source(), "client", any -> {});
         AtomicBoolean isCreated = new AtomicBoolean();
         return watch.start()
                 .thenReturn(new TlsDialer(watch, new Denials("client"), settings.cluster(), null, token))

@@ -6,6 +6,14 @@ import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.RaftPeer;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.api.spi.RequestHandler;
+import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
+import io.github.reactiveraft.transport.rsocket.internal.connection.EventLoops;
+import io.github.reactiveraft.transport.rsocket.internal.connection.ReconnectBackoff;
+import io.github.reactiveraft.transport.rsocket.internal.server.ClientRehearsal;
+import io.github.reactiveraft.transport.rsocket.internal.server.RunningTransport;
+import io.github.reactiveraft.transport.rsocket.internal.server.TransportSettings;
+import io.github.reactiveraft.transport.rsocket.internal.tls.SecuritySettings;
+import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -86,7 +94,8 @@ public final class RSocketRaftTransport implements RaftTransport {
      * {@link #server} or {@link #client} as well.
      */
     public RSocketRaftTransport tls(Tls files) {
-        return with(settings.security().withTls(Objects.requireNonNull(files, "files")));
+        return with(settings.security()
+                .withTls(Objects.requireNonNull(files, "files").source()));
     }
 
     /** Also lets in clients that have a token instead of a certificate; needs {@link #tls}. */

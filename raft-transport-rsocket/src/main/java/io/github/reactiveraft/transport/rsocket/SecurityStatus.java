@@ -1,6 +1,8 @@
 package io.github.reactiveraft.transport.rsocket;
 
 import io.github.reactiveraft.api.RaftException.Denied.Reason;
+import io.github.reactiveraft.transport.rsocket.internal.tls.Gatekeeper;
+import io.github.reactiveraft.transport.rsocket.internal.tls.KeyMaterial;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;

@@ -1,13 +1,11 @@
 package io.github.reactiveraft.transport.rsocket;
 
-import io.github.reactiveraft.transport.rsocket.internal.TextFiles;
-import java.io.IOException;
+import io.github.reactiveraft.transport.rsocket.internal.tls.KeyFiles;
+import io.github.reactiveraft.transport.rsocket.internal.tls.KeySource;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,12 +20,7 @@ import java.util.function.Supplier;
  */
 public final class Tls {
 
-    private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(2);
-
-    private final String name;
-    private final Source<List<byte[]>> source;
-    private final Parser parser;
-    private final Duration interval;
+    private final KeySource source;
 
     /**
      * What a member or a client needs for TLS, at one moment.
@@ -43,24 +36,8 @@ public final class Tls {
         }
     }
 
-    private interface Source<T> {
-        T read() throws GeneralSecurityException, IOException;
-    }
-
-    /** Gets the contents of the files, in their order. */
-    private interface Parser {
-        KeyMaterial parse(List<byte[]> contents) throws GeneralSecurityException, IOException;
-    }
-
-    private Tls(List<Path> files, Duration interval, Parser parser) {
-        this("TLS files " + files, () -> contents(files), interval, parser);
-    }
-
-    private Tls(String name, Source<List<byte[]>> source, Duration interval, Parser parser) {
-        this.name = name;
+    private Tls(KeySource source) {
         this.source = source;
-        this.interval = interval;
-        this.parser = parser;
     }
 
     /**
@@ -71,12 +48,7 @@ public final class Tls {
      * @param authorities the certificates of one or more CAs
      */
     public static Tls pem(Path certificate, Path key, Path authorities) {
-        return new Tls(
-                List.of(certificate, key, authorities),
-                DEFAULT_INTERVAL,
-                contents -> new KeyMaterial(
-                        PemKeys.own(PemFile.parse(certificate, contents.get(0)), PemFile.parse(key, contents.get(1))),
-                        PemKeys.authorities(PemFile.parse(authorities, contents.get(2)), key)));
+        return new Tls(KeySource.pem(certificate, key, authorities));
     }
 
     /**
@@ -86,31 +58,12 @@ public final class Tls {
      * @param trustStore has the CAs, as trusted certificates
      */
     public static Tls keyStores(Path keyStore, char[] keyPassword, Path trustStore, char[] trustPassword) {
-        char[] forKey = keyPassword.clone();
-        char[] forTrust = trustPassword.clone();
-        return new Tls(
-                List.of(keyStore, trustStore),
-                DEFAULT_INTERVAL,
-                contents -> new KeyMaterial(
-                        named(keyStore, () -> KeyFiles.storedKey(contents.get(0), forKey)),
-                        named(trustStore, () -> KeyFiles.storedCertificates(contents.get(1), forTrust))));
-    }
-
-    private static <T> T named(Path store, Source<T> content) throws GeneralSecurityException {
-        try {
-            return content.read();
-        } catch (GeneralSecurityException | IOException unusable) {
-            throw new GeneralSecurityException(store + " is no usable key store: " + unusable, unusable);
-        }
+        return new Tls(KeySource.keyStores(keyStore, keyPassword, trustStore, trustPassword));
     }
 
     /** For a client with a token and no certificate: only the CAs, from a PEM file. */
     public static Tls trusting(Path authorities) {
-        return new Tls(
-                List.of(authorities),
-                DEFAULT_INTERVAL,
-                contents ->
-                        new KeyMaterial(null, PemKeys.authorities(PemFile.parse(authorities, contents.get(0)), null)));
+        return new Tls(KeySource.trusting(authorities));
     }
 
     /**
@@ -122,7 +75,10 @@ public final class Tls {
      */
     public static Tls supplied(String name, Supplier<Keys> keys) {
         Objects.requireNonNull(keys, "keys");
-        return new Tls("TLS keys of " + name, () -> KeyFiles.encoded(keys.get()), DEFAULT_INTERVAL, KeyFiles::decoded);
+        return new Tls(KeySource.supplied(name, () -> {
+            Keys now = keys.get();
+            return KeyFiles.encoded(now.own(), now.authorities());
+        }));
     }
 
     /**
@@ -133,32 +89,15 @@ public final class Tls {
         if (time.compareTo(Duration.ofMillis(10)) < 0 || time.compareTo(Duration.ofHours(1)) > 0) {
             throw new IllegalArgumentException("checkEvery takes 10 ms to 1 h, but is " + time);
         }
-        return new Tls(name, source, time, parser);
+        return new Tls(source.checkedEvery(time));
     }
 
-    Duration interval() {
-        return interval;
-    }
-
-    /** Blocks. */
-    List<byte[]> read() throws GeneralSecurityException, IOException {
-        return source.read();
-    }
-
-    private static List<byte[]> contents(List<Path> files) throws IOException {
-        List<byte[]> contents = new ArrayList<>();
-        for (Path file : files) {
-            contents.add(TextFiles.read(file));
-        }
-        return contents;
-    }
-
-    KeyMaterial parse(List<byte[]> contents) throws GeneralSecurityException, IOException {
-        return parser.parse(contents);
+    KeySource source() {
+        return source;
     }
 
     @Override
     public String toString() {
-        return name;
+        return source.toString();
     }
 }

@@ -3,7 +3,7 @@
  * {@link io.github.reactiveraft.transport.rsocket.RSocketRaftTransport} for nodes,
  * {@link io.github.reactiveraft.transport.rsocket.RSocketRaftClient} for clients, and
  * {@link io.github.reactiveraft.transport.rsocket.RaftFrames} for simulators and tools. No RSocket type and no
- * reference-counted buffer leaves this package.
+ * reference-counted buffer leaves this module.
  */
 @NullMarked
 package io.github.reactiveraft.transport.rsocket;

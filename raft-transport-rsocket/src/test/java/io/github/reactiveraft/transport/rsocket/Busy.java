@@ -5,16 +5,16 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /** Keeps a thread busy, as work would. BlockHound allows no other way to wait on an event loop. */
-final class Busy {
+public final class Busy {
 
     private Busy() {}
 
-    static void during(Duration time) {
+    public static void during(Duration time) {
         long begunAt = Ticker.systemTicker().nanoTime();
         until(() -> Ticker.systemTicker().nanoTime() - begunAt >= time.toNanos());
     }
 
-    static void until(BooleanSupplier isOver) {
+    public static void until(BooleanSupplier isOver) {
         while (!isOver.getAsBoolean()) {
             // Only the time counts.
         }

@@ -5,7 +5,7 @@ import java.util.List;
 import org.slf4j.LoggerFactory;
 
 /** Keeps the log lines that a test provokes out of the build's output; the loggers stay enabled. */
-final class Quiet implements AutoCloseable {
+public final class Quiet implements AutoCloseable {
 
     private final List<Logger> loggers;
 
@@ -14,13 +14,13 @@ final class Quiet implements AutoCloseable {
         loggers.forEach(logger -> logger.setAdditive(false));
     }
 
-    static Quiet about(String... names) {
+    public static Quiet about(String... names) {
         return new Quiet(List.of(names).stream()
                 .map(name -> (Logger) LoggerFactory.getLogger(name))
                 .toList());
     }
 
-    static Quiet about(Class<?> type) {
+    public static Quiet about(Class<?> type) {
         return about(type.getName());
     }
 

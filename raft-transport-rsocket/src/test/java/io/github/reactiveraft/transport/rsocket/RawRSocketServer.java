@@ -1,5 +1,7 @@
 package io.github.reactiveraft.transport.rsocket;
 
+import io.github.reactiveraft.transport.rsocket.internal.connection.FrameConnection;
+import io.github.reactiveraft.transport.rsocket.internal.connection.MemoryBudget;
 import io.netty.buffer.Unpooled;
 import io.rsocket.Payload;
 import io.rsocket.SocketAcceptor;
@@ -13,13 +15,13 @@ import reactor.netty.DisposableServer;
 import reactor.netty.tcp.TcpServer;
 
 /** An RSocket server that answers every request with the same bytes. */
-final class RawRSocketServer implements AutoCloseable {
+public final class RawRSocketServer implements AutoCloseable {
 
     private static final int PAYLOAD_BYTES = 1024 * 1024;
 
     private final DisposableServer server;
 
-    RawRSocketServer(byte[] answer) {
+    public RawRSocketServer(byte[] answer) {
         ConnectionAcceptor acceptor = RSocketServer.create(
                         SocketAcceptor.forRequestResponse(request -> answer(request, answer)))
                 .payloadDecoder(PayloadDecoder.ZERO_COPY)
@@ -42,7 +44,7 @@ final class RawRSocketServer implements AutoCloseable {
         return Mono.fromSupplier(() -> ByteBufPayload.create(Unpooled.wrappedBuffer(answer)));
     }
 
-    String address() {
+    public String address() {
         return "127.0.0.1:" + server.port();
     }
 

@@ -12,6 +12,7 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException.Rejected;
 import io.github.reactiveraft.api.RaftException.Unavailable;
 import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.transport.rsocket.internal.wire.MembersTextTest;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

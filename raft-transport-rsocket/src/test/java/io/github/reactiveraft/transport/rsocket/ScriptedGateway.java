@@ -18,6 +18,7 @@ import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.RequestHandler;
+import io.github.reactiveraft.transport.rsocket.internal.wire.MembersTextTest;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -31,20 +32,20 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 /** A client gateway that answers as the test says, and records its requests. */
-final class ScriptedGateway implements ClientGateway, RequestHandler {
+public final class ScriptedGateway implements ClientGateway, RequestHandler {
 
-    final List<@Nullable Ticket> tickets = new CopyOnWriteArrayList<>();
-    final Sinks.Many<LeaderChange> leaders = Sinks.many().replay().latest();
+    public final List<@Nullable Ticket> tickets = new CopyOnWriteArrayList<>();
+    public final Sinks.Many<LeaderChange> leaders = Sinks.many().replay().latest();
     final Sinks.Many<Change<Bytes>> changes = Sinks.many().multicast().directBestEffort();
-    final List<Long> watched = new CopyOnWriteArrayList<>();
-    final AtomicInteger readCount = new AtomicInteger();
+    public final List<Long> watched = new CopyOnWriteArrayList<>();
+    public final AtomicInteger readCount = new AtomicInteger();
     final Sinks.Many<Members> known = Sinks.many().replay().latest();
-    final Sinks.Many<ClusterId> ids = Sinks.many().replay().latest();
+    public final Sinks.Many<ClusterId> ids = Sinks.many().replay().latest();
     final List<Members> wanted = new CopyOnWriteArrayList<>();
-    volatile Diagnosis diagnosis = MembersTextTest.DIAGNOSIS;
-    volatile @Nullable ClusterIdentity identity;
-    volatile Runnable beforeDiagnosis = () -> {};
-    volatile Mono<?> diagnosisDelay = Mono.empty();
+    public volatile Diagnosis diagnosis = MembersTextTest.DIAGNOSIS;
+    public volatile @Nullable ClusterIdentity identity;
+    public volatile Runnable beforeDiagnosis = () -> {};
+    public volatile Mono<?> diagnosisDelay = Mono.empty();
     private final long session;
     private volatile Function<Bytes, Mono<Bytes>> read = Mono::just;
     private volatile LongFunction<Flux<Change<Bytes>>> watch = from -> Flux.never();
@@ -54,26 +55,26 @@ final class ScriptedGateway implements ClientGateway, RequestHandler {
     private volatile Function<Members, Flux<MemberStep>> changing = asked -> Flux.empty();
 
     /** @param session the number of all sessions */
-    ScriptedGateway(long session) {
+    public ScriptedGateway(long session) {
         this.session = session;
     }
 
-    ScriptedGateway submitting(BiFunction<@Nullable Ticket, Bytes, Mono<Bytes>> script) {
+    public ScriptedGateway submitting(BiFunction<@Nullable Ticket, Bytes, Mono<Bytes>> script) {
         submit = script;
         return this;
     }
 
-    ScriptedGateway reading(Function<Bytes, Mono<Bytes>> script) {
+    public ScriptedGateway reading(Function<Bytes, Mono<Bytes>> script) {
         read = script;
         return this;
     }
 
-    void bootstrap(ClusterId id, String leader) {
+    public void bootstrap(ClusterId id, String leader) {
         ids.tryEmitNext(id).orThrow();
         leads(1, leader);
     }
 
-    void leads(long term, String leader) {
+    public void leads(long term, String leader) {
         leaders.tryEmitNext(new LeaderChange(term, Optional.of(NodeId.of(leader))));
     }
 
@@ -119,7 +120,7 @@ final class ScriptedGateway implements ClientGateway, RequestHandler {
         return watch.apply(fromIndex);
     }
 
-    ScriptedGateway watching(LongFunction<Flux<Change<Bytes>>> script) {
+    public ScriptedGateway watching(LongFunction<Flux<Change<Bytes>>> script) {
         watch = script;
         return this;
     }

@@ -2,6 +2,8 @@ package io.github.reactiveraft.transport.rsocket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
+import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
@@ -18,16 +20,16 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 
 /** A client that sends a setup frame, and other frames only when told to. */
-final class SilentClient {
+public final class SilentClient {
 
-    static final int NEVER = Integer.MAX_VALUE;
+    public static final int NEVER = Integer.MAX_VALUE;
 
     private static final ByteBufAllocator ALLOCATOR = ByteBufAllocator.DEFAULT;
 
     private SilentClient() {}
 
     /** @param lifetimeMillis the time without keep-alives after which the client asks to be disconnected */
-    static Socket connect(RSocketRaftTransport server, int lifetimeMillis) throws IOException {
+    public static Socket connect(RSocketRaftTransport server, int lifetimeMillis) throws IOException {
         Endpoint endpoint = Endpoint.toReach(server.address());
         Socket socket = new Socket();
         socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()));
@@ -46,7 +48,7 @@ final class SilentClient {
     }
 
     /** Sends a keep-alive, and waits for its answer; ignores keep-alives of the server. */
-    static void keepAlive(Socket socket) throws IOException {
+    public static void keepAlive(Socket socket) throws IOException {
         send(socket, KeepAliveFrameCodec.encode(ALLOCATOR, true, 0, Unpooled.EMPTY_BUFFER));
         ByteBuf answer;
         do {
@@ -56,7 +58,7 @@ final class SilentClient {
     }
 
     /** Sends a connection's first request, and does not wait for its answer. */
-    static void ask(Socket socket, ClientRequest request) throws IOException {
+    public static void ask(Socket socket, ClientRequest request) throws IOException {
         Payload payload = request.payload(ClientRequest.prefix(
                 Peers.node("n1").cluster(), Peers.node("n1").group()));
         send(socket, RequestResponseFrameCodec.encodeReleasingPayload(ALLOCATOR, 1, payload));

@@ -8,9 +8,9 @@ import java.util.Deque;
 import java.util.List;
 
 /** Clients with text commands, closed when the test ends. */
-final class TextClients implements AutoCloseable {
+public final class TextClients implements AutoCloseable {
 
-    static final Codecs<String, String, String> TEXT = new Codecs<>() {
+    public static final Codecs<String, String, String> TEXT = new Codecs<>() {
         @Override
         public Codec<String> commandCodec() {
             return Codec.utf8();
@@ -29,13 +29,13 @@ final class TextClients implements AutoCloseable {
 
     private final Deque<RaftClient<String, String, String>> connected = new ArrayDeque<>();
 
-    static RSocketRaftClient<String, String, String> describe(RSocketRaftTransport... members) {
+    public static RSocketRaftClient<String, String, String> describe(RSocketRaftTransport... members) {
         String[] seeds =
                 List.of(members).stream().map(RSocketRaftTransport::address).toArray(String[]::new);
         return RSocketRaftClient.of(TEXT, "orders").seeds(seeds);
     }
 
-    RaftClient<String, String, String> connect(RSocketRaftClient<String, String, String> description) {
+    public RaftClient<String, String, String> connect(RSocketRaftClient<String, String, String> description) {
         RaftClient<String, String, String> client =
                 description.connect().blockOptional(Peers.SOON).orElseThrow();
         connected.push(client);
@@ -43,7 +43,7 @@ final class TextClients implements AutoCloseable {
     }
 
     /** A client that spreads its reads over all members. */
-    RaftClient<String, String, String> spreading(RSocketRaftTransport... members) {
+    public RaftClient<String, String, String> spreading(RSocketRaftTransport... members) {
         return connect(describe(members).readsFromFollowers());
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.RaftRequest.GetStatus;
 import io.github.reactiveraft.api.spi.PeerException;
+import io.github.reactiveraft.transport.rsocket.internal.connection.PeerLink;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import reactor.test.StepVerifier;
 
 /** TLS with client certificates, by the customizers alone. The key is in the test resources and proves nothing. */
-final class TlsTest {
+public final class TlsTest {
 
     private static final char[] PASSWORD = "only-for-tests".toCharArray();
 
@@ -87,7 +88,7 @@ final class TlsTest {
         return trust;
     }
 
-    static String certificatePem() throws GeneralSecurityException, IOException {
+    public static String certificatePem() throws GeneralSecurityException, IOException {
         String encoded = Base64.getMimeEncoder()
                 .encodeToString(store().getCertificate("member").getEncoded());
         return "-----BEGIN CERTIFICATE-----\n" + encoded + "\n-----END CERTIFICATE-----\n";

@@ -3,6 +3,12 @@ package io.github.reactiveraft.transport.rsocket;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.transport.rsocket.internal.client.ClientSettings;
+import io.github.reactiveraft.transport.rsocket.internal.client.ClusterLinks;
+import io.github.reactiveraft.transport.rsocket.internal.client.TiedRequests;
+import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
+import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
+import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -48,7 +54,7 @@ class UnreachedNodeTest {
         TiedRequests requests =
                 new TiedRequests(links.binding(), links.binding().tie(), ClientRequest.prefix("orders", "main"));
 
-        RaftException told = requests.failure(node, new RaftException.Unavailable(ClusterCheck.OTHER_CLUSTER + "n1"));
+        RaftException told = requests.failure(node, new RaftException.Unavailable(ClientErrors.OTHER_CLUSTER + "n1"));
 
         assertThat(told)
                 .isInstanceOf(RaftException.Unavailable.class)

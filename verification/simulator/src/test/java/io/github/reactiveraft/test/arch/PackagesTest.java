@@ -173,7 +173,8 @@ class PackagesTest {
 
     /** Applications find these beside what they are made of, in packages below. */
     private static final DescribedPredicate<JavaClass> ENTRIES = nameMatching(PROJECT
-                    + "\\.core\\.(runtime\\.RunningNode|storage\\.(RaftStorage|MemoryStorage|LostMajority))(\\$.*)?")
+                    + "\\.(core\\.(runtime\\.RunningNode|storage\\.(RaftStorage|MemoryStorage|LostMajority))"
+                    + "|transport\\.rsocket\\.(RSocketRaft(Transport|Client)|RaftFrames|Tls|SecurityStatus))(\\$.*)?")
             .forSubtype();
 
     @ArchTest

@@ -43,6 +43,6 @@ class RehearsalIT {
                 .filteredOn(name -> name.startsWith("io.github.reactiveraft.") && !name.contains("$"))
                 .contains(
                         "io.github.reactiveraft.core.runtime.role.ReplicationPipeline",
-                        "io.github.reactiveraft.transport.rsocket.ClientRequest");
+                        "io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest");
     }
 }

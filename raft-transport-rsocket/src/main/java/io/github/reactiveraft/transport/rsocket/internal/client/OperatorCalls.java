@@ -1,0 +1,131 @@
+package io.github.reactiveraft.transport.rsocket.internal.client;
+
+import io.github.reactiveraft.api.CommandVersions;
+import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
+import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
+import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
+import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest.Operation;
+import io.github.reactiveraft.transport.rsocket.internal.wire.MembersText;
+import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
+import io.rsocket.Payload;
+import java.time.Duration;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Sends an operator's requests, each once. Unlike other calls, they outlast a change of the leader. */
+final class OperatorCalls {
+
+    /** Pieces of a backup that a member sends ahead: 1 MiB. */
+    private static final int BACKUP_DEMAND = 16;
+
+    private static final Duration ADDRESS_PATIENCE = Duration.ofSeconds(3);
+
+    private final ClusterLinks links;
+    private final TiedRequests requests;
+    private final String prefix;
+
+    OperatorCalls(ClusterLinks links, TiedRequests requests) {
+        this.links = links;
+        this.requests = requests;
+        this.prefix = requests.prefix();
+    }
+
+    Mono<NodeId> transfer(@Nullable NodeId voter) {
+        return ask(leader(), request(Operation.TRANSFER, voter), answer -> NodeId.of(MembersText.text(answer)));
+    }
+
+    /** A member of release 0.1 does not know the route. While there is one, no other version is in force. */
+    Mono<CommandVersions> commandVersions() {
+        return ask(
+                        leader(),
+                        ClientRequest.of(Operation.VERSIONS),
+                        answer -> CommandVersions.parse(MembersText.text(answer)))
+                .onErrorReturn(failure -> ClientErrors.isUnknownRoute(failure, prefix), CommandVersions.parse("1"));
+    }
+
+    Mono<Long> snapshot(@Nullable NodeId member) {
+        return ask(
+                locate(member, Operation.SNAPSHOT),
+                request(Operation.SNAPSHOT, member),
+                answer -> answer.buffer().getLong());
+    }
+
+    Flux<Bytes> backup(Operation operation, @Nullable NodeId member) {
+        ClientRequest request = request(operation, member);
+        return requests.tie().stream(locate(member, operation)
+                .flatMapMany(target -> links.connection(target)
+                        .flatMapMany(open -> open.socket()
+                                .requestStream(requests.payload(request))
+                                .map(OperatorCalls::data))
+                        .limitRate(BACKUP_DEMAND)
+                        .onErrorMap(failure -> failed(target, operation, failure))));
+    }
+
+    private static ClientRequest request(Operation operation, @Nullable NodeId node) {
+        return ClientRequest.of(operation, MembersText.bytes(node == null ? "" : node.value()));
+    }
+
+    private <T> Mono<T> ask(Mono<Endpoint> member, ClientRequest request, Function<Bytes, T> reader) {
+        Mono<T> answer = member.flatMap(target -> links.connection(target)
+                .flatMap(open ->
+                        open.socket().requestResponse(requests.payload(request)).map(OperatorCalls::data))
+                .single()
+                .map(reader)
+                .onErrorMap(failure -> failed(target, request.operation(), failure)));
+        return requests.tie().stream(answer.flux()).single();
+    }
+
+    private Mono<Endpoint> leader() {
+        return Mono.fromSupplier(() -> links.tracker().target().endpoint());
+    }
+
+    /** One that does not tell the members, as those of earlier releases, gets the request itself, and may refuse it. */
+    private Mono<Endpoint> locate(@Nullable NodeId member, Operation operation) {
+        if (member == null) {
+            return leader();
+        }
+        return leader().flatMap(target -> links.reports(target, requests)
+                .mapNotNull(LeaderTracker.LeaderReport::members)
+                .next()
+                .single()
+                .map(members -> address(members, member, target))
+                .timeout(ADDRESS_PATIENCE, Mono.just(target), links.timers())
+                .onErrorMap(failure -> failed(target, operation, failure)));
+    }
+
+    private static Endpoint address(Members members, NodeId member, Endpoint asked) {
+        String address = members.addresses().get(member);
+        if (!members.voters().contains(member) && !members.learners().contains(member)) {
+            throw new RaftException.Rejected(member + " is no member: name one of " + members, null);
+        }
+        // A member may not know its own address. If it is another one, it says so.
+        return address == null ? asked : Endpoint.toReach(address);
+    }
+
+    private static Bytes data(Payload payload) {
+        try {
+            return WireFormat.copyOf(payload.sliceData());
+        } finally {
+            payload.release();
+        }
+    }
+
+    /** All of them can be repeated, so a missing answer is no different from a member that does not serve. */
+    private RaftException failed(Endpoint target, Operation operation, Throwable failure) {
+        RaftException known = requests.failure(target, failure);
+        if (known instanceof RaftException.Rejected refused) {
+            return ClientErrors.withAdvice(refused, prefix, operation);
+        }
+        if (known instanceof RaftException.Overloaded) {
+            return known;
+        }
+        links.tracker().reportFailure(target);
+        return known.isDefinitelyNotDone() ? known : new RaftException.Unavailable(String.valueOf(known.getMessage()));
+    }
+}

@@ -1,0 +1,389 @@
+package io.github.reactiveraft.transport.rsocket.internal.server;
+
+import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.CommandVersions;
+import io.github.reactiveraft.api.LeaderChange;
+import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftException.Denied;
+import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.ReadToken;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.session.NodeReport;
+import io.github.reactiveraft.api.spi.ClientGateway;
+import io.github.reactiveraft.api.spi.LocalNode;
+import io.github.reactiveraft.api.spi.TopicEvent;
+import io.github.reactiveraft.transport.rsocket.Authorizer;
+import io.github.reactiveraft.transport.rsocket.compat.ReleasedRecipes;
+import io.github.reactiveraft.transport.rsocket.internal.connection.FrameConnection;
+import io.github.reactiveraft.transport.rsocket.internal.tls.Rights;
+import io.github.reactiveraft.transport.rsocket.internal.wire.Batch;
+import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
+import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
+import io.github.reactiveraft.transport.rsocket.internal.wire.MembersText;
+import io.github.reactiveraft.transport.rsocket.internal.wire.PositionCodec;
+import io.github.reactiveraft.transport.rsocket.internal.wire.TraceMetadata;
+import io.netty.buffer.Unpooled;
+import io.rsocket.Payload;
+import io.rsocket.RSocket;
+import io.rsocket.frame.ErrorFrameCodec;
+import io.rsocket.util.ByteBufPayload;
+import io.rsocket.util.DefaultPayload;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.util.context.Context;
+
+/** Serves one client's connection. A request is decoded, copied and released before anything else happens. */
+final class ClientRequestHandler implements RSocket {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClientRequestHandler.class);
+
+    /** Requests and watches on one connection; RSocket itself has no limit. */
+    private static final int MAX_IN_FLIGHT = 20_000;
+
+    private final ClientGateway gateway;
+    private final Function<NodeId, String> addresses;
+    private final NodeId self;
+    private final ClusterCheck cluster;
+    private final String prefix;
+    private final int maxBytes;
+    private final FrameConnection connection;
+    private final Rights<Authorizer.Request> rights;
+    private final AtomicInteger inFlight = new AtomicInteger();
+
+    /**
+     * @param addresses of members, empty if unknown
+     * @param connection receives the answers
+     */
+    ClientRequestHandler(
+            LocalNode local,
+            ClientGateway gateway,
+            Function<NodeId, String> addresses,
+            FrameConnection connection,
+            Rights<Authorizer.Request> rights) {
+        this.rights = rights;
+        this.gateway = gateway;
+        this.addresses = addresses;
+        this.prefix = ClientRequest.prefix(local.cluster(), local.group());
+        this.self = local.self().node();
+        this.cluster = new ClusterCheck(self, gateway);
+        this.maxBytes = local.entryBytes();
+        this.connection = connection;
+        connection.refuseWith((stream, head) -> () -> connection.sendFrame(
+                stream, ErrorFrameCodec.encode(connection.alloc(), stream, ClientErrors.encode(outOfMemory()))));
+    }
+
+    private static RaftException outOfMemory() {
+        return new RaftException.Overloaded("No memory is left for large requests now: send fewer at a time");
+    }
+
+    @Override
+    public Mono<Payload> requestResponse(Payload payload) {
+        return answer(
+                        payload,
+                        Mono::<Reply>error,
+                        (request, trace) -> TraceMetadata.within(
+                                trace,
+                                Mono.using(() -> reserve(cost(request)), reserved -> single(request), this::release)))
+                .onErrorMap(failure -> ClientErrors.encode(asRaftException(failure)))
+                .map(Reply::payload);
+    }
+
+    @Override
+    public Flux<Payload> requestStream(Payload payload) {
+        return answer(
+                        payload,
+                        Flux::<Reply>error,
+                        (request, trace) ->
+                                Flux.using(() -> reserve(cost(request)), reserved -> stream(request), this::release))
+                .onErrorMap(failure -> ClientErrors.encode(asRaftException(failure)))
+                .map(Reply::payload);
+    }
+
+    /** Encoded as the last step before RSocket takes the payload: one that waited would leak if the client cancels. */
+    private interface Reply {
+        Payload payload();
+    }
+
+    private <P> P answer(
+            Payload payload, Function<Throwable, P> refusal, BiFunction<ClientRequest, Context, P> operation) {
+        ClientRequest request;
+        Context trace;
+        try {
+            request = ClientRequest.read(payload, prefix, maxBytes, cluster);
+            trace = request.operation() == ClientRequest.Operation.SUBMIT
+                    ? TraceMetadata.find(payload.sliceMetadata())
+                    : Context.empty();
+        } catch (RaftException.Rejected | RaftException.Unavailable refused) {
+            return refusal.apply(refused);
+        } finally {
+            payload.release();
+        }
+        return operation.apply(request, trace);
+    }
+
+    /** For a question about the members, the node has to ask others. */
+    private static int cost(ClientRequest request) {
+        return switch (request.operation()) {
+            case BATCH, MEMBERS, PLAN, CLUSTER, TRANSFER, SNAPSHOT, BACKUP, LOCAL_BACKUP, VERSIONS -> Batch.MAX_COUNT;
+            default -> 1;
+        };
+    }
+
+    private int reserve(int count) {
+        if (inFlight.addAndGet(count) > MAX_IN_FLIGHT) {
+            release(count);
+            throw new RaftException.Overloaded(
+                    MAX_IN_FLIGHT + " requests and watches are in flight on this connection already");
+        }
+        return count;
+    }
+
+    private void release(int count) {
+        inFlight.addAndGet(-count);
+    }
+
+    private void require(Authorizer.@Nullable Request claim) {
+        Denied denied = claim == null ? null : rights.refusalOf(claim);
+        if (denied != null) {
+            throw denied;
+        }
+    }
+
+    private Mono<Reply> single(ClientRequest request) {
+        require(request.claim(false));
+        return switch (request.operation()) {
+            case SESSION -> gateway.openSession().map(number -> () -> DefaultPayload.create(bytes(number)));
+            case SUBMIT ->
+                gateway.submit(request.ticket(), request.data()).map(result -> {
+                    requireMemory(request, result);
+                    return () -> payload(result);
+                });
+            case READ -> read(request);
+            case BATCH -> batch(request);
+            case IDENTITY -> text(request, NodeReport.of(self, gateway).map(NodeReport::toString));
+            case VERSIONS -> text(request, gateway.commandVersions().map(CommandVersions::toString));
+            case TRANSFER ->
+                text(request, gateway.transferLeadership(request.member()).map(NodeId::value));
+            case SNAPSHOT -> gateway.snapshot(request.member()).map(index -> () -> DefaultPayload.create(bytes(index)));
+            case WATCH, TOPIC, LEADERS, BACKUP, LOCAL_BACKUP -> Mono.error(wrongInteraction("response", "stream"));
+            case MEMBERS -> text(request, members(request));
+            case PLAN ->
+                text(request, gateway.plan(wanted(request)).collectList().map(MembersText::of));
+            case CLUSTER ->
+                text(
+                        request,
+                        gateway.cluster()
+                                .flatMap(members -> gateway.diagnose().map(found -> MembersText.of(found, members))));
+        };
+    }
+
+    private Mono<String> members(ClientRequest request) {
+        return request.data().length() == 0
+                ? gateway.members().map(MembersText::of)
+                : Mono.error(new RaftException.Rejected("To change the members, request a stream of the steps", null));
+    }
+
+    private static Members wanted(ClientRequest request) {
+        try {
+            return MembersText.members(MembersText.text(request.data()));
+        } catch (IllegalArgumentException malformed) {
+            throw new RaftException.Rejected("Malformed members: " + malformed.getMessage(), malformed);
+        }
+    }
+
+    private Mono<Reply> text(ClientRequest request, Mono<String> text) {
+        return text.map(MembersText::bytes).map(answer -> {
+            requireMemory(request, answer);
+            return () -> payload(answer);
+        });
+    }
+
+    private Mono<Reply> read(ClientRequest request) {
+        if (request.index() < 0) {
+            return gateway.read(request.data(), ReadMode.LINEARIZABLE).map(answer -> {
+                requireMemory(request, answer);
+                return () -> payload(answer);
+            });
+        }
+        ReadToken token = ReadToken.at(request.index());
+        return gateway.read(request.data(), ReadMode.local(token)).map(answer -> {
+            requireMemory(request, answer);
+            return () -> payload(answer, token.index());
+        });
+    }
+
+    /** A command with a ticket can be sent again, and then has the same result. */
+    private void requireMemory(ClientRequest request, Bytes answer) {
+        if (connection.hasRoomFor(answer, request.data())) {
+            return;
+        }
+        if (request.operation() != ClientRequest.Operation.SUBMIT) {
+            throw outOfMemory();
+        }
+        String message = "No memory is left to send the result";
+        throw request.ticket() == null
+                ? new RaftException.ResultLost(message, null)
+                : new RaftException.OutcomeUnknown(message + " now: ask again", null);
+    }
+
+    private Mono<Reply> batch(ClientRequest request) {
+        List<ClientRequest> items =
+                Batch.decode(Unpooled.wrappedBuffer(request.data().buffer()));
+        return BatchedAnswers.of(items, this::item, failure -> ClientErrors.text(asRaftException(failure)))
+                .map(answers -> () -> ByteBufPayload.create(Batch.encodeAnswers(answers)));
+    }
+
+    private Mono<Bytes> item(ClientRequest item) {
+        Denied denied = rights.refusalOf(Objects.requireNonNull(item.claim(false)));
+        if (denied != null) {
+            return Mono.error(denied);
+        }
+        if (item.data().length() > maxBytes) {
+            return Mono.error(new RaftException.Rejected(
+                    "Item of " + item.data().length() + " bytes, at most " + maxBytes, null));
+        }
+        return item.ticket() == null
+                ? gateway.read(item.data(), ReadMode.LINEARIZABLE)
+                : gateway.submit(item.ticket(), item.data());
+    }
+
+    private Flux<Reply> stream(ClientRequest request) {
+        // It is checked again for each item, so a stream ends when the right to it is withdrawn.
+        Authorizer.Request claim = request.claim(true);
+        require(claim);
+        return switch (request.operation()) {
+            case WATCH ->
+                watch(request)
+                        .concatMap(this::whenRoom, 1)
+                        .doOnNext(change -> require(claim))
+                        .map(change -> () -> payload(change, request.position() != null));
+            case TOPIC ->
+                ReleasedRecipes.watch(gateway, request.topic(), request.start())
+                        .concatMap(this::whenRoom, 1)
+                        .doOnNext(event -> require(claim))
+                        .map(event -> () -> payload(event));
+            case IDENTITY ->
+                gateway.clusterIds()
+                        .next()
+                        .<Reply>map(id -> () -> DefaultPayload.create(id.toString()))
+                        .flux();
+            case LEADERS -> request.withMembers() ? leadersAndMembers() : leaders();
+            case MEMBERS ->
+                gateway.members(wanted(request)).map(step -> () -> DefaultPayload.create(MembersText.of(step)));
+            case BACKUP, LOCAL_BACKUP ->
+                backup(request)
+                        .concatMap(this::whenRoom, 1)
+                        .doOnNext(piece -> require(claim))
+                        .map(piece -> () -> payload(piece));
+            case SESSION, SUBMIT, READ, BATCH, PLAN, CLUSTER, TRANSFER, SNAPSHOT, VERSIONS ->
+                Flux.error(wrongInteraction("stream", "response"));
+        };
+    }
+
+    private Flux<Bytes> backup(ClientRequest request) {
+        return request.operation() == ClientRequest.Operation.BACKUP
+                ? gateway.backup(request.member())
+                : gateway.unsafeLocalBackup(Objects.requireNonNullElse(request.member(), self));
+    }
+
+    private Flux<Reply> leaders() {
+        return gateway.leaders().map(change -> () -> DefaultPayload.create(text(change)));
+    }
+
+    /** Nobody waits for the members to learn of a leader. */
+    private Flux<Reply> leadersAndMembers() {
+        return Flux.combineLatest(
+                        gateway.leaders(),
+                        gateway.knownMembers().map(this::withAddresses).startWith(""),
+                        (change, members) -> (Reply) () -> DefaultPayload.create(text(change), members))
+                .onBackpressureLatest();
+    }
+
+    /** The log has no address of a member whose address is in everybody's settings. */
+    private String withAddresses(Members members) {
+        Members located = members;
+        for (SortedSet<NodeId> nodes : List.of(members.voters(), members.learners())) {
+            for (NodeId node : nodes) {
+                String address = addresses.apply(node);
+                located = address.isEmpty() ? located : located.at(node.value(), address);
+            }
+        }
+        return MembersText.of(located);
+    }
+
+    private Flux<Change<Bytes>> watch(ClientRequest request) {
+        Bytes position = request.position();
+        if (position != null && position.length() > 0) {
+            return gateway.watch(PositionCodec.decode(position));
+        }
+        return request.index() < 0 ? gateway.watch() : gateway.watch(Math.max(1, request.index()));
+    }
+
+    /** Lets changes for a slow reader wait in the buffer that all watchers share, not in a queue of its own. */
+    private <T> Mono<T> whenRoom(T next) {
+        return connection.hasRoom() ? Mono.just(next) : connection.whenRoom().thenReturn(next);
+    }
+
+    private static RaftException wrongInteraction(String asked, String answered) {
+        return new RaftException.Rejected("This route answers with a " + answered + ", not with a " + asked, null);
+    }
+
+    private String text(LeaderChange change) {
+        return change.term()
+                + change.leader()
+                        .map(leader -> " " + leader + " " + addresses.apply(leader))
+                        .orElse("");
+    }
+
+    private static Payload payload(TopicEvent<Bytes> event) {
+        Change<Bytes> change = event.change();
+        if (change != null) {
+            return payload(change, true);
+        }
+        return ByteBufPayload.create(
+                Unpooled.EMPTY_BUFFER,
+                Unpooled.wrappedBuffer(PositionCodec.bookmark(event.position()).buffer()));
+    }
+
+    private static Payload payload(Change<Bytes> change, boolean withPosition) {
+        if (!withPosition) {
+            return payload(change.value(), change.index());
+        }
+        return ByteBufPayload.create(
+                Unpooled.wrappedBuffer(change.value().buffer()),
+                Unpooled.wrappedBuffer(PositionCodec.encode(change.position()).buffer()));
+    }
+
+    private static Payload payload(Bytes data) {
+        return ByteBufPayload.create(Unpooled.wrappedBuffer(data.buffer()));
+    }
+
+    private static Payload payload(Bytes data, long index) {
+        return ByteBufPayload.create(Unpooled.wrappedBuffer(data.buffer()), Unpooled.wrappedBuffer(bytes(index)));
+    }
+
+    private static byte[] bytes(long number) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
+    }
+
+    /** Any other failure is a bug. A command must not look as if it was not executed. */
+    private static RaftException asRaftException(Throwable failure) {
+        if (failure instanceof RaftException expected) {
+            return expected;
+        }
+        LOG.error("Failed to answer a client's request, please report this", failure);
+        return new RaftException.OutcomeUnknown("The node failed to answer: " + failure.getMessage(), failure);
+    }
+}
