@@ -115,7 +115,6 @@
                 </executions>
             </plugin>
 
-
             <!-- What the system tests share with these. -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>

@@ -10,7 +10,10 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
-/** Spring Boot reports every property as unknown that it has not bound. That must not include an empty number, duration or flag, which gets its default, nor what {@link NodeProperties} reads. */
+/**
+ * Spring Boot reports every property as unknown that it has not bound. That must not include an empty number, duration
+ * or flag, which gets its default, nor what {@link NodeProperties} reads.
+ */
 final class KnownProperties implements ConfigurationPropertiesBindHandlerAdvisor {
 
     private static final ConfigurationPropertyName RAFT = ConfigurationPropertyName.of("raft");

@@ -15,7 +15,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
 /**
- * The properties {@code raft.*}, except most of those that {@link NodeProperties} reads. Not public, so that it can get more components.
+ * The properties {@code raft.*}, except most of those that {@link NodeProperties} reads. Not public, so that it can get
+ * more components.
  *
  * @param enabled Whether to start a node or a client.
  * @param cluster Name of the cluster, the same for all members and clients. It is stored with the data. Defaults to
@@ -23,7 +24,6 @@ import org.springframework.util.unit.DataSize;
  * @param node Name of this node. Leave it out for a remote client.
  * @param members Initial members as name=host:port, the same on all of them. For a node that joins: itself and some
  *     members.
- *
  * @param seeds Addresses of members, as host:port. They make the application a remote client.
  * @param clusterId Id of the only cluster that a remote client works with. Without it, the client follows a cluster
  *     that replaces the first one.

@@ -1,6 +1,5 @@
 package io.github.reactiveraft.spring;
 
-
 import io.github.reactiveraft.config.internal.Syntax;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -10,7 +10,9 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The settings of a node, by the names that all programs use. The manual's page of settings is checked against them. */
+/**
+ * The settings of a node, by the names that all programs use. The manual's page of settings is checked against them.
+ */
 public enum Setting {
     CLUSTER(TEXT, null, "The cluster's name, the same on every node."),
     NODE(TEXT, null, "This node's name."),

@@ -13,7 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads values in the forms in which people type them. All throw {@link IllegalArgumentException} with the right form. */
+/**
+ * Reads values in the forms in which people type them. All throw {@link IllegalArgumentException} with the right form.
+ */
 public final class Syntax {
 
     private static final Pattern DURATION_PART =

@@ -11,7 +11,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The texts of settings, read by their kind. Every error is an {@link IllegalArgumentException} that names its setting. */
+/**
+ * The texts of settings, read by their kind. Every error is an {@link IllegalArgumentException} that names its setting.
+ */
 public final class Values {
 
     private final Map<Setting, String> texts = new EnumMap<>(Setting.class);

@@ -1,4 +1,7 @@
-/** The table of settings and their syntax, which the programs and the starter share. Internal: may change in any release. */
+/**
+ * The table of settings and their syntax, which the programs and the starter share. Internal: may change in any
+ * release.
+ */
 @NullMarked
 package io.github.reactiveraft.config.internal;
 

@@ -60,7 +60,7 @@ class FacadeOnlyTest {
     @ArchTest
     static final ArchRule nettyAndRSocketStayBehindTheTransport = noClasses()
             .that()
-            .haveNameNotMatching(".*\\.counter\\.http\\.HttpConnections?")
+            .haveNameNotMatching(".*\\.http\\.HttpConnections?")
             .should()
             .dependOnClassesThat(resideInAnyPackage("io.netty..", "io.rsocket..")
                     .and(not(nameMatching("io\\.netty\\.handler\\.codec\\.http\\.HttpHeaders"))))

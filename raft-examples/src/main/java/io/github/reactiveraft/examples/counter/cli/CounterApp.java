@@ -2,6 +2,7 @@ package io.github.reactiveraft.examples.counter.cli;
 
 import io.github.reactiveraft.cli.option.Version;
 import io.github.reactiveraft.examples.counter.log.LogCommand;
+import io.github.reactiveraft.examples.http.admin.MembersCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -5,6 +5,17 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.examples.counter.CounterQuery;
 import io.github.reactiveraft.examples.counter.CounterResult;
+import io.github.reactiveraft.examples.http.HttpConnections;
+import io.github.reactiveraft.examples.http.HttpLimits;
+import io.github.reactiveraft.examples.http.Requests;
+import io.github.reactiveraft.examples.http.WholeAnswer;
+import io.github.reactiveraft.examples.http.admin.ClusterJson;
+import io.github.reactiveraft.examples.http.admin.ClusterMembers;
+import io.github.reactiveraft.examples.http.admin.ClusterRoutes;
+import io.github.reactiveraft.examples.http.admin.MemberRoutes;
+import io.github.reactiveraft.examples.http.admin.MonitoringRoutes;
+import io.github.reactiveraft.examples.http.admin.SwitchRoutes;
+import io.github.reactiveraft.examples.http.admin.Votes;
 import io.github.reactiveraft.examples.members.NodeSwitches;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.net.InetSocketAddress;
@@ -34,10 +45,10 @@ public final class CounterDoor {
 
     private final String host;
     private final int port;
-    private final DoorLimits limits;
+    private final HttpLimits limits;
     private final WholeAnswer page = Page.load();
 
-    CounterDoor(String host, int port, DoorLimits limits) {
+    CounterDoor(String host, int port, HttpLimits limits) {
         this.host = host;
         this.port = port;
         this.limits = limits;
@@ -45,7 +56,7 @@ public final class CounterDoor {
 
     /** A server for one address; port 0 stands for any free one. Reads a file, so call it before serving. */
     public static CounterDoor listening(String host, int port) {
-        return new CounterDoor(host, port, DoorLimits.defaults());
+        return new CounterDoor(host, port, HttpLimits.defaults());
     }
 
     /**
@@ -55,8 +66,8 @@ public final class CounterDoor {
      * @param members emits the status of the members for each subscription
      */
     public Mono<Open> open(RaftClient<Long, CounterQuery, CounterResult> client, Mono<List<MemberStatus>> members) {
-        Mono<Json.Cluster> cluster =
-                members.map(statuses -> Json.Cluster.of(statuses, Optional.empty(), Votes.UNKNOWN));
+        Mono<ClusterJson.Cluster> cluster =
+                members.map(statuses -> ClusterJson.Cluster.of(statuses, Optional.empty(), Votes.UNKNOWN));
         return open(client, (routes, requests) -> new ClusterRoutes(cluster, requests).addTo(routes));
     }
 
@@ -90,10 +101,10 @@ public final class CounterDoor {
         return (routes, requests) -> {
             ClusterMembers members = new ClusterMembers(() -> Optional.of(node), requests.lane());
             // The diagnosis comes last: the members' answers are a part of what the node concludes from.
-            Mono<Json.Cluster> cluster = Mono.zip(
+            Mono<ClusterJson.Cluster> cluster = Mono.zip(
                     node.admin().memberStatuses(),
                     members.votes(),
-                    (statuses, votes) -> Json.Cluster.of(statuses, Optional.of(node.diagnosis()), votes));
+                    (statuses, votes) -> ClusterJson.Cluster.of(statuses, Optional.of(node.diagnosis()), votes));
             new ClusterRoutes(cluster, requests).addTo(routes);
             new MemberRoutes(members, changesMembers, requests).addTo(routes);
         };

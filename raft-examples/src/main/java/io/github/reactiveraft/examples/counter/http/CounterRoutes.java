@@ -8,6 +8,10 @@ import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.examples.counter.CounterQuery;
 import io.github.reactiveraft.examples.counter.CounterResult;
+import io.github.reactiveraft.examples.http.Answer;
+import io.github.reactiveraft.examples.http.RequestQuery;
+import io.github.reactiveraft.examples.http.Requests;
+import io.github.reactiveraft.examples.http.WholeAnswer;
 import java.util.OptionalLong;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -24,6 +28,11 @@ final class CounterRoutes {
 
     private final RaftClient<Long, CounterQuery, CounterResult> client;
     private final Requests requests;
+
+    /** The answer to an add, and an event of a watch. */
+    record Counted(long value, long index) {}
+
+    private record Current(long value) {}
 
     CounterRoutes(RaftClient<Long, CounterQuery, CounterResult> client, Requests requests) {
         this.client = client;
@@ -47,7 +56,7 @@ final class CounterRoutes {
                 .timeout(requests.limits().answer(), late, requests.lane())
                 .publishOn(requests.lane())
                 .map(result -> result instanceof CounterResult.Value value
-                        ? WholeAnswer.ok(new Json.Counted(value.value(), value.index()))
+                        ? WholeAnswer.ok(new Counted(value.value(), value.index()))
                         : outOfRange(delta, result));
     }
 
@@ -60,7 +69,7 @@ final class CounterRoutes {
     private Mono<Answer> value(RequestQuery query) {
         query.requireNone();
         return requests.inTime(client.read(CounterQuery.VALUE))
-                .map(result -> WholeAnswer.ok(new Json.Current(((CounterResult.Value) result).value())));
+                .map(result -> WholeAnswer.ok(new Current(((CounterResult.Value) result).value())));
     }
 
     private Mono<Answer> watch(HttpServerRequest request) {

@@ -3,6 +3,9 @@ package io.github.reactiveraft.examples.counter.http;
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.examples.counter.CounterResult;
+import io.github.reactiveraft.examples.http.Answer;
+import io.github.reactiveraft.examples.http.Json;
+import io.github.reactiveraft.examples.http.ServerSentEvents;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +32,8 @@ record EventStream(Flux<Change<CounterResult>> changes, ServerSentEvents events)
 
     private static final Logger LOG = LoggerFactory.getLogger(EventStream.class);
 
+    private record Compacted(long availableFrom) {}
+
     @Override
     public Mono<Void> sendTo(HttpServerResponse response) {
         Flux<String> texts = changes.publishOn(events.lane(), false, PREFETCH)
@@ -42,7 +47,7 @@ record EventStream(Flux<Change<CounterResult>> changes, ServerSentEvents events)
 
     private static String event(Change<CounterResult> change) {
         long value = ((CounterResult.Value) change.value()).value();
-        byte[] json = Json.bytes(new Json.Counted(value, change.index()));
+        byte[] json = Json.bytes(new CounterRoutes.Counted(value, change.index()));
         return event(change.position().toString(), json);
     }
 
@@ -54,7 +59,7 @@ record EventStream(Flux<Change<CounterResult>> changes, ServerSentEvents events)
     private static @Nullable String refusal(@Nullable Throwable failure) {
         if (failure instanceof RaftException.Compacted compacted) {
             long from = compacted.availableFrom();
-            return "event: compacted\n" + event(Long.toString(from - 1), Json.bytes(new Json.Compacted(from)));
+            return "event: compacted\n" + event(Long.toString(from - 1), Json.bytes(new Compacted(from)));
         }
         return failure instanceof RaftException.ForeignPosition foreign
                 ? "event: foreign\n"

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.examples.counter.http;
 
+import io.github.reactiveraft.examples.http.WholeAnswer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

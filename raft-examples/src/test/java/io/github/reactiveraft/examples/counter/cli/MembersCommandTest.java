@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.examples.counter.FakeNode;
 import io.github.reactiveraft.examples.counter.http.CounterDoor;
+import io.github.reactiveraft.examples.http.admin.MembersCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.examples.counter.CounterResult;
 import io.github.reactiveraft.examples.counter.FakeNode;
+import io.github.reactiveraft.examples.http.HttpLimits;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -33,12 +34,12 @@ import reactor.test.StepVerifier;
 class CounterDoorTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final DoorLimits IMPATIENT =
-            new DoorLimits(256, 64, 8192, PATIENCE, Duration.ofMillis(50), Duration.ofSeconds(15));
+    private static final HttpLimits IMPATIENT =
+            new HttpLimits(256, 64, 8192, PATIENCE, Duration.ofMillis(50), Duration.ofSeconds(15));
 
     private final FakeNode node = new FakeNode();
     private final HttpClient client = HttpClient.newHttpClient();
-    private CounterDoor.Open door = open(DoorLimits.defaults());
+    private CounterDoor.Open door = open(HttpLimits.defaults());
 
     @AfterEach
     void close() {
@@ -46,13 +47,13 @@ class CounterDoorTest {
         node.close().block(PATIENCE);
     }
 
-    private CounterDoor.Open open(DoorLimits limits) {
+    private CounterDoor.Open open(HttpLimits limits) {
         return Objects.requireNonNull(new CounterDoor("127.0.0.1", 0, limits)
                 .open(node, node.cluster())
                 .block(PATIENCE));
     }
 
-    private void reopen(DoorLimits limits) {
+    private void reopen(HttpLimits limits) {
         door.close().block(PATIENCE);
         door = open(limits);
     }
@@ -336,7 +337,7 @@ class CounterDoorTest {
 
     @Test
     void oneConnectionTooManyIsClosedAndTheOthersStay() throws Exception {
-        reopen(new DoorLimits(1, 1, 8192, PATIENCE, PATIENCE, Duration.ofSeconds(15)));
+        reopen(new HttpLimits(1, 1, 8192, PATIENCE, PATIENCE, Duration.ofSeconds(15)));
 
         try (RawClient first = RawClient.watching(door.address());
                 RawClient second = RawClient.to(door.address())) {
@@ -367,7 +368,7 @@ class CounterDoorTest {
 
     @Test
     void busyPortFailsTheOpeningAndNothingElse() {
-        StepVerifier.create(new CounterDoor("127.0.0.1", door.address().getPort(), DoorLimits.defaults())
+        StepVerifier.create(new CounterDoor("127.0.0.1", door.address().getPort(), HttpLimits.defaults())
                         .open(node, node.cluster()))
                 .expectErrorSatisfies(failure -> assertThat(failure).hasStackTraceContaining("in use"))
                 .verify(PATIENCE);

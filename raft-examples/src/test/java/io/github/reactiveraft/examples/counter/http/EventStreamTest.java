@@ -3,6 +3,7 @@ package io.github.reactiveraft.examples.counter.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.examples.counter.FakeNode;
+import io.github.reactiveraft.examples.http.HttpLimits;
 import java.io.IOException;
 import java.net.SocketException;
 import java.time.Duration;
@@ -15,8 +16,8 @@ import reactor.core.publisher.Flux;
 class EventStreamTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final DoorLimits LIMITS =
-            new DoorLimits(256, 2, 8192, PATIENCE, Duration.ofSeconds(5), Duration.ofMillis(500));
+    private static final HttpLimits LIMITS =
+            new HttpLimits(256, 2, 8192, PATIENCE, Duration.ofSeconds(5), Duration.ofMillis(500));
 
     private final FakeNode node = new FakeNode();
     private final CounterDoor.Open door = Objects.requireNonNull(

@@ -5,6 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.fuzz.HostileInputs;
+import io.github.reactiveraft.examples.http.Json;
+import io.github.reactiveraft.examples.http.RefusedRequest;
+import io.github.reactiveraft.examples.http.RequestQuery;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.examples.counter.CounterResult;
 import io.github.reactiveraft.examples.counter.FakeNode;
+import io.github.reactiveraft.examples.http.HttpLimits;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -34,7 +35,7 @@ class HttpConnectionsTest {
     private CounterDoor.Open door = open(3, PATIENCE);
 
     private CounterDoor.Open open(int connectionCount, Duration request) {
-        DoorLimits limits = new DoorLimits(connectionCount, 64, 8192, request, PATIENCE, Duration.ofSeconds(15));
+        HttpLimits limits = new HttpLimits(connectionCount, 64, 8192, request, PATIENCE, Duration.ofSeconds(15));
         return Objects.requireNonNull(new CounterDoor("127.0.0.1", 0, limits)
                 .open(node, node.cluster())
                 .block(PATIENCE));
@@ -123,7 +124,7 @@ class HttpConnectionsTest {
     @Test
     void probeFindsRoomAmongWaitingAndRefusedCallers() throws Exception {
         door.close().block(PATIENCE);
-        DoorLimits limits = new DoorLimits(8, 64, 8192, PATIENCE, PATIENCE, Duration.ofSeconds(15));
+        HttpLimits limits = new HttpLimits(8, 64, 8192, PATIENCE, PATIENCE, Duration.ofSeconds(15));
         door = Objects.requireNonNull(new CounterDoor("127.0.0.1", 0, limits)
                 .openMonitored(node, new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), true)
                 .block(PATIENCE));

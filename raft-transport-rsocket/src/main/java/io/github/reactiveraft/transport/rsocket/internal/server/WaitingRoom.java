@@ -23,12 +23,12 @@ import reactor.core.Disposables;
 import reactor.core.scheduler.Scheduler;
 
 /**
- * Admits clients that are starting only as fast as the node serves those that it has. Such a client names {@link WireFormat#STARTING_MARK}
- * in its first bytes: as the data MIME type of its setup frame, or as the application protocol of its TLS handshake.
- * Members and all other clients never wait here.
+ * Admits clients that are starting only as fast as the node serves those that it has. Such a client names
+ * {@link WireFormat#STARTING_MARK} in its first bytes: as the data MIME type of its setup frame, or as the application
+ * protocol of its TLS handshake. Members and all other clients never wait here.
  *
- * <p>Nothing is set up for a connection before it is admitted. So a crowd costs little, also if it gives up and connects
- * again, and does not keep others in the system's accept queue. On one event loop only.
+ * <p>Nothing is set up for a connection before it is admitted. So a crowd costs little, also if it gives up and
+ * connects again, and does not keep others in the system's accept queue. On one event loop only.
  */
 public final class WaitingRoom {
 

@@ -1,17 +1,17 @@
-package io.github.reactiveraft.examples.counter.http;
+package io.github.reactiveraft.examples.http;
 
 /** Refuses a request before it reaches the cluster. */
-final class RefusedRequest extends RuntimeException {
+public final class RefusedRequest extends RuntimeException {
 
     private final WholeAnswer answer;
 
-    RefusedRequest(WholeAnswer answer) {
+    public RefusedRequest(WholeAnswer answer) {
         // No stack trace: the message is enough, and many bad requests must stay cheap.
         super("refused with " + answer.status(), null, false, false);
         this.answer = answer;
     }
 
-    WholeAnswer answer() {
+    public WholeAnswer answer() {
         return answer;
     }
 }

@@ -1,4 +1,4 @@
-package io.github.reactiveraft.examples.counter.http;
+package io.github.reactiveraft.examples.http;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  *
  * @param values the decoded values by name, in the order given
  */
-record RequestQuery(Map<String, List<String>> values) {
+public record RequestQuery(Map<String, List<String>> values) {
 
     /** {@code Long.parseLong} alone would also accept a plus sign and the digits of other scripts. */
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,19}");
@@ -22,7 +22,7 @@ record RequestQuery(Map<String, List<String>> values) {
     private static final String RANGE = Long.MIN_VALUE + " to " + Long.MAX_VALUE;
 
     /** Parses the part after the question mark, if there is one. */
-    static RequestQuery of(String uri) {
+    public static RequestQuery of(String uri) {
         Map<String, List<String>> values = new TreeMap<>();
         int mark = uri.indexOf('?');
         String query = mark < 0 ? "" : uri.substring(mark + 1);
@@ -37,14 +37,14 @@ record RequestQuery(Map<String, List<String>> values) {
         return new RequestQuery(values);
     }
 
-    void requireNone() {
+    public void requireNone() {
         if (!values.isEmpty()) {
             throw refused("This address takes no query, but got " + values.keySet());
         }
     }
 
     /** The values of these parameters, each given once or not at all; refuses all others. */
-    Map<String, String> only(String... names) {
+    public Map<String, String> only(String... names) {
         Map<String, String> texts = new TreeMap<>();
         values.forEach((name, given) -> {
             if (!List.of(names).contains(name)) {
@@ -64,12 +64,12 @@ record RequestQuery(Map<String, List<String>> values) {
     }
 
     /** The only parameter, which must be a number; empty without a query. */
-    OptionalLong onlyNumberIfAny(String name) {
+    public OptionalLong onlyNumberIfAny(String name) {
         return values.isEmpty() ? OptionalLong.empty() : OptionalLong.of(onlyNumber(name));
     }
 
     /** The only parameter, which must be a number. */
-    long onlyNumber(String name) {
+    public long onlyNumber(String name) {
         List<String> given = values.getOrDefault(name, List.of());
         if (given.isEmpty()) {
             throw refused("Missing '" + name + "': add it to the query, as in ?" + name + "=5");
@@ -81,7 +81,7 @@ record RequestQuery(Map<String, List<String>> values) {
     }
 
     /** Parses a number of a request, or refuses it. */
-    static long number(String name, String text) {
+    public static long number(String name, String text) {
         String message = "'" + name + "' takes a whole number, " + RANGE + ", but is '" + text + "'";
         if (!NUMBER.matcher(text).matches()) {
             throw refused(message);
@@ -101,7 +101,7 @@ record RequestQuery(Map<String, List<String>> values) {
         }
     }
 
-    static RefusedRequest refused(String message) {
+    public static RefusedRequest refused(String message) {
         return new RefusedRequest(WholeAnswer.problem(400, "bad request", message));
     }
 }

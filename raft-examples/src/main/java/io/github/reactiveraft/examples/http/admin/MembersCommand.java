@@ -1,4 +1,4 @@
-package io.github.reactiveraft.examples.counter.cli;
+package io.github.reactiveraft.examples.http.admin;
 
 import io.github.reactiveraft.cli.node.NodeOptions.AddressConverter;
 import io.github.reactiveraft.examples.members.Address;
@@ -16,13 +16,13 @@ import picocli.CommandLine.Spec;
         name = "members",
         sortOptions = false,
         description = "Shows the members of a running cluster; with --set, changes them and tells each step.")
-final class MembersCommand implements Callable<Integer> {
+public final class MembersCommand implements Callable<Integer> {
 
     /** Nothing was changed. */
-    static final int REFUSED = 1;
+    public static final int REFUSED = 1;
 
     /** Nobody answers, or the end of a change was not seen. */
-    static final int NO_ANSWER = 2;
+    public static final int NO_ANSWER = 2;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();

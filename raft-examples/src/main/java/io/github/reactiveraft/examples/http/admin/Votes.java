@@ -1,4 +1,4 @@
-package io.github.reactiveraft.examples.counter.http;
+package io.github.reactiveraft.examples.http.admin;
 
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param now the members; null if they were never known
  * @param wanted the target of a change that is under way; null if none is known
  */
-record Votes(@Nullable Members now, @Nullable Members wanted) {
+public record Votes(@Nullable Members now, @Nullable Members wanted) {
 
-    static final Votes UNKNOWN = new Votes(null, null);
+    public static final Votes UNKNOWN = new Votes(null, null);
 
     /** VOTER, LEARNER, or NONE for a node that is no member; null if that is not known. */
     @Nullable

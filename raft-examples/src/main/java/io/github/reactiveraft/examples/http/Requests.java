@@ -1,4 +1,4 @@
-package io.github.reactiveraft.examples.counter.http;
+package io.github.reactiveraft.examples.http;
 
 import io.github.reactiveraft.api.RaftException;
 import java.time.Duration;
@@ -18,9 +18,9 @@ import reactor.netty.http.server.HttpServerRoutes;
 /**
  * Handles what all requests have in common: limits, the server's thread, errors, and the count of unanswered requests.
  */
-final class Requests {
+public final class Requests {
 
-    private final DoorLimits limits;
+    private final HttpLimits limits;
     private final Scheduler lane;
     private final ServerSentEvents events;
     private final AtomicInteger underWay = new AtomicInteger();
@@ -29,27 +29,27 @@ final class Requests {
      * @param lane the server's thread
      * @param closing ends every stream of events
      */
-    Requests(DoorLimits limits, Scheduler lane, Publisher<Void> closing) {
+    public Requests(HttpLimits limits, Scheduler lane, Publisher<Void> closing) {
         this.limits = limits;
         this.lane = lane;
         this.events = new ServerSentEvents(new Watchers(limits.watcherCount()), closing, limits.heartbeat(), lane);
     }
 
-    DoorLimits limits() {
+    public HttpLimits limits() {
         return limits;
     }
 
-    Scheduler lane() {
+    public Scheduler lane() {
         return lane;
     }
 
     /** Sends the events of every stream, so that their number is limited. */
-    ServerSentEvents events() {
+    public ServerSentEvents events() {
         return events;
     }
 
     /** Handles a request; an error before the first byte of the answer is answered with its status. */
-    BiFunction<HttpServerRequest, HttpServerResponse, Publisher<Void>> answering(
+    public BiFunction<HttpServerRequest, HttpServerResponse, Publisher<Void>> answering(
             Function<HttpServerRequest, Mono<Answer>> handler) {
         return answeringAlways(request -> HttpConnection.of(request).admit()
                 ? handler.apply(request)
@@ -58,7 +58,7 @@ final class Requests {
     }
 
     /** Like {@link #answering}, for a handler that waits for nothing, and so is never refused. */
-    BiFunction<HttpServerRequest, HttpServerResponse, Publisher<Void>> answeringAlways(
+    public BiFunction<HttpServerRequest, HttpServerResponse, Publisher<Void>> answeringAlways(
             Function<HttpServerRequest, Mono<Answer>> handler) {
         return (request, response) -> {
             HttpConnection connection = HttpConnection.of(request);
@@ -76,7 +76,8 @@ final class Requests {
     }
 
     /** Routes each request. The routes throw if the address is malformed. */
-    BiFunction<HttpServerRequest, HttpServerResponse, Publisher<Void>> routed(Consumer<HttpServerRoutes> builder) {
+    public BiFunction<HttpServerRequest, HttpServerResponse, Publisher<Void>> routed(
+            Consumer<HttpServerRoutes> builder) {
         HttpServerRoutes routes = HttpServerRoutes.newRoutes();
         builder.accept(routes);
         Answer malformedAddress = WholeAnswer.problem(400, "bad request", "The address is malformed");
@@ -84,7 +85,7 @@ final class Requests {
                 .onErrorResume(IllegalArgumentException.class, malformed -> malformedAddress.sendTo(response));
     }
 
-    void getAndHead(HttpServerRoutes routes, String path, Function<RequestQuery, Mono<Answer>> handler) {
+    public void getAndHead(HttpServerRoutes routes, String path, Function<RequestQuery, Mono<Answer>> handler) {
         Function<HttpServerRequest, Mono<Answer>> asked = request -> handler.apply(RequestQuery.of(request.uri()));
         routes.get(path, answering(asked)).head(path, answering(asked));
     }
@@ -92,7 +93,7 @@ final class Requests {
     /**
      * Call it after the routes of the allowed methods, because the first match counts. The path may have {parameters}.
      */
-    void wrongMethod(HttpServerRoutes routes, String path, String allowed) {
+    public void wrongMethod(HttpServerRoutes routes, String path, String allowed) {
         WholeAnswer answer = WholeAnswer.problem(405, "method not allowed", "This address takes only " + allowed)
                 .with("allow", allowed);
         Pattern pattern = Pattern.compile(path.replaceAll("\\{\\w+}", "[^/]*"));
@@ -100,20 +101,20 @@ final class Requests {
     }
 
     /** Answers 404 for all other requests, so it comes last. */
-    void unknown(HttpServerRoutes routes) {
+    public void unknown(HttpServerRoutes routes) {
         WholeAnswer unknown = WholeAnswer.problem(404, "not found", "There is nothing at this address");
         routes.route(request -> true, answering(request -> Mono.just(unknown)));
     }
 
     /** Limits the time for a request that changes nothing; signals on the server's thread. */
-    <T> Mono<T> inTime(Mono<T> question) {
+    public <T> Mono<T> inTime(Mono<T> question) {
         Mono<T> late =
                 Mono.error(() -> new RaftException.Unavailable("No answer within " + limits.answer() + ": ask again"));
         return question.timeout(limits.answer(), late, lane).publishOn(lane);
     }
 
     /** Completes once no request is under way. */
-    Mono<Void> idle() {
+    public Mono<Void> idle() {
         return Flux.interval(Duration.ZERO, Duration.ofMillis(5), lane)
                 .takeUntil(tick -> underWay.get() == 0)
                 .then();

@@ -1,4 +1,4 @@
-package io.github.reactiveraft.examples.counter.http;
+package io.github.reactiveraft.examples.http;
 
 import java.time.Duration;
 
@@ -15,16 +15,16 @@ import java.time.Duration;
  * @param heartbeat the time between two comments to a watcher, which let both ends notice a dead connection, default 15
  *     s
  */
-record DoorLimits(
+public record HttpLimits(
         int connectionCount, int watcherCount, int bodyBytes, Duration request, Duration answer, Duration heartbeat) {
 
     /** The most connections that may wait for an answer; another request gets 503. So a probe always finds room. */
-    int busyCount() {
+    public int busyCount() {
         return connectionCount - connectionCount / 4;
     }
 
-    static DoorLimits defaults() {
-        return new DoorLimits(
+    public static HttpLimits defaults() {
+        return new HttpLimits(
                 1024, 64, 8 * 1024, Duration.ofSeconds(10), Duration.ofSeconds(5), Duration.ofSeconds(15));
     }
 }

@@ -1,4 +1,4 @@
-package io.github.reactiveraft.examples.counter.http;
+package io.github.reactiveraft.examples.http;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftException.Closed;
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * Turns failures into HTTP answers that tell the client what to do next. 503 with {@code Retry-After}: nothing was
  * done, so try again. 504: the add may be executed, now or later, so check before adding again.
  */
-final class Failures {
+public final class Failures {
 
     /** Long enough for an election, in seconds. */
     private static final String SOON = "1";
@@ -31,7 +31,7 @@ final class Failures {
 
     private Failures() {}
 
-    static WholeAnswer answer(Throwable failure) {
+    public static WholeAnswer answer(Throwable failure) {
         if (failure instanceof RefusedRequest refused) {
             return refused.answer();
         }

@@ -1,4 +1,4 @@
-package io.github.reactiveraft.examples.counter.http;
+package io.github.reactiveraft.examples.http;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

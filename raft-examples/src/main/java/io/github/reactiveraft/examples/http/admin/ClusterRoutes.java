@@ -1,20 +1,24 @@
-package io.github.reactiveraft.examples.counter.http;
+package io.github.reactiveraft.examples.http.admin;
 
+import io.github.reactiveraft.examples.http.Answer;
+import io.github.reactiveraft.examples.http.RequestQuery;
+import io.github.reactiveraft.examples.http.Requests;
+import io.github.reactiveraft.examples.http.WholeAnswer;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerRoutes;
 
 /** Shows the state of the members, for people; clients of the counter do not need it. */
-final class ClusterRoutes {
+public final class ClusterRoutes {
 
-    private final Mono<Json.Cluster> cluster;
+    private final Mono<ClusterJson.Cluster> cluster;
     private final Requests requests;
 
-    ClusterRoutes(Mono<Json.Cluster> cluster, Requests requests) {
+    public ClusterRoutes(Mono<ClusterJson.Cluster> cluster, Requests requests) {
         this.cluster = cluster;
         this.requests = requests;
     }
 
-    void addTo(HttpServerRoutes routes) {
+    public void addTo(HttpServerRoutes routes) {
         requests.getAndHead(routes, "/cluster", this::cluster);
         requests.wrongMethod(routes, "/cluster", "GET, HEAD");
     }

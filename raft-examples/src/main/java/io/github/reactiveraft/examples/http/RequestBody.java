@@ -1,4 +1,4 @@
-package io.github.reactiveraft.examples.counter.http;
+package io.github.reactiveraft.examples.http;
 
 import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerRequest;

@@ -1,33 +1,33 @@
-package io.github.reactiveraft.examples.counter.http;
+package io.github.reactiveraft.examples.http;
 
 import java.util.Map;
 import java.util.TreeMap;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerResponse;
 
-/** An answer with a complete body, unlike an {@link EventStream}. */
-final class WholeAnswer implements Answer {
+/** An answer with a complete body, unlike an stream of events. */
+public final class WholeAnswer implements Answer {
 
     private final int status;
     private final Map<String, String> headers;
     private final byte[] body;
 
     /** The body must not change afterwards. */
-    WholeAnswer(int status, Map<String, String> headers, byte[] body) {
+    public WholeAnswer(int status, Map<String, String> headers, byte[] body) {
         this.status = status;
         this.headers = headers;
         this.body = body;
     }
 
-    static WholeAnswer ok(Object body) {
+    public static WholeAnswer ok(Object body) {
         return json(200, body);
     }
 
-    static WholeAnswer problem(int status, String error, String message) {
+    public static WholeAnswer problem(int status, String error, String message) {
         return json(status, new Json.Problem(error, message));
     }
 
-    static WholeAnswer json(int status, Object body) {
+    public static WholeAnswer json(int status, Object body) {
         Map<String, String> headers = Map.of("content-type", "application/json", "cache-control", "no-store");
         return new WholeAnswer(status, headers, Json.bytes(body));
     }
@@ -43,11 +43,11 @@ final class WholeAnswer implements Answer {
         return with("connection", "close");
     }
 
-    int status() {
+    public int status() {
         return status;
     }
 
-    byte[] body() {
+    public byte[] body() {
         return body;
     }
 

@@ -1,6 +1,11 @@
-package io.github.reactiveraft.examples.counter.http;
+package io.github.reactiveraft.examples.http.admin;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.examples.http.Answer;
+import io.github.reactiveraft.examples.http.RequestQuery;
+import io.github.reactiveraft.examples.http.Requests;
+import io.github.reactiveraft.examples.http.SameOrigin;
+import io.github.reactiveraft.examples.http.WholeAnswer;
 import io.github.reactiveraft.examples.members.NodeSwitches;
 import java.util.function.Function;
 import reactor.core.publisher.Mono;
@@ -8,19 +13,19 @@ import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerRoutes;
 
 /** Stops and starts members from the page. Added only if all members run in this process. */
-final class SwitchRoutes {
+public final class SwitchRoutes {
 
     private final NodeSwitches switches;
     private final ClusterMembers members;
     private final Requests requests;
 
-    SwitchRoutes(NodeSwitches switches, ClusterMembers members, Requests requests) {
+    public SwitchRoutes(NodeSwitches switches, ClusterMembers members, Requests requests) {
         this.switches = switches;
         this.members = members;
         this.requests = requests;
     }
 
-    void addTo(HttpServerRoutes routes) {
+    public void addTo(HttpServerRoutes routes) {
         requests.getAndHead(routes, "/cluster", this::cluster);
         requests.wrongMethod(routes, "/cluster", "GET, HEAD");
         add(routes, "/cluster/{node}/stop", switches::stop);
@@ -40,7 +45,7 @@ final class SwitchRoutes {
     private Mono<Answer> cluster() {
         return members.votes()
                 .publishOn(requests.lane())
-                .map(votes -> WholeAnswer.ok(Json.SwitchedCluster.of(switches, votes)));
+                .map(votes -> WholeAnswer.ok(ClusterJson.SwitchedCluster.of(switches, votes)));
     }
 
     /**

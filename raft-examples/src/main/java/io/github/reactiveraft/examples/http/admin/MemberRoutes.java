@@ -1,23 +1,29 @@
-package io.github.reactiveraft.examples.counter.http;
+package io.github.reactiveraft.examples.http.admin;
 
+import io.github.reactiveraft.examples.http.Answer;
+import io.github.reactiveraft.examples.http.RefusedRequest;
+import io.github.reactiveraft.examples.http.RequestQuery;
+import io.github.reactiveraft.examples.http.Requests;
+import io.github.reactiveraft.examples.http.SameOrigin;
+import io.github.reactiveraft.examples.http.WholeAnswer;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerRoutes;
 
 /** Changes the members of the cluster. */
-final class MemberRoutes {
+public final class MemberRoutes {
 
     private final ClusterMembers members;
     private final boolean isAllowed;
     private final Requests requests;
 
-    MemberRoutes(ClusterMembers members, boolean isAllowed, Requests requests) {
+    public MemberRoutes(ClusterMembers members, boolean isAllowed, Requests requests) {
         this.isAllowed = isAllowed;
         this.members = members;
         this.requests = requests;
     }
 
-    void addTo(HttpServerRoutes routes) {
+    public void addTo(HttpServerRoutes routes) {
         routes.put("/cluster/members", requests.answering(this::change));
         requests.wrongMethod(routes, "/cluster/members", "PUT");
         requests.getAndHead(routes, "/cluster/members/plan", this::plan);
@@ -37,6 +43,6 @@ final class MemberRoutes {
 
     private Mono<Answer> plan(RequestQuery query) {
         return requests.inTime(members.plan(WantedMembers.of(query)).collectList())
-                .map(steps -> WholeAnswer.ok(Json.Plan.of(steps)));
+                .map(steps -> WholeAnswer.ok(ClusterJson.Plan.of(steps)));
     }
 }

@@ -1,4 +1,4 @@
-package io.github.reactiveraft.examples.counter.http;
+package io.github.reactiveraft.examples.http.admin;
 
 import io.github.reactiveraft.api.MemberStep;
 import io.github.reactiveraft.api.Members;
@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.PlannedStep;
 import io.github.reactiveraft.api.RaftAdmin;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.examples.http.RequestQuery;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -17,7 +18,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
 /** Reads and changes the members through a node of this process. */
-final class ClusterMembers {
+public final class ClusterMembers {
 
     /** Short, because a list of nodes without their votes is better than none. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
@@ -30,13 +31,13 @@ final class ClusterMembers {
      * @param nodes a node that runs, if there is one
      * @param lane the server's thread
      */
-    ClusterMembers(Supplier<Optional<RaftNode<?, ?, ?>>> nodes, Scheduler lane) {
+    public ClusterMembers(Supplier<Optional<RaftNode<?, ?, ?>>> nodes, Scheduler lane) {
         this.nodes = nodes;
         this.lane = lane;
     }
 
     /** Who votes; without a leader, as it was known last. */
-    Mono<Votes> votes() {
+    public Mono<Votes> votes() {
         return Mono.justOrEmpty(nodes.get())
                 .filter(node -> node.status().leader().isPresent())
                 .flatMap(node -> node.admin().members().doOnNext(known::set).then(node.targetMembers()))

@@ -1,4 +1,4 @@
-package io.github.reactiveraft.examples.counter.http;
+package io.github.reactiveraft.examples.http;
 
 import io.netty.handler.codec.http.HttpHeaders;
 import org.jspecify.annotations.Nullable;
@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
  * Refuses requests that another site's page makes a browser send. Browsers name the page's origin in a POST; other
  * programs name none.
  */
-final class SameOrigin {
+public final class SameOrigin {
 
     private SameOrigin() {}
 
     /** Throws {@link RefusedRequest} if the request comes from another site's page. */
-    static void require(HttpHeaders headers) {
+    public static void require(HttpHeaders headers) {
         String origin = headers.get("origin");
         if (origin != null && !origin.equals("http://" + host(headers)) && !origin.equals("https://" + host(headers))) {
             throw new RefusedRequest(WholeAnswer.problem(

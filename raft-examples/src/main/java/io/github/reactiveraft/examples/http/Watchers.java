@@ -1,4 +1,4 @@
-package io.github.reactiveraft.examples.counter.http;
+package io.github.reactiveraft.examples.http;
 
 import io.github.reactiveraft.api.RaftException;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,4 +1,4 @@
-package io.github.reactiveraft.examples.counter.http;
+package io.github.reactiveraft.examples.http;
 
 import io.netty.channel.Channel;
 import java.net.SocketAddress;
@@ -14,9 +14,9 @@ import reactor.netty.ConnectionObserver;
  * too many, else the one that is idle longest, which may be a probe that has not sent its request yet; connections with
  * a request under way stay, also those that watch. Runs on the server's thread only.
  */
-final class HttpConnections implements ChannelPipelineConfigurer {
+public final class HttpConnections implements ChannelPipelineConfigurer {
 
-    private final DoorLimits limits;
+    private final HttpLimits limits;
 
     /** Connections without a complete request, the longest idle first. */
     private final Set<HttpConnection> idle = new LinkedHashSet<>();
@@ -26,7 +26,7 @@ final class HttpConnections implements ChannelPipelineConfigurer {
     /** Those of the idle ones whose last request was refused as too many. */
     private final Set<HttpConnection> refused = new LinkedHashSet<>();
 
-    HttpConnections(DoorLimits limits) {
+    public HttpConnections(HttpLimits limits) {
         this.limits = limits;
     }
 

@@ -1,6 +1,10 @@
-package io.github.reactiveraft.examples.counter.http;
+package io.github.reactiveraft.examples.http.admin;
 
 import io.github.reactiveraft.api.MemberStep;
+import io.github.reactiveraft.examples.http.Answer;
+import io.github.reactiveraft.examples.http.Failures;
+import io.github.reactiveraft.examples.http.Json;
+import io.github.reactiveraft.examples.http.ServerSentEvents;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerResponse;
@@ -19,7 +23,7 @@ record StepStream(Flux<MemberStep> steps, ServerSentEvents events) implements An
     @Override
     public Mono<Void> sendTo(HttpServerResponse response) {
         return steps.publishOn(events.lane())
-                .map(step -> ServerSentEvents.event(Json.bytes(Json.Step.of(step))))
+                .map(step -> ServerSentEvents.event(Json.bytes(ClusterJson.Step.of(step))))
                 .concatWithValues(DONE)
                 .<Void>switchOnFirst((first, all) -> {
                     Throwable refusal = first.getThrowable();

@@ -1,7 +1,8 @@
-package io.github.reactiveraft.examples.counter.http;
+package io.github.reactiveraft.examples.http.admin;
 
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.examples.http.RequestQuery;
 import io.github.reactiveraft.examples.members.Address;
 import java.util.Collections;
 import java.util.Map;

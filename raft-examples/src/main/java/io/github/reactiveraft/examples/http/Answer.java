@@ -1,10 +1,10 @@
-package io.github.reactiveraft.examples.counter.http;
+package io.github.reactiveraft.examples.http;
 
 import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerResponse;
 
 /** The answer to an HTTP request. */
-interface Answer {
+public interface Answer {
 
     /** Sends status, headers and body; completes once the socket has them. */
     Mono<Void> sendTo(HttpServerResponse response);

@@ -1,8 +1,12 @@
-package io.github.reactiveraft.examples.counter.http;
+package io.github.reactiveraft.examples.http.admin;
 
 import io.github.reactiveraft.api.Health;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.cli.node.Probe;
+import io.github.reactiveraft.examples.http.Answer;
+import io.github.reactiveraft.examples.http.RequestQuery;
+import io.github.reactiveraft.examples.http.Requests;
+import io.github.reactiveraft.examples.http.WholeAnswer;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -13,7 +17,7 @@ import reactor.netty.http.server.HttpServerRoutes;
 /**
  * The routes for probes and for Prometheus. They wait for nothing, so they answer while the node's thread is blocked.
  */
-final class MonitoringRoutes {
+public final class MonitoringRoutes {
 
     private static final Map<String, String> METRICS_HEADERS =
             Map.of("content-type", "text/plain; version=0.0.4; charset=utf-8", "cache-control", "no-store");
@@ -22,13 +26,13 @@ final class MonitoringRoutes {
     private final PrometheusMeterRegistry registry;
     private final Requests requests;
 
-    MonitoringRoutes(RaftNode<?, ?, ?> node, PrometheusMeterRegistry registry, Requests requests) {
+    public MonitoringRoutes(RaftNode<?, ?, ?> node, PrometheusMeterRegistry registry, Requests requests) {
         this.node = node;
         this.registry = registry;
         this.requests = requests;
     }
 
-    void addTo(HttpServerRoutes routes) {
+    public void addTo(HttpServerRoutes routes) {
         for (Probe probe : Probe.values()) {
             add(routes, probe.path(), () -> answer(probe));
         }

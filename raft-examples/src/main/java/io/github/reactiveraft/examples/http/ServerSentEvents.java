@@ -1,4 +1,4 @@
-package io.github.reactiveraft.examples.counter.http;
+package io.github.reactiveraft.examples.http;
 
 import io.github.reactiveraft.api.RaftException;
 import java.nio.charset.StandardCharsets;
@@ -20,15 +20,15 @@ import reactor.netty.http.server.HttpServerResponse;
  * @param heartbeat the time between two comments
  * @param lane the server's thread
  */
-record ServerSentEvents(Watchers watchers, Publisher<Void> closing, Duration heartbeat, Scheduler lane) {
+public record ServerSentEvents(Watchers watchers, Publisher<Void> closing, Duration heartbeat, Scheduler lane) {
 
     /** An event without a type or id, as text. */
-    static String event(byte[] json) {
+    public static String event(byte[] json) {
         return "data: " + new String(json, StandardCharsets.UTF_8) + "\n\n";
     }
 
     /** Sends events, which come on the server's thread, until they end. */
-    Mono<Void> send(Flux<String> events, HttpServerResponse response) {
+    public Mono<Void> send(Flux<String> events, HttpServerResponse response) {
         return Mono.using(watchers::enter, place -> sendAll(events, response), Watchers::leave)
                 .onErrorResume(
                         RaftException.Overloaded.class,

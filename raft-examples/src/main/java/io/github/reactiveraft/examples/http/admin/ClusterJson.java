@@ -1,4 +1,4 @@
-package io.github.reactiveraft.examples.counter.http;
+package io.github.reactiveraft.examples.http.admin;
 
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.MemberStatus;
@@ -17,37 +17,21 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.MapperFeature;
-import tools.jackson.databind.json.JsonMapper;
 
-/** The JSON bodies of the HTTP server: the components of each record, in their order, nulls included. */
-final class Json {
+/** The JSON bodies that describe the cluster and changes of its members. */
+public final class ClusterJson {
 
-    private static final JsonMapper MAPPER = JsonMapper.builder()
-            .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
-            .build();
-
-    private Json() {}
-
-    record Counted(long value, long index) {}
-
-    record Compacted(long availableFrom) {}
-
-    record Current(long value) {}
-
-    record Problem(String error, String message) {}
-
-    record Outcome(String outcome) {}
+    private ClusterJson() {}
 
     /**
      * @param diagnosis what is wrong, or that nothing is; null if nobody can tell
      * @param change the change of the members that is under way; null if there is none
      */
-    record Cluster(
+    public record Cluster(
             List<Member> nodes,
             @Nullable Diagnosed diagnosis,
             @Nullable MembersChange change) {
-        static Cluster of(List<MemberStatus> members, Optional<Diagnosis> diagnosis, Votes votes) {
+        public static Cluster of(List<MemberStatus> members, Optional<Diagnosis> diagnosis, Votes votes) {
             return new Cluster(
                     members.stream().map(member -> Member.of(member, votes)).toList(),
                     diagnosis.map(Diagnosed::of).orElse(null),
@@ -145,9 +129,5 @@ final class Json {
                     member.problem().orElse(null),
                     votes.of(member.node()));
         }
-    }
-
-    static byte[] bytes(Object body) {
-        return MAPPER.writeValueAsBytes(body);
     }
 }

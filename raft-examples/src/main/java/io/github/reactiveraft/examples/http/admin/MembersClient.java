@@ -1,4 +1,4 @@
-package io.github.reactiveraft.examples.counter.cli;
+package io.github.reactiveraft.examples.http.admin;
 
 import io.github.reactiveraft.examples.members.Address;
 import java.io.IOException;
