@@ -2,6 +2,7 @@ package io.github.reactiveraft.examples.http.admin;
 
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.examples.http.RefusedRequest;
 import io.github.reactiveraft.examples.http.RequestQuery;
 import io.github.reactiveraft.examples.members.Address;
 import java.util.Collections;

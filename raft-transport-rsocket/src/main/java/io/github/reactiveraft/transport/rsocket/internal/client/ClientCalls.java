@@ -309,6 +309,7 @@ public final class ClientCalls implements ClientGateway {
         }
         List<ClientRequest> batch = items.stream().map(Batcher.Item::request).toList();
         return ask(route, () -> requests.batch(batch), (target, payload) -> batchAnswer(items.size(), target, payload))
+                .doOnNext(answer -> links.onServed())
                 .map(answer -> complete(route, batcher, items, answer))
                 .doOnError(failure -> batcher.deferSends(() -> items.forEach(item -> item.fail(failure))))
                 .onErrorComplete()
@@ -319,7 +320,10 @@ public final class ClientCalls implements ClientGateway {
 
     private Mono<Void> sendAlone(CallRoute route, Batcher.Item item) {
         return ask(route, item.request())
-                .doOnNext(answer -> item.succeed(answer.data()))
+                .doOnNext(answer -> {
+                    links.onServed();
+                    item.succeed(answer.data());
+                })
                 .doOnError(item::fail)
                 .onErrorComplete()
                 .then();

@@ -57,8 +57,8 @@ public final class ClusterLinks {
     /** The first TLS handshake of a JVM takes seconds on a busy machine. */
     private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
 
-    /** After the leader's first answer, a node that has not answered for so long may keep the client waiting. */
-    private static final Duration LONGEST_WAIT_AFTER_LEADER = Duration.ofSeconds(1);
+    /** Once the client is served, a node that has not answered for so long may keep the client waiting. */
+    private static final Duration LONGEST_WAIT_WHEN_SERVED = Duration.ofSeconds(1);
 
     private final ClientSettings settings;
     private final EventLoops loops = EventLoops.shared();
@@ -70,13 +70,13 @@ public final class ClusterLinks {
     private final ClusterBinding binding;
     private final LeaderTracker tracker;
     private final Sinks.One<Boolean> started = Sinks.one();
-    private final Sinks.Empty<Void> leaderReached = Sinks.empty();
+    private final Sinks.Empty<Void> served = Sinks.empty();
     private final Sinks.Many<StartQueue.EarlyEnd> earlyEnds =
             Sinks.many().multicast().directBestEffort();
     private final Mono<Void> admission;
     private final Disposable subscription;
 
-    private volatile boolean hasReachedLeader;
+    private volatile boolean isServed;
     private volatile boolean isClosed;
 
     /** @param dialer null for plain connections; its watch is closed with these links */
@@ -127,13 +127,12 @@ public final class ClusterLinks {
                 .then();
     }
 
-    /** A client that the leader serves may hold locks, so after a fail-over it must not be waiting at the next one. */
+    /** A client that may hold locks must not be waiting at the leader, nor at the next one. */
     private Mono<Void> leaveWaitingRooms() {
-        return leaderReached
-                .asMono()
+        return served.asMono()
                 .thenMany(Flux.defer(() -> Flux.fromIterable(Map.copyOf(links).entrySet())))
                 .filter(link -> link.getValue().awaitsFirstAnswer())
-                .delaySequence(LONGEST_WAIT_AFTER_LEADER, timers())
+                .delaySequence(LONGEST_WAIT_WHEN_SERVED, timers())
                 .filter(link -> link.getValue().awaitsFirstAnswer() && links.remove(link.getKey(), link.getValue()))
                 .doOnNext(link -> link.getValue().disconnect())
                 .then();
@@ -156,10 +155,10 @@ public final class ClusterLinks {
         return admission.then(Mono.defer(() -> attempt(node)));
     }
 
-    /** A busy node may let the client wait, unless that node or the leader has served it before. */
+    /** A busy node may let the client wait, unless it is served already, or that node has answered it before. */
     private Mono<RSocket> attempt(Endpoint node) {
         PeerLink link = links.get(node);
-        boolean canWait = !hasReachedLeader && (link == null || !link.hasWorked());
+        boolean canWait = !isServed && (link == null || !link.hasWorked());
         Duration handshake = Collections.max(List.of(HANDSHAKE_TIMEOUT, canWait ? survey.timeout() : Duration.ZERO));
         Duration timeout = settings.connectTimeout().plus(dialer == null ? Duration.ZERO : handshake);
         return connector
@@ -170,6 +169,14 @@ public final class ClusterLinks {
     /** The cluster has answered, so this client need not wait in the {@link StartQueue} any more. */
     void onStarted() {
         started.tryEmitValue(true);
+    }
+
+    /** The leader has answered, or any node has answered a command or a read. From now on, the client may hold locks. */
+    void onServed() {
+        if (!isServed) {
+            isServed = true;
+            served.tryEmitEmpty();
+        }
     }
 
     /** Lets the next client in the {@link StartQueue} begin; on the thread of the timers. */
@@ -260,8 +267,7 @@ public final class ClusterLinks {
                         }))
                 .doOnNext(report -> {
                     if (member.equals(report.address())) {
-                        hasReachedLeader = true;
-                        leaderReached.tryEmitEmpty();
+                        onServed();
                         onStarted();
                     }
                 })

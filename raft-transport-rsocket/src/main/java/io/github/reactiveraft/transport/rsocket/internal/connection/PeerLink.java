@@ -191,7 +191,8 @@ public final class PeerLink {
             Throwable denied = DeniedConnection.in(error);
             Throwable cause = denied == null
                     ? new ProtocolException(
-                            "closed before anything was answered: check that this is the Raft port of a node, and whether it needs TLS")
+                            "closed before anything was answered: unless the node is overloaded, check that this is its Raft"
+                                    + " port, and whether it needs TLS")
                     : denied;
             backOff(open, failures, cause, pause(failures));
         }

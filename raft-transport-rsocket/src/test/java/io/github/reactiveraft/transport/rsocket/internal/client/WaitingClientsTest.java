@@ -1,10 +1,13 @@
 package io.github.reactiveraft.transport.rsocket.internal.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.github.reactiveraft.transport.rsocket.Peers;
 import io.github.reactiveraft.transport.rsocket.Quiet;
+import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
 import io.github.reactiveraft.transport.rsocket.ScriptedGateway;
+import io.github.reactiveraft.transport.rsocket.TextClients;
 import io.github.reactiveraft.transport.rsocket.TlsTest;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import io.github.reactiveraft.transport.rsocket.internal.connection.PeerLink;
@@ -96,6 +99,24 @@ class WaitingClientsTest {
                 assertThat(firstBytes(second))
                         .contains(ClientRequest.SETUP_MIME)
                         .doesNotContain(WireFormat.STARTING_MARK);
+            }
+        }
+    }
+
+    /** A follower passes commands on, so the client can get a lock before the leader has admitted it. */
+    @Test
+    void aClientThatAFollowerServesWaitsNowhere() throws IOException {
+        String follower = peers.start("n1", gateway).address();
+
+        try (TextClients clients = new TextClients()) {
+            clients.connect(RSocketRaftClient.of(TextClients.TEXT, "orders").seeds(follower, busyNode.toString()))
+                    .submit("a")
+                    .block(Peers.SOON);
+
+            try (Socket first = accept()) {
+                // Keep-alives come until the client leaves, which must be sooner than it gives up a silent connection.
+                assertTimeoutPreemptively(
+                        Peers.SOON, () -> first.getInputStream().readAllBytes());
             }
         }
     }
