@@ -171,7 +171,9 @@ public final class ClusterLinks {
         started.tryEmitValue(true);
     }
 
-    /** The leader has answered, or any node has answered a command or a read. From now on, the client may hold locks. */
+    /**
+     * The leader has answered, or any node has answered a command or a read. From now on, the client may hold locks.
+     */
     void onServed() {
         if (!isServed) {
             isServed = true;
