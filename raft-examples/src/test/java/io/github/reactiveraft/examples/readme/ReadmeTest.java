@@ -64,7 +64,7 @@ class ReadmeTest {
         assertThat(snippets(DOCS.resolve("develop/state-machine.md")))
                 .containsExactly("chunks", "digest", "wakeup", "command", "versions", "upgrade");
         assertThat(snippets(DOCS.resolve("develop/node.md")))
-                .containsExactly("start", "settings", "join", "health", "main");
+                .containsExactly("from-file", "start", "settings", "join", "health", "main");
         assertThat(snippets(DOCS.resolve("develop/client.md")))
                 .containsExactly("connect", "submit", "read", "position", "compacted");
         assertThat(snippets(DOCS.resolve("develop/kv.md"))).containsExactly("apply", "watch");

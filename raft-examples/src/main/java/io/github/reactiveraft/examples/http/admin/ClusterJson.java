@@ -24,6 +24,8 @@ public final class ClusterJson {
     private ClusterJson() {}
 
     /**
+     * The state of all nodes.
+     *
      * @param diagnosis what is wrong, or that nothing is; null if nobody can tell
      * @param change the change of the members that is under way; null if there is none
      */

@@ -74,7 +74,7 @@ public final class KeySource {
                         new KeyMaterial(null, PemKeys.authorities(PemFile.parse(authorities, contents.get(0)), null)));
     }
 
-    /** @param encoded gives the keys as {@link KeyFiles#encoded} does */
+    /** For keys that come as {@link KeyFiles#encoded} gives them. */
     public static KeySource supplied(String name, Source<List<byte[]>> encoded) {
         return new KeySource("TLS keys of " + name, encoded, DEFAULT_INTERVAL, KeyFiles::decoded);
     }

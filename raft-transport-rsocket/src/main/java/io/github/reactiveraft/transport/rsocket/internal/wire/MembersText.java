@@ -51,7 +51,7 @@ public final class MembersText {
         return StandardCharsets.UTF_8.decode(bytes.buffer()).toString();
     }
 
-    /** @throws IllegalArgumentException if an address or the number of members is not valid */
+    /** Throws {@link IllegalArgumentException} if an address or the number of members is not valid. */
     public static String of(Members members) {
         StringBuilder text = new StringBuilder(Long.toString(members.version()));
         SortedSet<NodeId> all = new TreeSet<>(members.voters());

@@ -25,7 +25,7 @@ public final class PositionCodec {
                 .array());
     }
 
-    /** @throws RaftException.Rejected if it is malformed */
+    /** Throws {@link RaftException.Rejected} if it is malformed. */
     public static WatchPosition decode(Bytes encoded) {
         ByteBuffer in = encoded.buffer();
         if (in.remaining() != LENGTH) {
