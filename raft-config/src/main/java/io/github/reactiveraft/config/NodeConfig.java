@@ -25,15 +25,17 @@ import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import io.github.reactiveraft.transport.rsocket.Tls;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The settings of a node as names and texts, as in a properties file. {@code raft-server} and the Spring Boot starter
@@ -49,10 +51,11 @@ import org.jspecify.annotations.Nullable;
  * Mono<RaftNode<Long, String, Long>> node = config.server(new Tally()).start();
  * }</pre>
  *
- * <p>Immutable. An empty text is the same as none. A setting that is unknown, malformed, out of range, or missing where
- * it is needed causes an {@link IllegalArgumentException} that names it.
+ * <p>Immutable. An empty text is the same as none. A wrong setting causes an {@link IllegalArgumentException} that names it: at once if it is unknown or malformed, and in the call that needs it if it is missing or out of range.
  */
 public final class NodeConfig {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeConfig.class);
 
     private final Values values;
     private final Tuning tuning;
@@ -71,10 +74,16 @@ public final class NodeConfig {
         return of(settings, UnaryOperator.identity());
     }
 
-    /** Likewise, from properties and their defaults. */
+    /** Likewise, from properties and their defaults. A value that is no string counts as its text. */
     public static NodeConfig of(Properties settings) {
-        return of(
-                settings.stringPropertyNames().stream().collect(Collectors.toMap(name -> name, settings::getProperty)));
+        Map<String, String> texts = new HashMap<>();
+        settings.stringPropertyNames().forEach(name -> texts.put(name, settings.getProperty(name)));
+        settings.forEach((name, value) -> texts.put(name.toString(), value.toString()));
+        // Properties takes a byte order mark for a part of the first name, also if that line is empty or a comment.
+        texts.keySet().removeIf(name -> name.matches("(?s)\\uFEFF([#!].*)?"));
+        return of(texts.entrySet().stream()
+                .collect(Collectors.toMap(
+                        one -> one.getKey().replace("\uFEFF", ""), Map.Entry::getValue, (one, other) -> other)));
     }
 
     /**
@@ -103,6 +112,9 @@ public final class NodeConfig {
 
     /** Likewise, with a {@link #transport()} that you have changed, as for tokens or an authorizer. */
     public <C, Q, R> RaftServer<C, Q, R> server(StateMachine<C, Q, R> machine, RSocketRaftTransport transport) {
+        values.emptySwitches()
+                .forEach(setting -> LOG.warn(
+                        "{} has no value, so it counts as not set: write true or false", values.label(setting)));
         RaftServer<C, Q, R> server = RaftServer.of(machine, settings())
                 .transport(transport)
                 .storage(RaftStorage.in(directory()).with(tuning.storage()).log());
@@ -136,7 +148,7 @@ public final class NodeConfig {
         String address = listenAddress();
         Map<NodeId, String> peers = members();
         // Port 0 stands for any free one, which only a node without peers can use.
-        if (peers.size() == 1 && address.endsWith(":0")) {
+        if (peers.size() == 1 && address.matches(".*:0+")) {
             peers.remove(node());
         }
         RSocketRaftTransport listening =
@@ -146,10 +158,14 @@ public final class NodeConfig {
 
     /** Where the node listens, as {@code host:port}. */
     public String listenAddress() {
-        boolean isGiven = values.has(LISTEN) || (isJoining() && !members().containsKey(node()));
-        return isGiven
-                ? values.parsed(LISTEN, Syntax::address)
-                : Objects.requireNonNull(members().get(node()));
+        if (values.has(LISTEN)) {
+            return values.parsed(LISTEN, Syntax::address);
+        }
+        String own = members().get(node());
+        if (own == null) {
+            throw notAMember("set " + values.label(JOIN) + " and " + values.label(LISTEN));
+        }
+        return own;
     }
 
     /** Where the node keeps its data. The setting may begin with {@code ~} or {@code file:}. */
@@ -178,11 +194,14 @@ public final class NodeConfig {
     private boolean isJoining() {
         boolean isInitialMember = members().containsKey(node());
         if (!isInitialMember && !values.isOn(JOIN) && !values.isOn(STRICT_BOOTSTRAP)) {
-            throw new IllegalArgumentException(
-                    values.label(MEMBERS) + " does not have this node, " + node() + ". Correct " + values.label(NODE)
-                            + ", or set " + values.label(JOIN) + " for a new node of a running cluster");
+            throw notAMember("set " + values.label(JOIN));
         }
         return values.isOn(JOIN) || !isInitialMember;
+    }
+
+    private IllegalArgumentException notAMember(String remedy) {
+        return new IllegalArgumentException(values.label(MEMBERS) + " does not have this node, " + node() + ". Correct "
+                + values.label(NODE) + ", or " + remedy + " for a new node of a running cluster");
     }
 
     private NodeId node() {

@@ -146,7 +146,10 @@ class NodeConfigTest {
             election-timout=2s                | --election-timout is no setting
             node=                             | --node is not set
             node=n9                           | --members does not have this node, n9
-            node=n9 join=true                 | --listen is not set
+            node=N1 strict-bootstrap=true     | --members does not have this node, N1
+            raft.electionTimeout=2s           | is no setting of a node. Write --election-timeout
+            election-timeout=200000d          | --election-timeout is not valid: 200000d is out of range
+            snapshot-bytes=1.024              | '1.024' is no size
             members=n1=a:1,,n2=b:2            | --members is not valid: '' is no member
             members=n1=a:1,n2=a:1             | --members is not valid: Two members share
             members=n1=a:1,n2=http://b:2      | --members is not valid: 'http://b:2' is a URL
@@ -157,7 +160,7 @@ class NodeConfigTest {
             election-timeout=30               | --election-timeout is not valid: '30' is no duration
             heartbeat=1s election-timeout=1s  | --heartbeat or --election-timeout is not valid
             snapshot-entries=100,000          | --snapshot-entries is not valid: '100,000' is no whole number
-            batch-bytes=8MiB                  | --batch-bytes is not valid: windowBytes takes 8388608
+            batch-bytes=8MiB                  | --batch-bytes is not valid: --window-bytes takes 8388608
             watch-bytes=4GiB                  | --watch-bytes is not valid: 4GiB is out of range
             digest-entries=-1                 | --digest-entries is not valid
             background-bytes-per-second=1     | --background-bytes-per-second is not valid
@@ -166,7 +169,7 @@ class NodeConfigTest {
             connect-timeout=1ms               | --connect-timeout is not valid
             reconnect-backoff=2s              | --reconnect-backoff is not valid
             reconnect-backoff-max=1h          | --reconnect-backoff-max is not valid
-            workers=0                         | --workers is not valid
+            workers=0                         | --workers is not valid: it takes
             connections=0                     | --connections is not valid
             connection-memory=0               | --connection-memory is not valid
             unsafe-accept-plain=true          | --unsafe-accept-plain needs TLS
@@ -182,7 +185,7 @@ class NodeConfigTest {
         Properties file = new Properties();
         file.load(
                 new StringReader(
-                        "cluster = tally \r\nnode: n1 \r\nmembers = n1 = tcp://127.0.0.1:0\r\nlisten =\r\nsegment-bytes = 1 MB"));
+                        "\uFEFFcluster = tally \r\nnode: n1 \r\nmembers = n1 = tcp://127.0.0.1:0\r\nlisten =\r\nsegment-bytes = 1 MB"));
         file.setProperty("directory", directory.toUri().toString());
 
         Mono<String> answer = Mono.usingWhen(
@@ -211,8 +214,28 @@ class NodeConfigTest {
     }
 
     @Test
-    void dataStayWhereAnEarlierReleasePutThem(@TempDir Path directory) throws IOException {
-        Path literal = Files.createDirectory(directory.resolve("data "));
+    void propertiesNeedNotBeStringsAndMayBeginWithAMarkedComment() throws IOException {
+        Properties file = new Properties();
+        file.load(new StringReader("\uFEFF# Raft\n" + LEAST.replace(' ', '\n')));
+        file.put("join", true);
+        file.put("election-timeout", Duration.ofSeconds(2));
+
+        RaftSettings settings = NodeConfig.of(file).settings();
+
+        assertThat(settings.isJoining()).isTrue();
+        assertThat(settings.timing().electionTimeoutMin()).hasSeconds(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/var/lib/raft # on the fast disk", "C:\raftdata", "/var/${NODE}"})
+    void aDirectoryThatWasNotMeantIsRefused(String typed) {
+        assertThatThrownBy(() -> DataDirectory.of(typed, "/home/ann")).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"data ", "${NODE}", "data #1"})
+    void dataStayWhereAnEarlierReleasePutThem(String name, @TempDir Path directory) throws IOException {
+        Path literal = Files.createDirectory(directory.resolve(name));
 
         assertThat(NodeConfig.of(Map.of("directory", literal.toString())).directory())
                 .isEqualTo(literal);

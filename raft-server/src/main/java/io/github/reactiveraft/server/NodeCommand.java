@@ -74,6 +74,9 @@ final class NodeCommand extends RunCommand<NodeCommand.Service> {
     @Override
     public Mono<Service> start() {
 
+        if (!options.settings().forwarding()) {
+            throw wrong("The recipes need --forwarding, because followers tell the leader their quota");
+        }
         RecipeMachine machine = new RecipeMachine();
         var starting = options.start(machine);
         RecipeQuota quota = quota(Runtime.getRuntime().maxMemory());
@@ -112,7 +115,7 @@ final class NodeCommand extends RunCommand<NodeCommand.Service> {
     }
 
     private Mono<Service> serve(RaftNode<?, ?, ?> node, RecipeMachine machine) {
-        Tags tags = Tags.of("raft_cluster", options.cluster());
+        Tags tags = Tags.of("raft_cluster", options.settings().cluster());
         Tags own = tags.and("node", node.id().value());
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         new RaftMetrics(node, tags).bindTo(registry);

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.server;
 
 import io.github.reactiveraft.cli.log.LogCommand;
+import io.github.reactiveraft.cli.option.ShortUsage;
 import io.github.reactiveraft.cli.option.Version;
 import io.github.reactiveraft.cli.report.RestoreCommand;
 import picocli.CommandLine;
@@ -44,6 +45,8 @@ public final class ServerApp {
 
     /** Runs the command line and ends the process with its exit code. */
     public static void main(String[] arguments) {
-        System.exit(new CommandLine(new ServerApp()).execute(arguments));
+        System.exit(new CommandLine(new ServerApp())
+                .setParameterExceptionHandler(new ShortUsage())
+                .execute(arguments));
     }
 }

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
@@ -30,6 +32,8 @@ import org.springframework.core.env.Environment;
 /** Makes the application a client of a cluster in other processes. It starts even if that cluster is down. */
 @Configuration(proxyBeanMethods = false)
 final class ClientConfiguration {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClientConfiguration.class);
 
     private final RaftProperties properties;
     private final ObjectProvider<SslBundles> bundles;
@@ -53,7 +57,9 @@ final class ClientConfiguration {
             List<RaftCustomizer> customizers,
             OpenWatches watches) {
         this.watches = watches;
-        this.settings = new NodeProperties(properties, environment).values();
+        NodeProperties given = new NodeProperties(properties, environment);
+        given.ignored().forEach(LOG::warn);
+        this.settings = given.values();
         this.properties = properties;
         this.bundles = bundles;
         this.customizers = customizers;

@@ -1,6 +1,8 @@
 package io.github.reactiveraft.spring;
 
 import io.github.reactiveraft.config.internal.Setting;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
@@ -26,9 +28,10 @@ final class KnownProperties implements ConfigurationPropertiesBindHandlerAdvisor
                     ConfigurationPropertyName name, Bindable<?> target, BindContext context, @Nullable Object result)
                     throws Exception {
                 if (RAFT.equals(name)) {
-                    for (Setting setting : Setting.values()) {
-                        others.onSuccess(RAFT.append(setting.key()), Bindable.of(String.class), context, "");
-                    }
+                    Stream.of(Setting.values())
+                            .map(setting -> RAFT.append(setting.key()))
+                            .filter(property -> hasOneValue(context, property))
+                            .forEach(property -> others.onSuccess(property, Bindable.of(String.class), context, ""));
                 }
                 ConfigurationProperty found = context.getConfigurationProperty();
                 if (result == null
@@ -40,5 +43,11 @@ final class KnownProperties implements ConfigurationPropertiesBindHandlerAdvisor
                 super.onFinish(name, target, context, result);
             }
         };
+    }
+
+    /** A list in its place must be reported. */
+    private static boolean hasOneValue(BindContext context, ConfigurationPropertyName name) {
+        return StreamSupport.stream(context.getSources().spliterator(), false)
+                .anyMatch(source -> source.getConfigurationProperty(name) != null);
     }
 }

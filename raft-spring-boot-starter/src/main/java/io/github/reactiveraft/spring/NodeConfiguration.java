@@ -7,6 +7,7 @@ import static io.github.reactiveraft.spring.StartChecks.started;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.config.NodeConfig;
 import io.github.reactiveraft.config.internal.Setting;
@@ -47,7 +48,6 @@ final class NodeConfiguration {
 
     private final RaftProperties properties;
     private final MachineBean machine;
-
     private final List<RaftCustomizer> customizers;
     private final NodeConfig config;
     private final StateMachine<?, ?, ?> replica;
@@ -61,7 +61,6 @@ final class NodeConfiguration {
         this.properties = properties;
         this.machine = machine;
         this.customizers = customizers;
-
         require(
                 (properties.seeds().isEmpty() || areSeedsOfCommandLine(environment)) && properties.token() == null,
                 "raft.seeds and raft.token are for a remote client, but raft.node is set",
@@ -74,9 +73,13 @@ final class NodeConfiguration {
         NodeProperties settings = new NodeProperties(properties, environment);
         settings.set(Setting.CLUSTER, properties.clusterOf(machine));
         NodeConfig given = settings.config();
-        NodeId self = configured(given::settings).node();
+        RaftSettings own = configured(given::settings);
+        require(
+                own.forwarding() || !machine.runsRecipes(),
+                "The recipes need raft.forwarding, because followers tell the leader their quota",
+                "Remove raft.forwarding");
         inTest.flatMap(test -> test.substituteFor(configured(given::directory), configured(given::listenAddress)))
-                .ifPresent(directory -> runAlone(settings, self, directory));
+                .ifPresent(directory -> runAlone(settings, own.node(), directory));
         this.config = settings.config().customize(spec -> customizers.forEach(customizer -> customizer.settings(spec)));
     }
 
@@ -104,7 +107,7 @@ final class NodeConfiguration {
         settings.set(Setting.MEMBERS, self + "=127.0.0.1:0");
         settings.set(Setting.DIRECTORY, directory.toString());
         settings.set(Setting.LISTEN, "");
-        settings.set(Setting.JOIN, "");
+        settings.set(Setting.JOIN, "false");
     }
 
     @Bean(TRANSPORT)
@@ -121,7 +124,6 @@ final class NodeConfiguration {
                     "Tokens and an Authorizer protect nothing without TLS",
                     "Set raft.ssl.bundle");
         } else {
-
             transport = tokens.map(transport::tokens).orElse(transport);
             transport = authorizer.map(transport::authorizer).orElse(transport);
         }

@@ -1,14 +1,15 @@
 package io.github.reactiveraft.spring;
 
 import static io.github.reactiveraft.spring.StartChecks.configured;
-import static io.github.reactiveraft.spring.StartChecks.require;
 
 import io.github.reactiveraft.api.RaftTiming;
 import io.github.reactiveraft.config.NodeConfig;
 import io.github.reactiveraft.config.internal.Setting;
 import io.github.reactiveraft.config.internal.Values;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -23,14 +24,15 @@ final class NodeProperties {
     /** For the settings that the application has set under their names of release 0.2. */
     private final Map<String, String> oldNames = new HashMap<>();
 
+    private final List<String> ignored = new ArrayList<>();
+
     NodeProperties(RaftProperties properties, Environment environment) {
         Binder binder = Binder.get(environment);
         for (Setting setting : Setting.values()) {
-            String text = setting == Setting.MEMBERS
-                    ? String.join(",", properties.members())
-                    : binder.bind("raft." + setting.key(), String.class).orElse("");
-            if (!text.isBlank()) {
-                texts.put(setting.key(), text);
+            if (setting == Setting.MEMBERS) {
+                set(setting, String.join(",", properties.members()));
+            } else {
+                binder.bind("raft." + setting.key(), String.class).ifBound(text -> set(setting, text));
             }
         }
         if (properties.patience() != null) {
@@ -56,17 +58,23 @@ final class NodeProperties {
                 Objects.requireNonNullElse(timing.electionTimeoutMax(), longest));
     }
 
+    /** The older name wins: an application of release 0.2 may fill it from a variable such as RAFT_TIMEOUT. */
     private void putOld(String property, Setting setting, Duration value) {
-        require(
-                texts.put(setting.key(), value.toString()) == null,
-                "Both " + property + " and raft." + setting.key() + " are set",
-                "Remove " + property + ", which is the older way");
+        String present = texts.put(setting.key(), value.toString());
+        if (present != null && !present.isBlank()) {
+            ignored.add("raft." + setting.key() + " is ignored, because " + property + " is set");
+        }
         oldNames.put(setting.key(), property);
     }
 
-    /** Replaces what the application has set; an empty text removes it. */
+    /** Replaces what the application has set; an empty text is the same as none. */
     void set(Setting setting, String text) {
         texts.put(setting.key(), text);
+    }
+
+    /** What the application has set to no effect, as sentences. */
+    List<String> ignored() {
+        return ignored;
     }
 
     NodeConfig config() {

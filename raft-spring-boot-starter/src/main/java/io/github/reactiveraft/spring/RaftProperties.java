@@ -53,7 +53,6 @@ record RaftProperties(
     RaftProperties {
         cluster = text(cluster);
         node = text(node);
-        members = items(members);
 
         seeds = items(seeds);
         clusterId = text(clusterId);

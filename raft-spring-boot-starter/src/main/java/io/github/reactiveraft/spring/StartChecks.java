@@ -35,7 +35,10 @@ final class StartChecks {
         try {
             return use.get();
         } catch (IllegalArgumentException wrong) {
-            throw new RaftStartException(String.valueOf(wrong.getMessage()), "Correct the properties raft.*", wrong);
+            throw new RaftStartException(
+                    String.valueOf(wrong.getMessage()).replaceFirst("\\.$", ""),
+                    "Correct the properties raft.*",
+                    wrong);
         }
     }
 

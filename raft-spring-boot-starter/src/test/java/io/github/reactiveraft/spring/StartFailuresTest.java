@@ -36,7 +36,9 @@ class StartFailuresTest extends ApplicationFixture {
             NODE raft.timing.heartbeat=1s             | raft.timing is not valid
             NODE raft.watchBytes=lots                 | raft.watch-bytes is not valid
             NODE raft.watch-byte=1                    | [raft.watch-byte] were left unbound
-            NODE raft.patience=1s raft.timeout=2s     | Both raft.patience and raft.timeout are set
+            NODE raft.members=n1=ADDRESS,${UNSET:},n3=a:1 | is no member
+            NODE raft.join[0]=true                    | [raft.join[0]] were left unbound
+            NODE raft.forwarding=false                | The recipes need raft.forwarding
             raft.seeds=ADDRESS raft.pending-count=0   | raft.pending-count is not valid
             NODE raft.recipes.session-timeout=0       | raft.recipes.session-timeout is not valid
             NODE raft.ssl.bundle=missing              | raft.ssl.bundle is not valid
@@ -68,10 +70,14 @@ class StartFailuresTest extends ApplicationFixture {
     }
 
     @Test
-    void aDurationWithoutAUnitGetsAWarningAndStarts(CapturedOutput output) {
-        start(node(1, 1) + " raft.patience=10");
+    void whatMayBeMeantOtherwiseGetsAWarningAndStarts(CapturedOutput output) {
+        start(node(1, 1) + " raft.patience=10 raft.timeout=10 raft.strict-bootstrap");
 
-        assertThat(output.getAll()).contains("raft.patience=10 has no unit, and is read as milliseconds");
+        assertThat(output.getAll())
+                .contains(
+                        "raft.patience=10 has no unit, and is read as milliseconds",
+                        "raft.timeout is ignored, because raft.patience is set",
+                        "raft.strict-bootstrap has no value");
     }
 
     @Test

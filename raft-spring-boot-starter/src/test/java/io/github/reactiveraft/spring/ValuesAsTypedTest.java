@@ -86,7 +86,7 @@ class ValuesAsTypedTest extends ApplicationFixture {
 
     @Test
     void addressesMayHaveNamesAndSchemes() {
-        start(node(1, 1) + " raft.members=n1=tcp://" + address(1) + ", raft.directory=file:${test.dir}/volume");
+        start(node(1, 1) + " raft.members=n1=tcp://" + address(1) + " raft.directory=file:${test.dir}/volume");
 
         assertThat(Stream.of("n1=ADDRESS", "tcp://ADDRESS/", "n1=TCP://ADDRESS", "ADDRESS;ADDRESS,"))
                 .map(seeds -> count(start("raft.seeds=" + seeds.replace("ADDRESS", address(1)))))

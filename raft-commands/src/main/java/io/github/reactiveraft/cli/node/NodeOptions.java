@@ -95,8 +95,9 @@ public final class NodeOptions {
         flags.addTo(spec);
     }
 
-    public String cluster() {
-        return checked(() -> config().settings()).cluster();
+    /** Throws {@link ParameterException} if they do not fit together. */
+    public RaftSettings settings() {
+        return checked(() -> config().settings());
     }
 
     /** Empty without TLS, and until the member is made. */
@@ -172,7 +173,7 @@ public final class NodeOptions {
     /** The transport with its tokens and roles. */
     private RSocketRaftTransport transport(NodeConfig config) {
         RSocketRaftTransport transport = config.transport();
-        if (config.listenAddress().endsWith(":0")) {
+        if (config.listenAddress().matches(".*:0+")) {
             throw new IllegalArgumentException("--listen needs a port that the others know, not 0");
         }
         if (!tls.isOn()) {

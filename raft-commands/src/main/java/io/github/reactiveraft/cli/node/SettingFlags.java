@@ -1,9 +1,11 @@
 package io.github.reactiveraft.cli.node;
 
 import io.github.reactiveraft.config.internal.Setting;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -20,6 +22,8 @@ final class SettingFlags {
             "--data",
             Setting.READMIT_EMPTY_MEMBERS,
             "--refill-empty-disks");
+
+    private static final Set<Setting> REQUIRED = EnumSet.of(Setting.NODE, Setting.MEMBERS, Setting.DIRECTORY);
 
     /** The help lists the settings up to this one before a command's own options, and the others after them. */
     private static final Setting LAST_BASIC = Setting.JOIN;
@@ -53,11 +57,12 @@ final class SettingFlags {
     }
 
     private static OptionSpec.Builder option(String name, Setting setting) {
-        OptionSpec.Builder option = OptionSpec.builder(name).order(setting.compareTo(LAST_BASIC) <= 0 ? -2 : 0);
+        OptionSpec.Builder option =
+                OptionSpec.builder(name).type(String.class).order(setting.compareTo(LAST_BASIC) <= 0 ? -2 : 0);
         return switch (setting.kind()) {
-            case FLAG -> option.type(Boolean.class);
-            case TEXT -> option.type(String.class).paramLabel(label(setting));
-            default -> option.type(String.class).paramLabel(setting.kind().name());
+            case FLAG -> option.arity("0..1").fallbackValue("on").paramLabel("on|off");
+            case TEXT -> option.paramLabel(label(setting));
+            default -> option.paramLabel(setting.kind().name());
         };
     }
 
@@ -73,12 +78,8 @@ final class SettingFlags {
     private String description(Setting setting) {
         Optional<String> byDefault = Optional.ofNullable(defaults.get(setting)).or(setting::byDefault);
         return setting.description()
-                + byDefault
-                        .filter(text -> !text.equals("off"))
-                        .map(text -> text.equals("on")
-                                ? " It does, unless you write --" + setting.key() + "=false."
-                                : " Default: " + text + ".")
-                        .orElse("");
+                + (REQUIRED.contains(setting) ? " Required." : "")
+                + byDefault.map(text -> " Default: " + text + ".").orElse("");
     }
 
     /** What the command line has set, and the program's defaults. Throws if it sets one thing by both its names. */
@@ -111,6 +112,7 @@ final class SettingFlags {
     private Optional<String> given(String flag) {
         return Optional.ofNullable(options.get(flag))
                 .map(OptionSpec::<Object>getValue)
-                .map(Object::toString);
+                .map(Object::toString)
+                .filter(text -> !text.isBlank());
     }
 }

@@ -16,6 +16,9 @@ public final class DataDirectory {
 
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
 
+    /** What a properties file makes of a comment after the value, and of single backslashes. */
+    private static final String MISREAD = ".*(\\s#|\\p{Cntrl}).*";
+
     private DataDirectory() {}
 
     /** Like {@link #of(String, String)}, for the user of this process. */
@@ -29,8 +32,9 @@ public final class DataDirectory {
      * @throws IllegalArgumentException with the right form
      */
     public static Path of(String typed, String home) {
-        String path = Syntax.resolved(typed).strip();
-        boolean isPlain = path.equals(typed) && !path.matches("(?s)([\"'~$%]|[a-zA-Z][\\w+.-]+:).*");
+        String path = typed.strip();
+        boolean isPlain =
+                path.equals(typed) && !path.matches("(?s)([\"'~$%]|[a-zA-Z][\\w+.-]+:).*|.*\\$\\{.*|" + MISREAD);
         if (!isPlain && isTakenLiterally(typed)) {
             LOG.warn(
                     "The data are in {}, because an earlier release took the directory {} literally. Stop the node, and move them",
@@ -38,7 +42,10 @@ public final class DataDirectory {
                     typed);
             return Path.of(typed);
         }
-        return Path.of(withHome(withoutScheme(path), home));
+        require(
+                !path.matches("(?s)" + MISREAD),
+                "It has a comment or a control character: put comments on their own line, and write / or \\\\ for \\");
+        return Path.of(withHome(withoutScheme(Syntax.resolved(path)), home));
     }
 
     /** A node that moved on to the directory that was meant would come back without its data. */

@@ -49,7 +49,8 @@ public final class Syntax {
     /** Reads {@code 1048576}, {@code 256MiB}, {@code 256Mi} and {@code 256m}. As for {@code -Xmx}, a K is 1,024. */
     public static long size(String text) {
         Matcher size = SIZE.matcher(text.strip());
-        if (!size.matches()) {
+        // Without a unit, the point is probably meant to group the digits.
+        if (!size.matches() || (size.group(2) == null && size.group(1).contains("."))) {
             throw new IllegalArgumentException("'" + text + "' is no size: write it as in 64MiB or 1GiB");
         }
         int power = size.group(2) == null ? 0 : 1 + "kmg".indexOf(size.group(2).toLowerCase(Locale.ROOT));

@@ -1,13 +1,20 @@
 package io.github.reactiveraft.config.internal;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,6 +23,11 @@ import java.util.stream.Stream;
  */
 public final class Values {
 
+    private static final Duration LONGEST = Duration.ofDays(365);
+    /** How the library's messages about a range begin. */
+    private static final Pattern JAVA_NAME = Pattern.compile("^[a-z]\\w*(?= takes )");
+
+    private final Set<Setting> emptySwitches = EnumSet.noneOf(Setting.class);
     private final Map<Setting, String> texts = new EnumMap<>(Setting.class);
     private final UnaryOperator<String> labels;
 
@@ -28,20 +40,32 @@ public final class Values {
         this.labels = labels;
         new TreeMap<>(byName).forEach((name, text) -> {
             Setting setting = named(name);
-            if (!text.isBlank()) {
+            if (text != null && !text.isBlank()) {
                 texts.put(setting, text);
                 checkKind(setting);
+            } else if (setting.kind() == Setting.Kind.FLAG) {
+                emptySwitches.add(setting);
             }
         });
     }
 
     private Setting named(String name) {
-        return Stream.of(Setting.values())
-                .filter(setting -> setting.key().equals(name))
-                .findAny()
-                .orElseThrow(
-                        () -> new IllegalArgumentException(labels.apply(name) + " is no setting of a node. These are: "
+        Optional<Setting> similar = similarTo(name);
+        if (similar.isPresent() && similar.get().key().equals(name)) {
+            return similar.get();
+        }
+        throw new IllegalArgumentException(labels.apply(name) + " is no setting of a node. "
+                + similar.map(meant -> "Write " + label(meant))
+                        .orElseGet(() -> "These are: "
                                 + Stream.of(Setting.values()).map(Setting::key).collect(Collectors.joining(", "))));
+    }
+
+    /** Ignores a prefix, case and punctuation. */
+    private static Optional<Setting> similarTo(String name) {
+        String letters = name.toLowerCase(Locale.ROOT).replaceAll("^raft\\.|[^a-z]", "");
+        return Stream.of(Setting.values())
+                .filter(setting -> setting.key().replace("-", "").equals(letters))
+                .findAny();
     }
 
     private void checkKind(Setting setting) {
@@ -51,6 +75,11 @@ public final class Values {
             case COUNT, SIZE -> number(setting);
             case DURATION -> duration(setting);
         }
+    }
+
+    /** Those that are named without a value. Whoever did that may have meant to turn them on. */
+    public Set<Setting> emptySwitches() {
+        return Collections.unmodifiableSet(emptySwitches);
     }
 
     /** Whether the user has set it. */
@@ -80,7 +109,13 @@ public final class Values {
     }
 
     public Duration duration(Setting setting) {
-        return parsed(setting, Syntax::duration);
+        return parsed(setting, text -> {
+            Duration duration = Syntax.duration(text);
+            if (duration.isNegative() || duration.compareTo(LONGEST) > 0) {
+                throw new IllegalArgumentException(text + " is out of range");
+            }
+            return duration;
+        });
     }
 
     /** Reads the user's text, or else the default. */
@@ -97,13 +132,21 @@ public final class Values {
         try {
             return use.get();
         } catch (IllegalArgumentException wrong) {
-            String blamed = Stream.of(settings)
-                    .filter(this::has)
-                    .map(this::label)
-                    .distinct()
-                    .collect(Collectors.joining(" or "));
-            throw new IllegalArgumentException(blamed + " is not valid: " + wrong.getMessage(), wrong);
+            List<Setting> blamed = Stream.of(settings).filter(this::has).toList();
+            String names = blamed.stream().map(this::label).distinct().collect(Collectors.joining(" or "));
+            throw new IllegalArgumentException(
+                    names + " is not valid: " + withLabels(String.valueOf(wrong.getMessage()), settings), wrong);
         }
+    }
+
+    /** Replaces the Java name in a message of the library about these settings. */
+    private String withLabels(String message, Setting... settings) {
+        return JAVA_NAME
+                .matcher(message)
+                .replaceFirst(name -> Matcher.quoteReplacement(
+                        settings.length == 1
+                                ? "it"
+                                : similarTo(name.group()).map(this::label).orElse(name.group())));
     }
 
     /** What the program that prints a message calls the setting. */

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.examples.counter.cli;
 
+import io.github.reactiveraft.cli.option.ShortUsage;
 import io.github.reactiveraft.cli.option.Version;
 import io.github.reactiveraft.examples.counter.log.LogCommand;
 import io.github.reactiveraft.examples.http.admin.MembersCommand;
@@ -45,6 +46,6 @@ public final class CounterApp {
     }
 
     static CommandLine commandLine() {
-        return new CommandLine(new CounterApp());
+        return new CommandLine(new CounterApp()).setParameterExceptionHandler(new ShortUsage());
     }
 }

@@ -26,7 +26,7 @@ final class NodeCommand extends RunCommand<CounterService> {
     public Mono<CounterService> start() {
         return CounterService.node(
                 options.start(new CounterStateMachine()).map(node -> new Nodes<>(List.of(node))),
-                options.cluster(),
+                options.settings().cluster(),
                 options.http(),
                 options::security);
     }

@@ -55,7 +55,7 @@ final class PeerSizeLimitsTest {
         }
     }
 
-    private static AppendEntries append(int count, int payloadBytes) {
+    static AppendEntries append(int count, int payloadBytes) {
         Proposal proposal = Proposal.command(Bytes.of(new byte[payloadBytes]));
         EntryBatch batch = EntryBatch.encode(1, 1, 0, Collections.nCopies(count, proposal));
         return new AppendEntries(1, NodeId.of("n2"), EntryId.NONE, 0, batch);
@@ -92,7 +92,7 @@ final class PeerSizeLimitsTest {
         assertThat(reply.response()).isEqualTo(new Appended(1, 0));
     }
 
-    private static RSocketRaftTransport caller(String target, RSocketRaftTransport server) {
+    static RSocketRaftTransport caller(String target, RSocketRaftTransport server) {
         return RSocketRaftTransport.listening("127.0.0.1:0").peer(target, server.address());
     }
 
@@ -117,7 +117,7 @@ final class PeerSizeLimitsTest {
         assertThat(forward(client, Forward.Kind.READ).outcome()).isEqualTo(Forwarded.Outcome.REJECTED);
     }
 
-    private static Forwarded forward(RSocketRaftTransport client, Forward.Kind kind) {
+    static Forwarded forward(RSocketRaftTransport client, Forward.Kind kind) {
         return (Forwarded)
                 Peers.call(client, "n1", new Forward(kind, Bytes.empty())).response();
     }

@@ -1,5 +1,8 @@
 package io.github.reactiveraft.transport.rsocket.internal.server;
 
+import static io.github.reactiveraft.transport.rsocket.internal.server.PeerSizeLimitsTest.append;
+import static io.github.reactiveraft.transport.rsocket.internal.server.PeerSizeLimitsTest.caller;
+import static io.github.reactiveraft.transport.rsocket.internal.server.PeerSizeLimitsTest.forward;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.NodeId;
