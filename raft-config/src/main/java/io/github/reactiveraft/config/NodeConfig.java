@@ -51,7 +51,8 @@ import org.slf4j.LoggerFactory;
  * Mono<RaftNode<Long, String, Long>> node = config.server(new Tally()).start();
  * }</pre>
  *
- * <p>Immutable. An empty text is the same as none. A wrong setting causes an {@link IllegalArgumentException} that names it: at once if it is unknown or malformed, and in the call that needs it if it is missing or out of range.
+ * <p>Immutable. An empty text is the same as none. A wrong setting causes an {@link IllegalArgumentException} that
+ * names it: at once if it is unknown or malformed, and in the call that needs it if it is missing or out of range.
  */
 public final class NodeConfig {
 

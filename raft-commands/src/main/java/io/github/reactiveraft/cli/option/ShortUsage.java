@@ -6,7 +6,10 @@ import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Answers a wrong command line with the cause and one line of usage. The whole help would push the cause off the screen. */
+/**
+ * Answers a wrong command line with the cause and one line of usage. The whole help would push the cause off the
+ * screen.
+ */
 public final class ShortUsage implements IParameterExceptionHandler {
 
     @Override

@@ -58,7 +58,7 @@ class MutantSweepTest {
         Overlay nothing = Overlay.empty("nothing", WORK_DIRECTORY);
 
         for (Finder finder : finders()) {
-            List<String> command = finder instanceof TestFinder
+            List<String> command = finder instanceof TestFinder && !classes.isEmpty()
                     ? TestFinder.command(classes)
                     : finder.command(mutants().get(0));
             assertThat(command.isEmpty() ? Optional.empty() : ChildJvm.run(finder, command, nothing))

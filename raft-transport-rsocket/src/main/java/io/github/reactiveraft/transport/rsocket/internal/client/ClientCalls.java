@@ -85,12 +85,13 @@ public final class ClientCalls implements ClientGateway {
     @Override
     public Mono<Bytes> submit(@Nullable Ticket ticket, Bytes command) {
         ClientRequest request = new ClientRequest(Operation.SUBMIT, ticket, -1, command);
-        return Mono.deferContextual(context -> Batch.isBatchable(request) && !context.hasKey(TraceContext.class)
-                ? commands.send(request)
-                : ask(
-                        leaderRoute,
-                        () -> requests.payload(request, TraceMetadata.encode(context)),
-                        (target, payload) -> answer(payload).data()));
+        return links.serving(Mono.deferContextual(context ->
+                Batch.isBatchable(request) && !context.hasKey(TraceContext.class)
+                        ? commands.send(request)
+                        : ask(
+                                leaderRoute,
+                                () -> requests.payload(request, TraceMetadata.encode(context)),
+                                (target, payload) -> answer(payload).data())));
     }
 
     /** Without an answer, the read was not done: it can be repeated. */
@@ -107,9 +108,10 @@ public final class ClientCalls implements ClientGateway {
         } else {
             answer = linearizable(new ClientRequest(Operation.READ, null, -1, query));
         }
-        return answer.onErrorMap(
-                RaftException.OutcomeUnknown.class,
-                unknown -> new RaftException.Unavailable(String.valueOf(unknown.getMessage())));
+        return links.serving(answer)
+                .onErrorMap(
+                        RaftException.OutcomeUnknown.class,
+                        unknown -> new RaftException.Unavailable(String.valueOf(unknown.getMessage())));
     }
 
     private Mono<Bytes> linearizable(ClientRequest request) {
@@ -309,7 +311,6 @@ public final class ClientCalls implements ClientGateway {
         }
         List<ClientRequest> batch = items.stream().map(Batcher.Item::request).toList();
         return ask(route, () -> requests.batch(batch), (target, payload) -> batchAnswer(items.size(), target, payload))
-                .doOnNext(answer -> links.onServed())
                 .map(answer -> complete(route, batcher, items, answer))
                 .doOnError(failure -> batcher.deferSends(() -> items.forEach(item -> item.fail(failure))))
                 .onErrorComplete()
@@ -320,10 +321,7 @@ public final class ClientCalls implements ClientGateway {
 
     private Mono<Void> sendAlone(CallRoute route, Batcher.Item item) {
         return ask(route, item.request())
-                .doOnNext(answer -> {
-                    links.onServed();
-                    item.succeed(answer.data());
-                })
+                .doOnNext(answer -> item.succeed(answer.data()))
                 .doOnError(item::fail)
                 .onErrorComplete()
                 .then();

@@ -24,9 +24,9 @@ import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
 import io.netty.channel.ChannelOption;
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
+import io.rsocket.RSocketErrorException;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +57,9 @@ public final class ClusterLinks {
     /** The first TLS handshake of a JVM takes seconds on a busy machine. */
     private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
 
+    /** A node keeps a connection waiting for 20 s at most. A plain one that stays silent lasts this long too. */
+    private static final Duration HANDSHAKE_TIMEOUT_WITH_WAIT = Duration.ofSeconds(30);
+
     /** Once the client is served, a node that has not answered for so long may keep the client waiting. */
     private static final Duration LONGEST_WAIT_WHEN_SERVED = Duration.ofSeconds(1);
 
@@ -66,7 +69,7 @@ public final class ClusterLinks {
     private final Map<Endpoint, PeerLink> links = new ConcurrentHashMap<>();
     private final Connector connector;
     private final @Nullable TlsDialer dialer;
-    private final NodeSurvey survey;
+
     private final ClusterBinding binding;
     private final LeaderTracker tracker;
     private final Sinks.One<Boolean> started = Sinks.one();
@@ -92,8 +95,7 @@ public final class ClusterLinks {
         UnaryOperator<TcpClient> tcp = dialer == null ? settings.tcp() : this::withTcpTimeout;
         this.connector = new Connector(loops, channels, tcp, PAYLOAD_BYTES, FRAGMENT_BYTES);
         this.admission = StartQueue.SHARED.admission(settings.seeds(), started.asMono(), earlyEnds(), timers());
-        this.survey = new NodeSurvey(this, settings, lookup);
-        this.binding = new ClusterBinding(survey, settings.clusterId(), timers());
+        this.binding = new ClusterBinding(new NodeSurvey(this, settings, lookup), settings.clusterId(), timers());
         this.tracker = new LeaderTracker(settings.seeds(), this::reportsOfOwnCluster, timers());
         this.subscription =
                 Flux.merge(listen(), surveyWithoutLeader(), leaveWaitingRooms()).subscribe();
@@ -132,9 +134,24 @@ public final class ClusterLinks {
         return served.asMono()
                 .thenMany(Flux.defer(() -> Flux.fromIterable(Map.copyOf(links).entrySet())))
                 .filter(link -> link.getValue().awaitsFirstAnswer())
-                .delaySequence(LONGEST_WAIT_WHEN_SERVED, timers())
+                .flatMap(link -> askForAnyAnswer(link.getValue())
+                        .takeUntilOther(Mono.delay(LONGEST_WAIT_WHEN_SERVED, timers()))
+                        .thenReturn(link))
                 .filter(link -> link.getValue().awaitsFirstAnswer() && links.remove(link.getKey(), link.getValue()))
                 .doOnNext(link -> link.getValue().disconnect())
+                .then();
+    }
+
+    /** The link's own request may be a slow one, such as for a snapshot, and must not be cut off for that. */
+    private Mono<Void> askForAnyAnswer(PeerLink link) {
+        return link.connection()
+                .flatMap(open -> open.socket()
+                        .requestResponse(ClientRequest.of(ClientRequest.Operation.IDENTITY)
+                                .payload(settings.prefix()))
+                        .map(Payload::release)
+                        .onErrorReturn(RSocketErrorException.class, true)
+                        .doOnNext(answer -> open.answered()))
+                .onErrorComplete()
                 .then();
     }
 
@@ -159,7 +176,7 @@ public final class ClusterLinks {
     private Mono<RSocket> attempt(Endpoint node) {
         PeerLink link = links.get(node);
         boolean canWait = !isServed && (link == null || !link.hasWorked());
-        Duration handshake = Collections.max(List.of(HANDSHAKE_TIMEOUT, canWait ? survey.timeout() : Duration.ZERO));
+        Duration handshake = canWait ? HANDSHAKE_TIMEOUT_WITH_WAIT : HANDSHAKE_TIMEOUT;
         Duration timeout = settings.connectTimeout().plus(dialer == null ? Duration.ZERO : handshake);
         return connector
                 .connect(node, ClientRequest.SETUP_MIME, dialer, canWait)
@@ -171,10 +188,13 @@ public final class ClusterLinks {
         started.tryEmitValue(true);
     }
 
-    /**
-     * The leader has answered, or any node has answered a command or a read. From now on, the client may hold locks.
-     */
-    void onServed() {
+    /** Notes the first answer to a command or a read. */
+    <T> Mono<T> serving(Mono<T> call) {
+        return isServed ? call : call.doOnNext(answer -> onServed());
+    }
+
+    /** The leader or a call has been answered, so the client may hold locks from now on. */
+    private void onServed() {
         if (!isServed) {
             isServed = true;
             served.tryEmitEmpty();
@@ -205,7 +225,11 @@ public final class ClusterLinks {
             if (isClosed) {
                 link.close();
             }
-            return link.connection().onErrorMap(failure -> asDenied(target, failure));
+            return link.connection()
+                    .onErrorResume(failure -> isClosed || link.equals(links.get(target))
+                            ? Mono.error(asDenied(target, failure))
+                            // The link was replaced while it waited, and nothing has been sent yet.
+                            : connection(target));
         });
     }
 

@@ -107,11 +107,6 @@ final class NodeSurvey implements ClusterBinding.Nodes {
                 .collectList();
     }
 
-    /** How long a node may take to answer; longer while all nodes are busy. */
-    Duration timeout() {
-        return progress.timeout;
-    }
-
     /** Empty for the name of one node, which may have an address in each version of IP. */
     private Flux<Endpoint> addressesOf(Endpoint seed) {
         return lookup.apply(seed.host())

@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The connections that a node has accepted. They are limited, because its log and other members need file descriptors
- * too: one more takes the place of the client that has been idle for longest, never of a member. For any thread.
+ * too: one more takes the place of a client that waits to be admitted, or else of the one that has been idle for
+ * longest, never of a member. For any thread.
  */
 final class AcceptedConnections {
 
@@ -44,6 +45,7 @@ final class AcceptedConnections {
 
         private volatile long lastReadNanos;
         private volatile boolean isMember;
+        private volatile boolean isWaiting;
 
         private void touch() {
             lastReadNanos = MonotonicClock.nanos();
@@ -67,7 +69,10 @@ final class AcceptedConnections {
         Queues shared = queues.computeIfAbsent(channel.eventLoop(), Queues::of);
         channel.pipeline()
                 .addFirst(
-                        shared.room().arrival(onAdmitted),
+                        shared.room().arrival(() -> activity.isWaiting = true, () -> {
+                            activity.isWaiting = false;
+                            onAdmitted.run();
+                        }),
                         new DeferredReads(shared.backlog(), () -> activity.isMember),
                         activity);
         open.put(channel, activity);
@@ -99,7 +104,10 @@ final class AcceptedConnections {
         };
     }
 
-    /** Closes the clients that have been idle for longest, but not the newest connection. */
+    /**
+     * Closes clients that wait to be admitted, then those that have been idle for longest, but not the newest
+     * connection.
+     */
     private void closeIdlest(Channel newest, int count, String why) {
         if (isFull.compareAndSet(false, true)) {
             LOG.warn("Disconnecting idle clients, logged once: {}", why);
@@ -107,7 +115,8 @@ final class AcceptedConnections {
         long now = MonotonicClock.nanos();
         open.entrySet().stream()
                 .filter(one -> one.getKey() != newest && !one.getValue().isMember)
-                .sorted(Comparator.comparingLong(one -> one.getValue().lastReadNanos - now))
+                .sorted(Map.Entry.comparingByValue(Comparator.<Activity, Boolean>comparing(one -> !one.isWaiting)
+                        .thenComparingLong(one -> one.lastReadNanos - now)))
                 .limit(count)
                 .toList()
                 .forEach(one -> {

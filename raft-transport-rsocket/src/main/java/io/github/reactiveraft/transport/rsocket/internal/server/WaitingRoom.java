@@ -40,6 +40,8 @@ public final class WaitingRoom {
     static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
     /** A connection that sends nothing for so long is closed. */
     static final Duration FIRST_BYTES_TIMEOUT = Duration.ofSeconds(10);
+    /** A client gives up after 30 s, so one that has waited longer than this might not finish its TLS handshake. */
+    static final Duration LONGEST_WAIT = Duration.ofSeconds(20);
     /** No more is read from a waiting connection. Up to here, reading shows whether the client has left. */
     public static final int MAX_BYTES = 4 * 1024;
 
@@ -63,10 +65,11 @@ public final class WaitingRoom {
     /**
      * Returns the first handler of a new connection. The others see nothing of it until it is admitted.
      *
-     * @param onAdmitted runs just before that
+     * @param onWait runs when the connection joins the queue
+     * @param onAdmitted runs just before it is admitted
      */
-    ChannelHandler arrival(Runnable onAdmitted) {
-        return new Arrival(onAdmitted);
+    ChannelHandler arrival(Runnable onWait, Runnable onAdmitted) {
+        return new Arrival(onWait, onAdmitted);
     }
 
     private void admitNext() {
@@ -89,6 +92,7 @@ public final class WaitingRoom {
 
     private final class Arrival extends ChannelInboundHandlerAdapter {
 
+        private final Runnable onWait;
         private final Runnable onAdmitted;
         /** Keep-alives come one by one, each in a much larger buffer, so the bytes are copied. */
         private final ByteArrayOutputStream received = new ByteArrayOutputStream();
@@ -96,28 +100,32 @@ public final class WaitingRoom {
         private Disposable deadline = Disposables.disposed();
         private @Nullable ChannelHandlerContext context;
 
-        private Arrival(Runnable onAdmitted) {
+        private Arrival(Runnable onWait, Runnable onAdmitted) {
+            this.onWait = onWait;
             this.onAdmitted = onAdmitted;
         }
 
         @Override
         public void channelActive(ChannelHandlerContext context) {
             this.context = context;
-            deadline = timers.schedule(() -> close(context), FIRST_BYTES_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+            closeAfter(FIRST_BYTES_TIMEOUT, context);
             context.read();
         }
 
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
             ByteBuf bytes = (ByteBuf) message;
-            deadline.dispose();
             boolean mustWait = received.size() > 0 || ByteBufUtil.indexOf(mark, bytes) >= 0;
             received.writeBytes(ByteBufUtil.getBytes(bytes));
             bytes.release();
             if (!mustWait) {
                 admit();
-            } else if (waiting.add(this) && !isAdmitting) {
-                admitNext();
+            } else if (waiting.add(this)) {
+                onWait.run();
+                closeAfter(LONGEST_WAIT, context);
+                if (!isAdmitting) {
+                    admitNext();
+                }
             }
         }
 
@@ -130,6 +138,7 @@ public final class WaitingRoom {
 
         private void admit() {
             ChannelHandlerContext own = Objects.requireNonNull(context);
+            deadline.dispose();
             waiting.remove(this);
             own.pipeline().remove(this);
             onAdmitted.run();
@@ -151,6 +160,11 @@ public final class WaitingRoom {
         public void channelInactive(ChannelHandlerContext context) {
             deadline.dispose();
             waiting.remove(this);
+        }
+
+        private void closeAfter(Duration time, ChannelHandlerContext context) {
+            deadline.dispose();
+            deadline = timers.schedule(() -> close(context), time.toNanos(), TimeUnit.NANOSECONDS);
         }
 
         private void close(ChannelHandlerContext context) {

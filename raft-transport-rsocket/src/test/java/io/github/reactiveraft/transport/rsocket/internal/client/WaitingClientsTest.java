@@ -3,6 +3,8 @@ package io.github.reactiveraft.transport.rsocket.internal.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.transport.rsocket.Peers;
 import io.github.reactiveraft.transport.rsocket.Quiet;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
@@ -18,6 +20,8 @@ import io.github.reactiveraft.transport.rsocket.internal.tls.TlsDialer;
 import io.github.reactiveraft.transport.rsocket.internal.tls.TlsWatch;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
+import io.rsocket.Payload;
+import io.rsocket.RSocket;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -33,7 +37,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /** When a client lets a busy node keep it waiting. The busy node is a socket that never answers. */
 class WaitingClientsTest {
@@ -104,14 +111,15 @@ class WaitingClientsTest {
     }
 
     /** A follower passes commands on, so the client can get a lock before the leader has admitted it. */
-    @Test
-    void aClientThatAFollowerServesWaitsNowhere() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aClientThatAFollowerServesWaitsNowhere(boolean isRead) throws IOException {
         String follower = peers.start("n1", gateway).address();
 
         try (TextClients clients = new TextClients()) {
-            clients.connect(RSocketRaftClient.of(TextClients.TEXT, "orders").seeds(follower, busyNode.toString()))
-                    .submit("a")
-                    .block(Peers.SOON);
+            var client = clients.connect(
+                    RSocketRaftClient.of(TextClients.TEXT, "orders").seeds(follower, busyNode.toString()));
+            (isRead ? client.read("a", ReadMode.local(ReadToken.start())) : client.submit("a")).block(Peers.SOON);
 
             try (Socket first = accept()) {
                 // Keep-alives come until the client leaves, which must be sooner than it gives up a silent connection.
@@ -119,6 +127,34 @@ class WaitingClientsTest {
                         Peers.SOON, () -> first.getInputStream().readAllBytes());
             }
         }
+    }
+
+    /** Such as one for a snapshot. Here, the link has no request at all. */
+    @Test
+    void aLinkWhoseRequestIsSlowIsKept() {
+        ClusterLinks client = new ClusterLinks(
+                ClientSettings.of("orders")
+                        .withSeeds(List.of(
+                                Endpoint.toReach(peers.start("n1", gateway).address()))),
+                null);
+        links.add(client);
+        Endpoint other = Endpoint.toReach(peers.start("n2", gateway).address());
+        RSocket admitted =
+                client.connection(other).blockOptional(Peers.SOON).orElseThrow().socket();
+        RSocket waiting = client.connection(busyNode)
+                .blockOptional(Peers.SOON)
+                .orElseThrow()
+                .socket();
+        admitted.requestResponse(ClientRequest.of(ClientRequest.Operation.IDENTITY)
+                        .payload(ClientSettings.of("orders").prefix()))
+                .map(Payload::release)
+                .block(Peers.SOON);
+
+        client.serving(Mono.just("an answer")).block(Peers.SOON);
+        waiting.onClose().onErrorComplete().block(Peers.SOON);
+
+        assertThat(client.connection(other).map(PeerLink.Open::socket).block(Peers.SOON))
+                .isSameAs(admitted);
     }
 
     private void start(List<Endpoint> seeds, @Nullable TlsDialer dialer) {

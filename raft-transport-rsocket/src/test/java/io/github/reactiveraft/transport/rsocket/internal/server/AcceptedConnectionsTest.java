@@ -14,12 +14,15 @@ import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import io.github.reactiveraft.transport.rsocket.ScriptedGateway;
 import io.github.reactiveraft.transport.rsocket.SilentClient;
 import io.github.reactiveraft.transport.rsocket.TextClients;
+import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.EventLoop;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,6 +123,30 @@ class AcceptedConnectionsTest {
 
         assertThatThrownBy(listener::checkException).hasMessageContaining("Too many");
         assertThat(channels).extracting(EmbeddedChannel::isOpen).containsExactly(true, true, false);
+    }
+
+    @Test
+    void aWaitingClientIsDisconnectedBeforeOneThatMayHoldLocks() {
+        AcceptedConnections accepted = new AcceptedConnections(3);
+        EmbeddedChannel idle = new EmbeddedChannel();
+        EmbeddedChannel first = new EmbeddedChannel();
+        // On one event loop, whose tasks never run: so the first client keeps its turn.
+        EmbeddedChannel waiting = new EmbeddedChannel() {
+            @Override
+            public EventLoop eventLoop() {
+                return isRegistered() ? first.eventLoop() : super.eventLoop();
+            }
+        };
+        List<EmbeddedChannel> channels = List.of(idle, first, waiting, new EmbeddedChannel());
+
+        for (EmbeddedChannel channel : channels) {
+            accepted.add(channel, () -> {});
+            channel.pipeline().fireChannelActive();
+            String sent = channel.equals(idle) ? "setup" : WireFormat.STARTING_MARK;
+            channel.pipeline().fireChannelRead(Unpooled.copiedBuffer(sent, StandardCharsets.US_ASCII));
+        }
+
+        assertThat(channels).extracting(EmbeddedChannel::isOpen).containsExactly(true, true, false, true);
     }
 
     @Test

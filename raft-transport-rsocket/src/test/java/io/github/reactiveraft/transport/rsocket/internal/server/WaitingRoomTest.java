@@ -92,7 +92,7 @@ class WaitingRoomTest {
     void aStallOfTheNodeDoesNotShutTheCrowdOutForLong() {
         startClients(CROWD);
 
-        serveFor(Duration.ofMinutes(1));
+        serveFor(Duration.ofSeconds(15));
         time.advanceTimeBy(WaitingRoom.LONGEST_PAUSE);
 
         assertThat(admitted).containsExactly("0", "1");
@@ -126,7 +126,7 @@ class WaitingRoomTest {
         seen.clear();
 
         send(channels.get(1), " request");
-        time.advanceTimeBy(Duration.ofHours(1));
+        time.advanceTimeBy(WaitingRoom.LONGEST_WAIT.minusMillis(1));
         serveFor(Duration.ZERO);
         send(channels.get(1), "later");
 
@@ -146,6 +146,16 @@ class WaitingRoomTest {
     }
 
     @Test
+    void noTurnGoesToAClientThatIsAboutToGiveUp() {
+        startClients(2);
+
+        serveFor(WaitingRoom.LONGEST_WAIT);
+
+        assertThat(channels).extracting(EmbeddedChannel::isOpen).containsExactly(true, false);
+        assertThat(admitted).containsExactly("0");
+    }
+
+    @Test
     void aSilentConnectionIsClosed() {
         EmbeddedChannel silent = connect("silent");
 
@@ -162,8 +172,8 @@ class WaitingRoomTest {
     }
 
     private EmbeddedChannel connect(String name) {
-        EmbeddedChannel channel =
-                new EmbeddedChannel(new ReadCounter(), room.arrival(() -> admitted.add(name)), new Recorder());
+        EmbeddedChannel channel = new EmbeddedChannel(
+                new ReadCounter(), room.arrival(() -> {}, () -> admitted.add(name)), new Recorder());
         channel.config().setAutoRead(false);
         channels.add(channel);
         return channel;
