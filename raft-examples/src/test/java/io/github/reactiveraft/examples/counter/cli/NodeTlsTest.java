@@ -120,6 +120,6 @@ class NodeTlsTest {
 
     @Test
     void stepsNeedTheFiles() {
-        assertThatThrownBy(() -> node("--unsafe-accept-plain")).hasMessageContaining("needs --tls");
+        assertThatThrownBy(() -> node("--unsafe-accept-plain")).hasMessageContaining("needs TLS");
     }
 }
