@@ -30,8 +30,9 @@ class OperationsIT {
 
     private static final String JAR = System.getProperty("raft-server.jar", "target/raft-server.jar");
     private static final Pattern ADDRESS = Pattern.compile("10\\.0\\.0\\.(\\d):7001");
-    private static final String INITIAL_MEMBER = "raft-server node --id n# --listen 10.0.0.#:7001 --http 10.0.0.#:8080"
-            + " --data /var/lib/raft --peers n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001 --strict-bootstrap";
+    private static final String INITIAL_MEMBER =
+            "raft-server node --node n# --listen 10.0.0.#:7001 --http 10.0.0.#:8080"
+                    + " --directory /var/lib/raft --members n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001 --strict-bootstrap";
 
     @TempDir
     private Path directory = Path.of("given by JUnit");
@@ -90,7 +91,7 @@ class OperationsIT {
 
     /** A member that moves finds its data again, because the directory goes by its name. */
     private void start(List<String> arguments) {
-        String id = arguments.get(arguments.indexOf("--id") + 1);
+        String id = arguments.get(arguments.indexOf("--node") + 1);
         String data = directory.resolve("data-" + id).toString();
         List<String> command = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-jar", JAR));
         arguments.forEach(argument -> command.add(argument.equals("/var/lib/raft") ? data : argument));

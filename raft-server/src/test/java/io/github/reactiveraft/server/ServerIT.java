@@ -96,7 +96,6 @@ class ServerIT {
     }
 
     private Lease takeOverFromKilledHolder(Recipes recipes) {
-
         ChildProcess holder = java("holder", "-cp", CLASS_PATH, LockHolder.class.getName(), seeds[0], seeds[1]);
         long token = Long.parseLong(holder.awaitLine("token ").substring("token ".length()));
         var waiting = recipes.lock(LockHolder.LOCK).acquire().toFuture();
@@ -117,7 +116,7 @@ class ServerIT {
         ChildProcess raft = java(
                 "raft",
                 "-cp",
-                JAR,
+                System.getProperty("java.class.path"),
                 RaftApp.class.getName(),
                 "status",
                 "--cluster=recipes",
