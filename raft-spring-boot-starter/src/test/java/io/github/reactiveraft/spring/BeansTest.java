@@ -13,6 +13,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.config.internal.Setting;
 import io.github.reactiveraft.recipes.Recipes;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
@@ -158,11 +159,15 @@ class BeansTest extends ApplicationFixture {
     void everyPropertyIsInTheMetadataAndTheManual() throws IOException {
         JsonNode metadata =
                 JsonMapper.shared().readTree(Path.of("target/classes/META-INF/spring-configuration-metadata.json"));
-        String manual = Files.readString(Path.of("../docs/develop/spring.md"));
+        String settings = Files.readString(Path.of("../docs/reference/settings.md"));
+        // The rows of the settings of a node have their names without the prefix.
+        String manual = Files.readString(Path.of("../docs/develop/spring.md"))
+                + settings
+                + settings.replace("\n| `", "\n| `raft.");
 
         assertThat(metadata.path("properties").values())
                 .filteredOn(property -> property.path("name").asString().startsWith("raft."))
-                .hasSize(26)
+                .hasSizeGreaterThan(Setting.values().length)
                 .allSatisfy(property -> {
                     assertThat(property.path("description").asString("")).isNotBlank();
                     assertThat(manual).contains("`" + property.path("name").asString());
