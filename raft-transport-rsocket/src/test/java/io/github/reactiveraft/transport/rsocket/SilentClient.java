@@ -28,7 +28,7 @@ public final class SilentClient {
 
     private SilentClient() {}
 
-    /** @param lifetimeMillis the time without keep-alives after which the client asks to be disconnected */
+    /** Connects a client that asks to be disconnected after {@code lifetimeMillis} without keep-alives. */
     public static Socket connect(RSocketRaftTransport server, int lifetimeMillis) throws IOException {
         Endpoint endpoint = Endpoint.toReach(server.address());
         Socket socket = new Socket();

@@ -18,7 +18,7 @@ class HostileBatchesTest {
     @Test
     void hostileItemsAndAnswersAreReadOrRefused() {
         byte[] items = BatchTest.bytes(Batch.encode(BatchTest.ITEMS));
-        byte[] answers = BatchTest.bytes(Batch.encodeAnswers(BatchTest.ANSWERS));
+        byte[] answers = BatchTest.bytes(Batch.encodeAnswers(BatchTest.answers()));
 
         Trials.ofInputs(HostileBatchesTest.class, HostileInputs.COUNT).run(seed -> {
             Mutator mutator = new Mutator(new SplittableRandom(seed));
@@ -28,7 +28,7 @@ class HostileBatchesTest {
             } catch (Rejected refused) {
                 assertThat(refused).hasMessageNotContaining("null");
             }
-            Batch.decodeAnswers(Unpooled.wrappedBuffer(mutator.mutated(answers, items)), BatchTest.ANSWERS.length);
+            Batch.decodeAnswers(Unpooled.wrappedBuffer(mutator.mutated(answers, items)), BatchTest.answers().length);
         });
     }
 }

@@ -21,7 +21,7 @@ public class BatchTest {
     public static final List<ClientRequest> ITEMS =
             List.of(submit(new Ticket(7, 1, 0), 3), read(0), submit(new Ticket(70_001, 400, 399), 40), read(5));
 
-    public static final Answer[] ANSWERS = {
+    private static final Answer[] ANSWERS = {
         new Answer.Done(Bytes.of(new byte[] {1, 2, 3})),
         new Answer.Failed("UNAVAILABLE not now"),
         new Answer.TooLarge(),
@@ -34,6 +34,10 @@ public class BatchTest {
 
     private static ClientRequest read(int length) {
         return new ClientRequest(Operation.READ, null, -1, Bytes.of(new byte[length]));
+    }
+
+    public static Answer[] answers() {
+        return ANSWERS.clone();
     }
 
     public static byte[] bytes(ByteBuf buffer) {
