@@ -78,8 +78,9 @@
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
         <!-- No warnings about unprocessed annotations, and about serialization, which exceptions inherit but nothing uses. -->
-        <lint>all,-processing,-classfile,-serial${lint.jdk}</lint>
+        <lint>all,-processing,-classfile,-serial${lint.jdk}${lint.module}</lint>
         <lint.jdk/>
+        <lint.module/>
 
         <!-- Options of Error Prone that only some modules need. -->
         <errorprone.options/>
@@ -110,7 +111,7 @@
         <release.phase>verify</release.phase>
         <!-- The phase that packs sources and Javadoc. Most builds skip them to save time. -->
         <sources.phase>none</sources.phase>
-        <!-- The Automatic-Module-Name of the jar; each module sets its own. -->
+        <!-- The Automatic-Module-Name of a jar that has no module-info. -->
         <module.name/>
     </properties>
 
@@ -527,6 +528,7 @@
                     <execution>
                         <id>default-testCompile</id>
                         <configuration>
+                            <useModulePath>false</useModulePath>
                             <compilerArgs combine.self="override">
                                 <arg>-Xlint:${lint}</arg>
                                 <arg>-XDcompilePolicy=simple</arg>
@@ -551,6 +553,7 @@
                         <logback.configurationFile>${maven.multiModuleProjectDirectory}/config/logback-test.xml</logback.configurationFile>
                     </systemPropertyVariables>
                     <trimStackTrace>false</trimStackTrace>
+                    <useModulePath>false</useModulePath>
                     <properties>
                         <configurationParameters>junit.jupiter.execution.timeout.testable.method.default = ${test.timeout}</configurationParameters>
                     </properties>
@@ -771,7 +774,7 @@
             </activation>
             <properties>
                 <skipITs>true</skipITs>
-                <sources.phase>verify</sources.phase>
+                <sources.phase>${release.phase}</sources.phase>
             </properties>
         </profile>
         <!-- Everything that is published, into the release folder: mvnw -Prelease. -->

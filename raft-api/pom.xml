@@ -12,10 +12,6 @@
     <name>Reactive Raft: API</name>
     <description>The API for applications, and the SPI for transports and storages.</description>
 
-    <properties>
-        <module.name>io.github.reactiveraft.api</module.name>
-    </properties>
-
     <dependencies>
         <dependency>
             <groupId>io.projectreactor</groupId>

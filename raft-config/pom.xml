@@ -13,10 +13,6 @@
     <name>Reactive Raft: configuration</name>
     <description>Starts a node over RSocket from named settings, as in a properties file.</description>
 
-    <properties>
-        <module.name>io.github.reactiveraft.config</module.name>
-    </properties>
-
     <dependencies>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>

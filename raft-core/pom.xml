@@ -13,7 +13,6 @@
     <description>The pure protocol, the reactive runtime around it, and durable storage.</description>
 
     <properties>
-        <module.name>io.github.reactiveraft.core</module.name>
         <test.forks>2</test.forks>
     </properties>
 

@@ -13,7 +13,8 @@
     <description>The meters of a node, for Micrometer.</description>
 
     <properties>
-        <module.name>io.github.reactiveraft.micrometer</module.name>
+        <!-- The API has types of optional libraries. To require them transitively would force them on every user. -->
+        <lint.module>,-exports</lint.module>
     </properties>
 
     <dependencies>

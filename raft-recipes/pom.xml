@@ -13,8 +13,9 @@
     <description>Locks, leader latches, maps, queues and more, as Mono and Flux.</description>
 
     <properties>
-        <module.name>io.github.reactiveraft.recipes</module.name>
         <test.forks>2</test.forks>
+        <!-- The API has types of optional libraries. To require them transitively would force them on every user. -->
+        <lint.module>,-exports</lint.module>
         <bucket4j.version>8.21.0</bucket4j.version>
         <shedlock.version>7.10.1</shedlock.version>
         <spring-integration.version>7.2.0</spring-integration.version>

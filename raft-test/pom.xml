@@ -13,7 +13,6 @@
     <description>Simulated clusters, contract tests and JUnit support for users' own state machines.</description>
 
     <properties>
-        <module.name>io.github.reactiveraft.test</module.name>
         <!-- A simulated cluster keeps one core busy, and the smallest build machine has two. BlockHound is not used: it would also
                      be loaded into Maven's own JVM, and could find nothing where everything runs on one thread. -->
         <test.forks>2</test.forks>

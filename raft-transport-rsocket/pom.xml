@@ -13,7 +13,6 @@
     <description>RSocket between the nodes and for remote clients, over TCP and TLS.</description>
 
     <properties>
-        <module.name>io.github.reactiveraft.transport.rsocket</module.name>
         <test.leak.uses>4</test.leak.uses>
     </properties>
 

@@ -38,7 +38,7 @@ public record Diagnosis(Cause cause, List<NodeId> members, String sentence) {
         };
     }
 
-    /** What a node says that knows of no trouble. */
+    /** What a node says that knows of no problem. */
     private static Diagnosis healthy(NodeId node, NodeId leader) {
         String situation = leader.equals(node) ? " leads" : " follows " + leader;
         return new Diagnosis(Cause.HEALTHY, List.of(), node + situation + ", and nothing is wrong");
@@ -94,7 +94,7 @@ public record Diagnosis(Cause cause, List<NodeId> members, String sentence) {
         TIMING,
         /** The member refuses requests, because it has too many. */
         OVERLOADED,
-        /** The member has newer entries than the node, so it denies its vote, but it does not stand for election. */
+        /** The member has newer entries than the node, so it denies its vote, but it does not start an election. */
         VOTE_DENIED,
         /** The log has lost entries by damage, and no other member has sent them again yet. */
         LOG_DAMAGED,

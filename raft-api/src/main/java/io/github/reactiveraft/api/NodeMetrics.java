@@ -67,7 +67,7 @@ public interface NodeMetrics extends Disposable {
         /** This node has begun a term as a candidate. */
         default void electionStarted() {}
 
-        /** This node has sent a piece of a snapshot to another member. */
+        /** This node has sent a chunk of a snapshot to another member. */
         default void snapshotSent(long bytes) {}
 
         /** This node has received a whole snapshot. */

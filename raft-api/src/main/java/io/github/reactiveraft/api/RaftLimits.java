@@ -5,9 +5,9 @@ package io.github.reactiveraft.api;
  * {@link RaftException.Overloaded} at once, or {@link RaftException.Rejected} for a single command that is too large.
  *
  * @param entryBytes the largest command, query, result or change, 1 byte to 16 MiB, default 16 MiB; large ones are sent
- *     in pieces, so that heartbeats get through in between
+ *     in chunks, so that heartbeats get through in between
  * @param batchEntryCount the most entries in one append request or one proposal batch, 1 to 65,536, default 4,096
- * @param batchBytes the most bytes in one append request (a single entry may exceed it) and in one piece of a snapshot,
+ * @param batchBytes the most bytes in one append request (a single entry may exceed it) and in one chunk of a snapshot,
  *     1,024 to 16 MiB, default 256 KiB; raise it for large commands on fast networks
  * @param windowCount the most append requests in flight to one peer, 1 to 64, default 8; raise it on long links
  * @param windowBytes the most bytes in flight to one peer (a single request may exceed it), at least batchBytes, at

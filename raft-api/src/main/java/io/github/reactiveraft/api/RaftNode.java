@@ -153,7 +153,7 @@ public interface RaftNode<C, Q, R> extends RaftClient<C, Q, R> {
 
     /**
      * Stops the node. A leader first hands over (thesis §3.10): it takes no more commands, asks a member with a
-     * complete log to stand for election, and stops once that one leads, or after an election timeout. Then the node
+     * complete log to start an election, and stops once that one leads, or after an election timeout. Then the node
      * answers all waiting commands and reads, finishes its writes and releases the lock of its directory. Further calls
      * complete together with the first one.
      */

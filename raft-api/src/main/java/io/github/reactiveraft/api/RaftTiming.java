@@ -7,13 +7,13 @@ import java.time.Duration;
  * shorter than the mean time between failures (§5.6).
  *
  * @param heartbeat the longest time a leader sends a peer no message, 5 ms to 10 s, default 100 ms
- * @param electionTimeoutMin the shortest time without a leader's message after which a follower stands for election;
+ * @param electionTimeoutMin the shortest time without a leader's message after which a follower starts an election;
  *     until then it also refuses to vote for others; at least 2 heartbeats, default 500 ms
  * @param electionTimeoutMax the longest such time; each one is drawn between the two, early if the leader was always
  *     punctual; more than the minimum and at most 10 times it, default 1000 ms
  * @param diskStall how long a write may make no progress before a leader gives up leadership, and a follower no longer
- *     stands for election; at least electionTimeoutMax and at most 1 hour, default 3 s, or electionTimeoutMax if that
- *     is longer; raise it for disks that sometimes pause longer, as some network disks do
+ *     starts an election; at least electionTimeoutMax and at most 1 hour, default 3 s, or electionTimeoutMax if that is
+ *     longer; raise it for disks that sometimes pause longer, as some network disks do
  */
 public record RaftTiming(
         Duration heartbeat, Duration electionTimeoutMin, Duration electionTimeoutMax, Duration diskStall) {

@@ -14,7 +14,7 @@ public sealed interface ReadMode {
     /**
      * The state of the asked replica, which may be old: a replica that is cut off does not change. But it is never
      * older than a state that was read with this token before: a replica that is behind first catches up. If it does
-     * not within the patience of the node or client, the read fails with {@link RaftException.Unavailable}.
+     * not within the timeout of the node or client, the read fails with {@link RaftException.Unavailable}.
      *
      * <p>The answer sets the token to the index of the state that was read: {@link RaftNode#watch(long)} from the next
      * index misses and repeats nothing. That does not hold if others read with the same token at the same time.

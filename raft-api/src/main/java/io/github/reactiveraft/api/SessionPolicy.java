@@ -47,9 +47,16 @@ public record SessionPolicy(boolean isExactlyOnce, Duration timeout, Duration pa
         return new SessionPolicy(isExactlyOnce, newTimeout, patience);
     }
 
-    /** Returns a copy with another {@link #patience}. */
-    public SessionPolicy withPatience(Duration newPatience) {
-        return new SessionPolicy(isExactlyOnce, timeout, newPatience);
+    /** Returns a copy in which a command or read is tried for this long; {@link #patience} returns it. */
+    public SessionPolicy withRequestTimeout(Duration requestTimeout) {
+        return new SessionPolicy(isExactlyOnce, timeout, requestTimeout);
+    }
+
+    /** @deprecated Use {@link #withRequestTimeout}. */
+    @Deprecated(since = "0.3")
+    @SuppressWarnings("InlineMeSuggester")
+    public SessionPolicy withPatience(Duration requestTimeout) {
+        return withRequestTimeout(requestTimeout);
     }
 
     private static void check(String name, Duration value, Duration least, Duration most) {

@@ -17,7 +17,7 @@ public enum StorageHealth {
     STALLED,
     /**
      * The disk takes writes, but the log has lost entries by damage that this node may have acknowledged. Until the
-     * others have sent them again, it does not stand for election, and votes only for nodes that have them: check the
+     * others have sent them again, it does not start an election, and votes only for nodes that have them: check the
      * device.
      */
     DAMAGED,

@@ -24,7 +24,7 @@ import reactor.core.publisher.Flux;
 @Command(name = "backup", description = "Saves everything that is acknowledged into a new file, and verifies that.")
 final class BackupCommand extends ClusterCommand {
 
-    private static final int PIECES_AHEAD = 16;
+    private static final int CHUNKS_AHEAD = 16;
 
     @Parameters(paramLabel = "FILE", description = "The file; - for standard output; with --every, a directory.")
     private Path path = Path.of("");
@@ -71,7 +71,7 @@ final class BackupCommand extends ClusterCommand {
         Flux<ByteBuffer> source = source(client);
         if (isOutputData()) {
             InputStream content =
-                    StreamedBackup.joined(source.toIterable(PIECES_AHEAD).iterator());
+                    StreamedBackup.joined(source.toIterable(CHUNKS_AHEAD).iterator());
             StreamedBackup.verify(content, program(RaftApp.class).out(), progress("Saving"))
                     .printTo(this);
             return ExitCodes.DONE;

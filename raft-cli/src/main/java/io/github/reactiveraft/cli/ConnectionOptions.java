@@ -73,7 +73,7 @@ final class ConnectionOptions {
                         // People copy them from the --members of a node, or write them as URLs.
                         .map(seed -> seed.replaceFirst("^([^=:]+=)?(tcp://)?", ""))
                         .toArray(String[]::new))
-                .patience(timeout);
+                .timeout(timeout);
         RSocketRaftClient<C, Q, R> pinned = given(clusterId, "RAFT_CLUSTER_ID", app)
                 .map(id -> any.clusterId(ClusterId.parse(id.strip())))
                 .orElse(any);

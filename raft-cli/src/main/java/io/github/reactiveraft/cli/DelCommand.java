@@ -27,10 +27,10 @@ final class DelCommand extends RecipeCommand {
     int run(Recipes recipes) {
         ReplicatedMap<byte[]> target = recipes.map(map, Codec.bytes());
         if (!await(expected == null ? target.remove(key) : target.remove(key, expected))) {
-            return refuse("The map " + Shown.name(map) + " has no key " + Shown.name(key)
+            return refuse("The map " + DisplayFormat.name(map) + " has no key " + DisplayFormat.name(key)
                     + (expected == null ? "" : " with version " + expected));
         }
-        print(new Removed(key), Shown.name(key) + " is removed");
+        print(new Removed(key), DisplayFormat.name(key) + " is removed");
         return ExitCodes.DONE;
     }
 }

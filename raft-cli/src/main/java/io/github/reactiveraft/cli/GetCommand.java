@@ -37,10 +37,10 @@ final class GetCommand extends RecipeCommand {
     int run(Recipes recipes) {
         Versioned<byte[]> found = recipes.map(map, Codec.bytes()).get(key).block();
         if (found == null) {
-            return refuse("The map " + Shown.name(map) + " has no key " + Shown.name(key));
+            return refuse("The map " + DisplayFormat.name(map) + " has no key " + DisplayFormat.name(key));
         }
         if (isJsonWanted()) {
-            print(Shown.Entry.of(key, found.version(), found.value()), "");
+            print(DisplayFormat.Entry.of(key, found.version(), found.value()), "");
             return ExitCodes.DONE;
         }
         byte[] value = found.value();

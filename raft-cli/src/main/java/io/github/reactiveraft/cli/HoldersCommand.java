@@ -79,6 +79,7 @@ final class HoldersCommand extends RecipeCommand {
     }
 
     static String nobodyHolds(RecipeName recipe) {
-        return "Nobody holds the " + Shown.name(recipe) + "; 'raft names' lists the kinds and names that are in use";
+        return "Nobody holds the " + DisplayFormat.name(recipe)
+                + "; 'raft names' lists the kinds and names that are in use";
     }
 }

@@ -1,7 +1,7 @@
 package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.cli.option.DurationConverter;
-import io.github.reactiveraft.cli.process.Child;
+import io.github.reactiveraft.cli.process.ChildCommand;
 import io.github.reactiveraft.cli.process.Signals;
 import io.github.reactiveraft.recipes.FencedLock;
 import io.github.reactiveraft.recipes.Lease;
@@ -118,7 +118,7 @@ final class LockCommand extends RecipeCommand {
                 return signal.exitCode();
             }
             if (lease == null) {
-                tell("The lock " + Shown.name(name) + " is not free; 'raft holders' shows who has it");
+                tell("The lock " + DisplayFormat.name(name) + " is not free; 'raft holders' shows who has it");
                 return NOT_FREE;
             }
             return runHolding(lease, signals);
@@ -131,13 +131,13 @@ final class LockCommand extends RecipeCommand {
             return lock.tryAcquire(longestWait);
         }
         return lock.tryAcquire()
-                .switchIfEmpty(lock.acquire().doFirst(() -> tell("Waiting for the lock " + Shown.name(name))));
+                .switchIfEmpty(lock.acquire().doFirst(() -> tell("Waiting for the lock " + DisplayFormat.name(name))));
     }
 
     private int runHolding(Lease lease, Signals signals) {
-        Child child;
+        ChildCommand child;
         try {
-            child = new Child(
+            child = new ChildCommand(
                     command,
                     Map.of("RAFT_LOCK_NAME", name, "RAFT_LOCK_TOKEN", Long.toString(lease.token())),
                     sessionTimeout.dividedBy(GRACES_IN_A_TIMEOUT),
@@ -153,7 +153,8 @@ final class LockCommand extends RecipeCommand {
         child.stop();
         forwarding.dispose();
         if (exitCode == null || !wasHeld) {
-            tell("The lock " + Shown.name(name) + " was revoked, or could not be renewed for an outage or a lack of"
+            tell("The lock " + DisplayFormat.name(name)
+                    + " was revoked, or could not be renewed for an outage or a lack of"
                     + " permission: the command is stopped, and may be half done");
             return LOST;
         }

@@ -36,25 +36,28 @@ final class LsCommand extends RecipeCommand {
         if (map == null) {
             return NamesCommand.show(recipes.admin().names(""), recipes, this);
         }
-        Flux<Shown.Entry> entries = recipes.map(map, Codec.bytes())
+        Flux<DisplayFormat.Entry> entries = recipes.map(map, Codec.bytes())
                 .entries()
                 .skipUntil(entry -> entry.getKey().startsWith(prefix))
                 .takeWhile(entry -> entry.getKey().startsWith(prefix))
-                .map(entry -> Shown.Entry.of(
+                .map(entry -> DisplayFormat.Entry.of(
                         entry.getKey(),
                         entry.getValue().version(),
                         entry.getValue().value()));
         boolean isEmpty = true;
         // A value may take a megabyte, so few are read ahead.
-        for (Shown.Entry entry : entries.toIterable(16)) {
+        for (DisplayFormat.Entry entry : entries.toIterable(16)) {
             isEmpty = false;
-            print(entry, Shown.name(entry.key()) + (hasValues ? " " + entry.version() + " " + entry.shownValue() : ""));
+            print(
+                    entry,
+                    DisplayFormat.name(entry.key())
+                            + (hasValues ? " " + entry.version() + " " + entry.shownValue() : ""));
             if (isOutputClosed()) {
                 break;
             }
         }
         if (isEmpty) {
-            tell("The map " + Shown.name(map) + " has no such keys; 'raft names' lists the maps");
+            tell("The map " + DisplayFormat.name(map) + " has no such keys; 'raft names' lists the maps");
         }
         return ExitCodes.DONE;
     }

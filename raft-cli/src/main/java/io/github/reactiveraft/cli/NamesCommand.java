@@ -40,7 +40,7 @@ final class NamesCommand extends RecipeCommand {
         Table table = new Table("KIND", "NAME", "ENTRIES", "BYTES");
         for (NameInfo info : names.toIterable()) {
             Row row = new Row(info.name().kind(), info.name().name(), info.entryCount(), info.byteCount());
-            command.printRow(row, table, row.kind(), Shown.name(row.name()), row.entries(), row.bytes());
+            command.printRow(row, table, row.kind(), DisplayFormat.name(row.name()), row.entries(), row.bytes());
         }
         command.printRows(table);
         RecipeUsage usage = await(recipes.admin().usage());

@@ -61,10 +61,10 @@ final class PutCommand extends RecipeCommand {
     int run(Recipes recipes) {
         Long version = write(recipes.map(map, Codec.bytes()), bytes()).block();
         if (version == null) {
-            return refuse("Nothing was changed: the key " + Shown.name(key)
+            return refuse("Nothing was changed: the key " + DisplayFormat.name(key)
                     + (Objects.equals(expected, 0L) ? " has a value" : " does not have version " + expected));
         }
-        print(new Written(key, version), Shown.name(key) + " has version " + version);
+        print(new Written(key, version), DisplayFormat.name(key) + " has version " + version);
         return ExitCodes.DONE;
     }
 

@@ -64,7 +64,9 @@ final class RevokeCommand extends RecipeCommand {
         RecipeName recipe = RecipeName.of(kind, name);
         return token == null
                 ? show(admin.revoke(recipe), HoldersCommand.nobodyHolds(recipe))
-                : show(admin.revoke(recipe, token), "Nobody holds the " + Shown.name(recipe) + " with token " + token);
+                : show(
+                        admin.revoke(recipe, token),
+                        "Nobody holds the " + DisplayFormat.name(recipe) + " with token " + token);
     }
 
     private int show(Mono<Revocation> revoking, String whyNot) {
@@ -75,7 +77,9 @@ final class RevokeCommand extends RecipeCommand {
         print(
                 new Revoked(done.leaseCount(), done.passesOnIn().toMillis()),
                 "Revoked " + done.leaseCount() + (done.leaseCount() == 1 ? " lease" : " leases")
-                        + (done.leaseCount() == 0 ? "" : ", to pass on within " + Shown.time(done.passesOnIn())));
+                        + (done.leaseCount() == 0
+                                ? ""
+                                : ", to pass on within " + DisplayFormat.time(done.passesOnIn())));
         return ExitCodes.DONE;
     }
 }

@@ -21,7 +21,7 @@ final class SessionsCommand extends RecipeCommand {
                     line.revoked() ? "revoked" : "open",
                     line.held(),
                     line.waiting(),
-                    Shown.time(info.timeout()),
+                    DisplayFormat.time(info.timeout()),
                     line.openedAt(),
                     line.client());
         }

@@ -4,7 +4,7 @@ import io.github.reactiveraft.cli.report.BackupLine;
 import io.github.reactiveraft.cli.report.ReportingCommand;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
-import io.github.reactiveraft.core.backup.format.BackupReader;
+import io.github.reactiveraft.core.backup.internal.format.BackupReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,29 +25,32 @@ final class StreamedBackup {
         Copying passing = new Copying(content, copy);
         try {
             BackupReader reader = new BackupReader(ReportingCommand.PIPE, passing);
-            Backup backup = reader.read(reader.head().expectedBytes(), chunk -> {}, progress);
+            Backup backup = reader.read(reader.header().expectedBytes(), chunk -> {}, progress);
             copy.flush();
             return BackupLine.of(
-                    backup, passing.byteCount, reader.identity(), reader.head().isLocal());
+                    backup,
+                    passing.byteCount,
+                    reader.identity(),
+                    reader.header().isLocal());
         } catch (IOException broken) {
             throw new UncheckedIOException("The backup is not whole, because the pipe failed: " + broken, broken);
         }
     }
 
-    /** The pieces as one stream, which throws what the iterator throws. */
+    /** The chunks as one stream, which throws what the iterator throws. */
     @SuppressWarnings("JdkObsolete") // SequenceInputStream takes nothing newer.
-    static InputStream joined(Iterator<ByteBuffer> pieces) {
+    static InputStream joined(Iterator<ByteBuffer> chunks) {
         return new SequenceInputStream(new Enumeration<>() {
             @Override
             public boolean hasMoreElements() {
-                return pieces.hasNext();
+                return chunks.hasNext();
             }
 
             @Override
             public InputStream nextElement() {
-                ByteBuffer piece = pieces.next();
-                byte[] bytes = new byte[piece.remaining()];
-                piece.get(bytes);
+                ByteBuffer part = chunks.next();
+                byte[] bytes = new byte[part.remaining()];
+                part.get(bytes);
                 return new ByteArrayInputStream(bytes);
             }
         });

@@ -10,7 +10,7 @@ import io.github.reactiveraft.recipes.MapChange;
 import io.github.reactiveraft.recipes.RecipeMachine;
 import io.github.reactiveraft.recipes.Recipes;
 import io.github.reactiveraft.recipes.ReplicatedMap;
-import io.github.reactiveraft.transport.rsocket.internal.Printable;
+import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
@@ -87,19 +87,19 @@ final class WatchCommand extends ConnectedCommand {
                 .filter(change -> change.key().startsWith(prefix));
         // A value may take a megabyte, so few are read ahead.
         for (MapChange<byte[]> change : changes.take(count).toIterable(16)) {
-            Shown.Entry entry = change.value()
-                    .map(bytes -> Shown.Entry.of(change.key(), change.version(), bytes))
+            DisplayFormat.Entry entry = change.value()
+                    .map(bytes -> DisplayFormat.Entry.of(change.key(), change.version(), bytes))
                     .orElse(null);
             String start = change.version() + " ";
             if (entry == null) {
                 String event = change.isExpired() ? "expired" : "del";
                 print(
                         new KeyLine(event, change.key(), change.version(), null, null),
-                        start + event + " " + Shown.name(change.key()));
+                        start + event + " " + DisplayFormat.name(change.key()));
             } else {
                 print(
                         new KeyLine("put", entry.key(), entry.version(), entry.value(), entry.hex()),
-                        start + "put " + Shown.name(entry.key()) + " " + entry.shownValue());
+                        start + "put " + DisplayFormat.name(entry.key()) + " " + entry.shownValue());
             }
             if (isOutputClosed()) {
                 break;
@@ -116,7 +116,7 @@ final class WatchCommand extends ConnectedCommand {
             // Text is quoted, so that it can neither begin a line nor steer the terminal.
             print(
                     new Line(change.index(), change.position().toString(), value),
-                    change.position() + " " + (isText ? Printable.of(Json.line(value)) : value));
+                    change.position() + " " + (isText ? PrintableText.of(Json.line(value)) : value));
             if (isOutputClosed()) {
                 break;
             }

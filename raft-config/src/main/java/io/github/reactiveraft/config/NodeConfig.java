@@ -12,6 +12,7 @@ import static io.github.reactiveraft.config.internal.Setting.STRICT_BOOTSTRAP;
 import static io.github.reactiveraft.config.internal.Setting.TLS_CHECK_INTERVAL;
 import static io.github.reactiveraft.config.internal.Setting.UNSAFE_ACCEPT_PLAIN;
 import static io.github.reactiveraft.config.internal.Setting.UNSAFE_CONNECT_PLAIN;
+import static io.github.reactiveraft.config.internal.Setting.WARM_UP;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftSettings;
@@ -119,6 +120,7 @@ public final class NodeConfig {
         RaftServer<C, Q, R> server = RaftServer.of(machine, settings())
                 .transport(transport)
                 .storage(RaftStorage.in(directory()).with(tuning.storage()).log());
+        server = tuning.ifSet(server, WARM_UP, values::isOn, RaftServer::warmUp);
         server = tuning.ifSet(server, MAX_FEATURE_LEVEL, values::smallNumber, RaftServer::maxFeatureLevel);
         return values.isOn(STRICT_BOOTSTRAP) ? server.strictBootstrap() : server;
     }

@@ -142,7 +142,7 @@ final class Tuning {
     private SessionPolicy sessions() {
         SessionPolicy usual = values.isOn(UNSAFE_NO_SESSIONS) ? SessionPolicy.unsafeNone() : SessionPolicy.defaults();
         SessionPolicy lasting = values.parsed(CLIENT_SESSION_TIMEOUT, text -> usual.withTimeout(Syntax.duration(text)));
-        return values.parsed(TIMEOUT, text -> lasting.withPatience(Syntax.duration(text)));
+        return values.parsed(TIMEOUT, text -> lasting.withRequestTimeout(Syntax.duration(text)));
     }
 
     StorageSettings storage() {

@@ -12,18 +12,18 @@ import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.api.spi.StorageIdentity;
-import io.github.reactiveraft.core.history.ForcedRecovery;
+import io.github.reactiveraft.core.internal.history.ForcedRecovery;
+import io.github.reactiveraft.core.internal.warmup.FailOverWarmUp;
 import io.github.reactiveraft.core.protocol.Binding;
-import io.github.reactiveraft.core.rehearsal.Rehearsal;
-import io.github.reactiveraft.core.runtime.ClusterOptions;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.runtime.StepObserver;
-import io.github.reactiveraft.core.runtime.compat.SnapshotMembersGuard;
-import io.github.reactiveraft.core.runtime.group.GroupContext;
-import io.github.reactiveraft.core.runtime.group.GroupStorage;
-import io.github.reactiveraft.core.runtime.identity.StoredBinding;
-import io.github.reactiveraft.core.runtime.log.LogMemberships;
+import io.github.reactiveraft.core.runtime.internal.compat.SnapshotMembersGuard;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.identity.ClusterOptions;
+import io.github.reactiveraft.core.runtime.internal.identity.StoredBinding;
+import io.github.reactiveraft.core.runtime.internal.log.LogMemberships;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -31,8 +31,6 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
@@ -52,12 +50,6 @@ import reactor.core.scheduler.Scheduler;
  * @param <R> results, answers and change events
  */
 public final class RaftServer<C, Q, R> {
-
-    private static final Logger LOG = LoggerFactory.getLogger(RaftServer.class);
-
-    /** Once in a JVM, by the first node that starts. Without it, a node only leads a little later. */
-    private static final Mono<Void> REHEARSAL =
-            Mono.<Void>fromRunnable(RaftServer::rehearse).cache();
 
     private final StateMachine<C, Q, R> machine;
     private final RaftSettings settings;
@@ -82,12 +74,14 @@ public final class RaftServer<C, Q, R> {
 
     /** Connects the node to its peers. Required, also for a cluster of one. */
     public RaftServer<C, Q, R> transport(RaftTransport transport) {
-        return with(new Setup(transport, setup.storage, setup.lanes, setup.time, setup.random, setup.observer));
+        return with(new Setup(
+                transport, setup.storage, setup.schedulers, setup.time, setup.random, setup.observer, setup.warmsUp));
     }
 
     /** Stores the log, term and vote. Required. */
     public RaftServer<C, Q, R> storage(LogStorage storage) {
-        return with(new Setup(setup.transport, storage, setup.lanes, setup.time, setup.random, setup.observer));
+        return with(new Setup(
+                setup.transport, storage, setup.schedulers, setup.time, setup.random, setup.observer, setup.warmsUp));
     }
 
     /** Stores everything in files of this directory, which is created if it is missing. Each node needs its own. */
@@ -121,24 +115,46 @@ public final class RaftServer<C, Q, R> {
      * {@code io} block and must not be interrupted. Default: a thread for {@code io}, and for {@code loop} the
      * {@link RaftTransport#lane transport's} or another thread.
      */
+    public RaftServer<C, Q, R> schedulers(Scheduler loop, Scheduler io) {
+        NodeSchedulers schedulers = NodeSchedulers.lent(loop, io);
+        return with(new Setup(
+                setup.transport, setup.storage, schedulers, setup.time, setup.random, setup.observer, setup.warmsUp));
+    }
+
+    /** @deprecated Use {@link #schedulers}. */
+    @Deprecated(since = "0.3")
+    @SuppressWarnings("InlineMeSuggester")
     public RaftServer<C, Q, R> lanes(Scheduler loop, Scheduler io) {
-        Lanes lanes = Lanes.lent(loop, io);
-        return with(new Setup(setup.transport, setup.storage, lanes, setup.time, setup.random, setup.observer));
+        return schedulers(loop, io);
+    }
+
+    /**
+     * Whether {@link #start} first runs a fail-over in memory, so that the JVM has loaded the code of a leader before
+     * clients wait for it. Only the first warm-up in a JVM takes time. Turn it off if a quick start matters more than
+     * the first fail-over, as in a test or for a single node. It is on by default, unless the node runs on
+     * {@link #schedulers schedulers of the caller}.
+     */
+    public RaftServer<C, Q, R> warmUp(boolean isOn) {
+        return with(new Setup(
+                setup.transport, setup.storage, setup.schedulers, setup.time, setup.random, setup.observer, isOn));
     }
 
     /** Replaces the machine's clocks. */
     public RaftServer<C, Q, R> time(NodeTime time) {
-        return with(new Setup(setup.transport, setup.storage, setup.lanes, time, setup.random, setup.observer));
+        return with(new Setup(
+                setup.transport, setup.storage, setup.schedulers, time, setup.random, setup.observer, setup.warmsUp));
     }
 
     /** Replaces the source of randomness; it is used by one thread only. */
     public RaftServer<C, Q, R> random(RandomGenerator random) {
-        return with(new Setup(setup.transport, setup.storage, setup.lanes, setup.time, random, setup.observer));
+        return with(new Setup(
+                setup.transport, setup.storage, setup.schedulers, setup.time, random, setup.observer, setup.warmsUp));
     }
 
     /** Reports every step to a test kit. */
     public RaftServer<C, Q, R> observe(StepObserver observer) {
-        return with(new Setup(setup.transport, setup.storage, setup.lanes, setup.time, setup.random, observer));
+        return with(new Setup(
+                setup.transport, setup.storage, setup.schedulers, setup.time, setup.random, observer, setup.warmsUp));
     }
 
     /**
@@ -152,25 +168,33 @@ public final class RaftServer<C, Q, R> {
         return UserCodeGuard.around(Mono.defer(() -> {
             RaftTransport transport = required(setup.transport, "transport");
             LogStorage storage = SnapshotMembersGuard.around(required(setup.storage, "storage"), settings.node());
-            Lanes lanes;
+            NodeSchedulers schedulers;
             try {
-                lanes = setup.lanes != null ? setup.lanes : Lanes.of(settings.node(), transport);
+                schedulers =
+                        setup.schedulers != null ? setup.schedulers : NodeSchedulers.of(settings.node(), transport);
             } catch (IllegalStateException | LinkageError unusable) {
                 return Mono.error(fatal(unusable));
             }
             RandomGenerator random =
                     setup.random != null ? setup.random : new SplittableRandom(new SecureRandom().nextLong());
             NodeParts parts = new NodeParts(
-                    settings, transport, storage, lanes.loop(), lanes.io(), setup.time, random, setup.observer);
+                    settings,
+                    transport,
+                    storage,
+                    schedulers.loop(),
+                    schedulers.io(),
+                    setup.time,
+                    random,
+                    setup.observer);
             return Mono.usingWhen(
                             Mono.just(parts),
                             this::start,
                             started -> Mono.empty(),
-                            (given, failure) -> abandon(given).then(lanes.end()),
-                            given -> abandon(given).then(lanes.end()))
+                            (given, failure) -> abandon(given).then(schedulers.end()),
+                            given -> abandon(given).then(schedulers.end()))
                     .doOnNext(node -> node.terminated()
                             .onErrorComplete()
-                            .then(lanes.end())
+                            .then(schedulers.end())
                             .subscribe())
                     .onErrorMap(this::fatal);
         }));
@@ -184,9 +208,7 @@ public final class RaftServer<C, Q, R> {
                 settings.isJoining() ? Membership.NONE : new Membership(settings.members()),
                 parts.random().nextLong(1, Long.MAX_VALUE),
                 RaftLimits.MOST_ENTRY_BYTES);
-        // On the io thread; but not on a lane of the caller, which may be simulated, or shared with other work.
-        Mono<Void> rehearsed = setup.lanes == null ? parts.runOnIo(() -> {}).then(REHEARSAL) : Mono.empty();
-        return rehearsed
+        return warmUp(parts)
                 .then(parts.onIo(() -> LogMemberships.complete(parts.storage().open(identity), parts.storage())))
                 .flatMap(found -> ForcedRecovery.complete(
                         GroupContext.of(parts), GroupStorage.of(parts), found, machine, options))
@@ -203,13 +225,13 @@ public final class RaftServer<C, Q, R> {
         }
     }
 
-    /** Catches a LinkageError, which Reactor would not signal: later nodes would wait for ever. */
-    private static void rehearse() {
-        try {
-            Rehearsal.failOver().toFuture().getNow(null);
-        } catch (RuntimeException | LinkageError failure) {
-            LOG.warn("The first fail-over may be slower, because its rehearsal failed", failure);
-        }
+    /** By default not on a scheduler of the caller, which may be simulated, or shared with other work. */
+    private Mono<Void> warmUp(NodeParts parts) {
+        return Objects.requireNonNullElse(setup.warmsUp, setup.schedulers == null)
+                ? parts.runOnIo(() -> {})
+                        .then(FailOverWarmUp.ONCE)
+                        .thenEmpty(UserCodeGuard.from(Mono.defer(parts.transport()::warmUp)))
+                : Mono.empty();
     }
 
     private static Mono<Void> abandon(NodeParts parts) {
@@ -243,11 +265,12 @@ public final class RaftServer<C, Q, R> {
     private record Setup(
             @Nullable RaftTransport transport,
             @Nullable LogStorage storage,
-            @Nullable Lanes lanes,
+            @Nullable NodeSchedulers schedulers,
             NodeTime time,
             @Nullable RandomGenerator random,
-            StepObserver observer) {
+            StepObserver observer,
+            @Nullable Boolean warmsUp) {
 
-        static final Setup NONE = new Setup(null, null, null, new SystemNodeTime(), null, StepObserver.NONE);
+        static final Setup NONE = new Setup(null, null, null, new SystemNodeTime(), null, StepObserver.NONE, null);
     }
 }

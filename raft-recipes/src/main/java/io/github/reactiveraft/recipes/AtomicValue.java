@@ -49,12 +49,14 @@ public final class AtomicValue<T> {
     public Mono<T> updateAndGet(T initial, UnaryOperator<T> update) {
         return map.get(KEY)
                 .defaultIfEmpty(new Versioned<>(initial, MapRules.ABSENT))
-                .flatMap(old -> UserCode.calling(update).apply(old.value()).flatMap(value -> {
-                    Mono<Long> written = old.version() == MapRules.ABSENT
-                            ? map.putIfAbsent(KEY, value)
-                            : map.replace(KEY, old.version(), value);
-                    return written.map(version -> value);
-                }))
+                .flatMap(old -> UserCodeBoundary.calling(update)
+                        .apply(old.value())
+                        .flatMap(value -> {
+                            Mono<Long> written = old.version() == MapRules.ABSENT
+                                    ? map.putIfAbsent(KEY, value)
+                                    : map.replace(KEY, old.version(), value);
+                            return written.map(version -> value);
+                        }))
                 .repeatWhenEmpty(rounds -> rounds);
     }
 

@@ -114,7 +114,7 @@ public final class DelayedQueue<T> {
                 .repeat()
                 .concatMap(delay -> leases.using(
                         new QueueRules.NextItem(name), leases.forever(), lease -> deliver(lease, delay, handler)))
-                .as(UserCode::around);
+                .as(UserCodeBoundary::around);
     }
 
     /** Neither a delivery nor a failure if the item has had all its attempts. */
@@ -135,7 +135,7 @@ public final class DelayedQueue<T> {
                 .flatMapMany(outcome -> settle(lease, outcome, retryDelay)
                         .flatMap(isConfirmed -> outcome.failure()
                                 .filter(Exceptions::isJvmFatal)
-                                .map(UserCode::<Delivery<T>>error)
+                                .map(UserCodeBoundary::<Delivery<T>>error)
                                 .orElseGet(() -> Mono.justOrEmpty(outcome.done().filter(done -> isConfirmed)))));
     }
 
@@ -145,7 +145,7 @@ public final class DelayedQueue<T> {
             return Mono.just(new Outcome<>(item, Optional.empty(), Optional.empty()));
         }
         lease.markHandled();
-        return UserCode.work(lease, () -> {
+        return UserCodeBoundary.work(lease, () -> {
                     Delivery<T> delivery = new Delivery<>(
                             item.id(), codec.decode(item.value().buffer()), item.attempts(), lease.token());
                     return Flux.from(handler.apply(delivery)).then(Mono.just(delivery));

@@ -75,7 +75,7 @@ public final class FencedLock {
 
     /** Like {@link #guard(Mono)}, for work that needs the {@link Lease#token}. */
     public <T> Mono<T> guard(Function<Lease, ? extends Mono<T>> work) {
-        return UserCode.around(guardMany(work).singleOrEmpty());
+        return UserCodeBoundary.around(guardMany(work).singleOrEmpty());
     }
 
     /** Like {@link #guard(Flux)}, for work that needs the {@link Lease#token}. */
@@ -87,7 +87,8 @@ public final class FencedLock {
      * Like {@link #guard(Function)}, but waits as {@link #tryAcquire(Duration)} does. Empty if the work was not run.
      */
     public <T> Mono<T> tryGuard(Duration longestWait, Function<Lease, ? extends Mono<T>> work) {
-        return UserCode.around(guarded(() -> leases.atMost(longestWait), work).singleOrEmpty());
+        return UserCodeBoundary.around(
+                guarded(() -> leases.atMost(longestWait), work).singleOrEmpty());
     }
 
     private <T> Flux<T> guarded(Supplier<Leases.Waiting> waiting, Function<Lease, ? extends Publisher<T>> work) {
@@ -131,7 +132,7 @@ public final class FencedLock {
             String owner = ownerIn(context);
             return leases.acquire(withOwner(owner), unlessDeadlocked(waiting.get(), owner, context));
         });
-        return UserCode.around(acquired, untaken -> untaken.release().subscribe());
+        return UserCodeBoundary.around(acquired, untaken -> untaken.release().subscribe());
     }
 
     /** A blocking call starts with an empty context, so it is not the owner that its caller is. */

@@ -62,15 +62,15 @@ public final class FencedLocks {
 
     /** A loss before the work has begun only costs the place in line, as it does for a single lock. */
     private <T> Mono<T> guarded(Guard<T> guard, Function<Map<String, Lease>, ? extends Mono<T>> work) {
-        return UserCode.around(Mono.defer(() -> {
+        return UserCodeBoundary.around(Mono.defer(() -> {
             AtomicBoolean hasBegun = new AtomicBoolean();
             Function<Map<String, Lease>, Mono<T>> begin = leases -> {
                 hasBegun.set(true);
                 return work.apply(leases);
             };
             return Mono.defer(() -> takeRest(Map.of(), guard, begin))
-                    .retryWhen(
-                            UserCode.retryAfter(failure -> failure instanceof LeaseLostException && !hasBegun.get()));
+                    .retryWhen(UserCodeBoundary.retryAfter(
+                            failure -> failure instanceof LeaseLostException && !hasBegun.get()));
         }));
     }
 

@@ -38,7 +38,7 @@ public final class LeaderLatch {
 
     /** The leader now and after changes, also through outages. A leader of a moment may be skipped. */
     public Flux<Optional<String>> leaders() {
-        return UserCode.around(leases.followHolders(name).map(LeaderLatch::first));
+        return UserCodeBoundary.around(leases.followHolders(name).map(LeaderLatch::first));
     }
 
     private static Optional<String> first(PermitRules.Notes notes) {

@@ -61,7 +61,7 @@ public final class Lease {
      * {@link #release}.
      */
     public Mono<Void> lost() {
-        return UserCode.around(ended().publishOn(signals));
+        return UserCodeBoundary.around(ended().publishOn(signals));
     }
 
     /**
@@ -69,7 +69,7 @@ public final class Lease {
      * ends after the session is lost; never fails. A cancelled release goes on.
      */
     public Mono<Void> release() {
-        return UserCode.around(release);
+        return UserCodeBoundary.around(release);
     }
 
     /**
@@ -77,7 +77,7 @@ public final class Lease {
      * {@link LeaseLostException}.
      */
     <T> Flux<T> guard(Function<Lease, ? extends Publisher<T>> work) {
-        return UserCode.<T>work(this, () -> isHeld() ? work.apply(this) : Flux.empty())
+        return UserCodeBoundary.<T>work(this, () -> isHeld() ? work.apply(this) : Flux.empty())
                 .onErrorMap(failure -> !isHeld(), failure -> new LeaseLostException(this, failure))
                 .takeUntilOther(ended())
                 .doOnNext(value -> requireHeld())

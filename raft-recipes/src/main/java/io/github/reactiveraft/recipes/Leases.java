@@ -29,7 +29,7 @@ final class Leases {
 
     /** Starts a claim again, after it or its session was lost. It never reaches the application. */
     private static final class SessionLost extends RuntimeException {
-        private static final Retry RETRY = UserCode.retryAfter(SessionLost.class::isInstance);
+        private static final Retry RETRY = UserCodeBoundary.retryAfter(SessionLost.class::isInstance);
 
         SessionLost() {
             super(null, null, false, false);
@@ -167,7 +167,7 @@ final class Leases {
                                 ? lease.release()
                                 : Mono.fromRunnable(() -> lease.release().subscribe())))
                 .retryWhen(SessionLost.RETRY)
-                .as(UserCode::around);
+                .as(UserCodeBoundary::around);
     }
 
     /** Guards the work; after a loss it gets in line again and starts the work anew. A release ends it for good. */
@@ -202,7 +202,7 @@ final class Leases {
     }
 
     Mono<Void> close() {
-        return UserCode.around(close);
+        return UserCodeBoundary.around(close);
     }
 
     private Mono<Void> closeSession() {

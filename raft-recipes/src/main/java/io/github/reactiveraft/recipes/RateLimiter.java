@@ -39,7 +39,7 @@ public final class RateLimiter {
                 client.submit(() -> take(permits, longestWait)).map(told -> told.isAllowed() ? told.millis() : -1);
         Mono<Long> rounded =
                 client.submit(() -> take(permits, longestWait).inFirstVersion()).map(Numeric::value);
-        return UserCode.around(client.newerOrElse(exact, rounded)
+        return UserCodeBoundary.around(client.newerOrElse(exact, rounded)
                 .delayUntil(wait -> wait > 0 ? Mono.delay(Duration.ofMillis(wait), client.timers()) : Mono.empty())
                 .map(wait -> wait >= 0));
     }

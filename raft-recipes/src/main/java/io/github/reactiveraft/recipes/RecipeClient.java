@@ -96,7 +96,7 @@ final class RecipeClient {
     }
 
     private static <R extends RecipeMessage> Mono<R> call(Supplier<Mono<RecipeMessage>> request) {
-        return UserCode.around(Mono.defer(request).map(RecipeClient::<R>typed));
+        return UserCodeBoundary.around(Mono.defer(request).map(RecipeClient::<R>typed));
     }
 
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"

@@ -42,7 +42,7 @@ public final class ReplicatedMap<V> {
         return client.read(() -> new MapRules.Get(name, key))
                 .flatMapIterable(MapRules.Page::entries)
                 .singleOrEmpty()
-                .flatMap(UserCode.calling(this::decode));
+                .flatMap(UserCodeBoundary.calling(this::decode));
     }
 
     /** Returns the new version. */
@@ -94,8 +94,8 @@ public final class ReplicatedMap<V> {
     /** All entries in the order of their keys. They are read in pages, so later ones may be of a later moment. */
     public Flux<Map.Entry<String, Versioned<V>>> entries() {
         return pages().concatMapIterable(MapRules.Page::entries, 1)
-                .concatMap(UserCode.calling(stored -> Map.entry(stored.text(), decode(stored))))
-                .as(UserCode::around);
+                .concatMap(UserCodeBoundary.calling(stored -> Map.entry(stored.text(), decode(stored))))
+                .as(UserCodeBoundary::around);
     }
 
     /**
@@ -115,7 +115,7 @@ public final class ReplicatedMap<V> {
      *     -> Flux.empty()} leaves only the changes
      */
     public Flux<MapChange<V>> watch(UnaryOperator<Flux<MapChange<V>>> present) {
-        return UserCode.around(client.currentIndex().flatMapMany(start -> {
+        return UserCodeBoundary.around(client.currentIndex().flatMapMany(start -> {
             // From each key on, the index up to which the pages have the changes. Those of unread keys all count.
             NavigableMap<String, Long> readAt = new ConcurrentSkipListMap<>(Map.of("", start));
             Flux<MapChange<V>> entries = pages().doOnNext(page -> {
@@ -125,14 +125,14 @@ public final class ReplicatedMap<V> {
                         }
                     })
                     .concatMapIterable(MapRules.Page::entries, 1)
-                    .concatMap(UserCode.calling(stored -> change(stored, stored.version())));
+                    .concatMap(UserCodeBoundary.calling(stored -> change(stored, stored.version())));
             // The watch begins at once: a member keeps the position only of a watcher that it knows.
             return client.watchAfter(name, start)
                     .transform(client::failWhenStale)
                     .publish(
-                            later -> UserCode.around(Flux.defer(() -> present.apply(entries)))
+                            later -> UserCodeBoundary.around(Flux.defer(() -> present.apply(entries)))
                                     .concatWith(later.filter(change -> isNews(change, readAt))
-                                            .concatMap(UserCode.calling(
+                                            .concatMap(UserCodeBoundary.calling(
                                                     change -> change(change.value(), change.index())))),
                             PREFETCH);
         }));

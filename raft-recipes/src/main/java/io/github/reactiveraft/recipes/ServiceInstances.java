@@ -33,21 +33,22 @@ public final class ServiceInstances<T> {
      */
     public Flux<Lease> register(T instance) {
         return Mono.just(instance)
-                .flatMap(UserCode.calling(own -> Blob.of(codec, own)))
+                .flatMap(UserCodeBoundary.calling(own -> Blob.of(codec, own)))
                 .map(note -> PermitRules.Permits.listed(name, MOST_INSTANCES, note))
                 .zipWhen(listed -> leases.newRegistration(), PermitRules.Permits::ownedBy)
                 .flatMapMany(listed ->
                         leases.keep(listed, lease -> Flux.<Lease>never().startWith(lease)))
-                .as(UserCode::around);
+                .as(UserCodeBoundary::around);
     }
 
     /** The instances at present, the oldest first. */
     public Mono<List<T>> list() {
-        return leases.holders(name).flatMap(UserCode.calling(notes -> notes.decode(codec)));
+        return leases.holders(name).flatMap(UserCodeBoundary.calling(notes -> notes.decode(codec)));
     }
 
     /** The instances now and after changes, also through outages. Changes in quick succession may come as one. */
     public Flux<List<T>> watch() {
-        return UserCode.around(leases.followHolders(name).concatMap(UserCode.calling(notes -> notes.decode(codec))));
+        return UserCodeBoundary.around(
+                leases.followHolders(name).concatMap(UserCodeBoundary.calling(notes -> notes.decode(codec))));
     }
 }

@@ -44,7 +44,7 @@ final class NodeCommand extends RunCommand<NodeCommand.Service> {
     private static final Logger LOG = LoggerFactory.getLogger(NodeCommand.class);
 
     @Mixin
-    private NodeOptions options = new NodeOptions(ServerApp.DEFAULT_CLUSTER, RecipeNeeds::of);
+    private NodeOptions options = new NodeOptions(ServerApp.DEFAULT_CLUSTER, RecipeRoles::of);
 
     @Option(
             names = "--quota",

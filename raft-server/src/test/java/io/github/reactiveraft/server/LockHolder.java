@@ -25,11 +25,11 @@ final class LockHolder {
                 .block();
     }
 
-    /** The client has the patience to wait for members that are still starting. */
+    /** The client has the timeout to wait for members that are still starting. */
     static RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> connect(String... seeds) {
         return RSocketRaftClient.of(new RecipeMachine(), "recipes")
                 .seeds(seeds)
-                .patience(Duration.ofMinutes(1))
+                .timeout(Duration.ofMinutes(1))
                 .connect()
                 .blockOptional()
                 .orElseThrow();

@@ -43,7 +43,7 @@ import reactor.core.scheduler.Schedulers;
 
 class ServerAppTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final int port = FreePorts.find(1).get(0);
     private final List<Running> running = new ArrayList<>();
@@ -53,7 +53,7 @@ class ServerAppTest {
 
     @AfterEach
     void close() {
-        running.forEach(each -> each.close().block(PATIENCE));
+        running.forEach(each -> each.close().block(TIMEOUT));
     }
 
     private String[] node(int httpPort, String... more) {
@@ -72,7 +72,7 @@ class ServerAppTest {
     private <S extends Running> S start(RunCommand<S> command, String... options) {
         S started = CommandLine.populateCommand(command, options)
                 .start()
-                .blockOptional(PATIENCE)
+                .blockOptional(TIMEOUT)
                 .orElseThrow();
         running.add(started);
         return started;
@@ -110,7 +110,7 @@ class ServerAppTest {
                 .delaySubscription(Duration.ofMillis(50), Schedulers.boundedElastic())
                 .repeat()
                 .filter(text -> text.contains("raft_backups_total{outcome=\"saved\",raft_cluster=\"recipes\"} 1"))
-                .blockFirst(PATIENCE);
+                .blockFirst(TIMEOUT);
 
         assertThat(metrics).contains("raft_term{", "jvm_memory_used_bytes");
         assertThat(get(service, "/health/ready")).startsWith("200 {\"readiness\":\"ready\"");
@@ -129,7 +129,7 @@ class ServerAppTest {
                 .delaySubscription(Duration.ofMillis(50), Schedulers.boundedElastic())
                 .repeat()
                 .filter(text -> text.contains("raft_recipes_quota_bytes{node=\"n1\",raft_cluster=\"recipes\"} 2097152"))
-                .blockFirst(PATIENCE);
+                .blockFirst(TIMEOUT);
 
         assertThat(metrics).contains("raft_recipes_used_bytes{node=\"n1\"");
     }
@@ -138,7 +138,7 @@ class ServerAppTest {
     void nodeThatMayBeRolledBackKeepsTheCommandsOfTheLastRelease() {
         var service = start(new NodeCommand(), node(0, "--max-feature-level=0"));
 
-        assertThat(service.node().admin().commandVersions().block(PATIENCE)).isEqualTo(CommandVersions.parse("1 n1=1"));
+        assertThat(service.node().admin().commandVersions().block(TIMEOUT)).isEqualTo(CommandVersions.parse("1 n1=1"));
     }
 
     @Test
@@ -200,10 +200,10 @@ class ServerAppTest {
         assertThat(seeds).hasSize(3).startsWith("127.0.0.1:" + port);
         var client = LockHolder.connect(seeds);
         try {
-            assertThat(Recipes.over(client).counter("visits").add(5).block(PATIENCE))
+            assertThat(Recipes.over(client).counter("visits").add(5).block(TIMEOUT))
                     .isEqualTo(5);
         } finally {
-            client.close().block(PATIENCE);
+            client.close().block(TIMEOUT);
         }
     }
 

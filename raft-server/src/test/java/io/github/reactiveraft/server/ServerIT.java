@@ -28,7 +28,7 @@ class ServerIT {
 
     private static final String JAR = System.getProperty("raft-server.jar", "target/raft-server.jar");
     private static final String CLASS_PATH = JAR + File.pathSeparator + "target/test-classes";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final String[] seeds =
             FreePorts.find(3).stream().map(port -> "127.0.0.1:" + port).toArray(String[]::new);
@@ -47,7 +47,7 @@ class ServerIT {
         startMembers();
         var client = LockHolder.connect(seeds);
         try {
-            Recipes recipes = Recipes.over(client, PATIENCE);
+            Recipes recipes = Recipes.over(client, TIMEOUT);
             var settings = recipes.map("settings", Codec.utf8());
             await(settings.put("colour", "green"));
             Lease lease = takeOverFromKilledHolder(recipes);
@@ -55,19 +55,19 @@ class ServerIT {
             String killed = leader(client);
             process(killed).close();
 
-            Recipes other = Recipes.over(client, PATIENCE);
-            assertThat(other.lock(LockHolder.LOCK).tryAcquire().blockOptional(PATIENCE))
+            Recipes other = Recipes.over(client, TIMEOUT);
+            assertThat(other.lock(LockHolder.LOCK).tryAcquire().blockOptional(TIMEOUT))
                     .isEmpty();
             assertThat(lease.isHeld()).isTrue();
             assertThat(await(settings.get("colour")).value()).isEqualTo("green");
-            lease.release().block(PATIENCE);
+            lease.release().block(TIMEOUT);
             assertThat(await(other.lock(LockHolder.LOCK).tryAcquire()).token()).isGreaterThan(lease.token());
-            Mono.when(recipes.close(), other.close()).block(PATIENCE);
+            Mono.when(recipes.close(), other.close()).block(TIMEOUT);
 
             assertStatusMisses(killed);
             assertHandsOver(leader(client), killed);
         } finally {
-            client.close().block(PATIENCE);
+            client.close().block(TIMEOUT);
         }
     }
 
@@ -99,7 +99,7 @@ class ServerIT {
         ChildProcess holder = java("holder", "-cp", CLASS_PATH, LockHolder.class.getName(), seeds[0], seeds[1]);
         long token = Long.parseLong(holder.awaitLine("token ").substring("token ".length()));
         var waiting = recipes.lock(LockHolder.LOCK).acquire().toFuture();
-        assertThat(recipes.lock(LockHolder.LOCK).tryAcquire().blockOptional(PATIENCE))
+        assertThat(recipes.lock(LockHolder.LOCK).tryAcquire().blockOptional(TIMEOUT))
                 .isEmpty();
         assertThat(waiting).isNotDone();
 
@@ -164,6 +164,6 @@ class ServerIT {
     }
 
     private static <T> T await(Mono<T> answer) {
-        return answer.blockOptional(PATIENCE).orElseThrow();
+        return answer.blockOptional(TIMEOUT).orElseThrow();
     }
 }

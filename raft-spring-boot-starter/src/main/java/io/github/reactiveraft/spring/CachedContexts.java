@@ -8,7 +8,7 @@ import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.MergedContextConfiguration;
 
-/** Gives each context of Spring's test framework a {@link TestNodePlace}. Only that framework loads this class. */
+/** Gives each context of Spring's test framework a {@link TestNodeLocation}. Only that framework loads this class. */
 final class CachedContexts implements ContextCustomizerFactory {
 
     @Override
@@ -22,9 +22,9 @@ final class CachedContexts implements ContextCustomizerFactory {
         @Override
         public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
             if (context.getBeanFactory() instanceof DefaultListableBeanFactory beans) {
-                TestNodePlace place = new TestNodePlace();
-                beans.registerSingleton(TestNodePlace.class.getName(), place);
-                beans.registerDisposableBean(TestNodePlace.class.getName(), place);
+                TestNodeLocation place = new TestNodeLocation();
+                beans.registerSingleton(TestNodeLocation.class.getName(), place);
+                beans.registerDisposableBean(TestNodeLocation.class.getName(), place);
             }
         }
     }

@@ -116,7 +116,7 @@ final class ClientConfiguration {
 
     /** Applies the settings that a remote client has, too. The other cluster of the recipes shares only the timeout. */
     private <C, Q, R> RSocketRaftClient<C, Q, R> tuned(RSocketRaftClient<C, Q, R> client, boolean isOwnCluster) {
-        var timed = settings.parsed(Setting.TIMEOUT, text -> client.patience(Syntax.duration(text)));
+        var timed = settings.parsed(Setting.TIMEOUT, text -> client.timeout(Syntax.duration(text)));
         if (!isOwnCluster) {
             return timed;
         }
@@ -146,7 +146,7 @@ final class ClientConfiguration {
                 remote.prefix + ".token has an unresolved placeholder",
                 "Set the variable that it names");
         var named = checked(remote.prefix + ".cluster", () -> RSocketRaftClient.of(codecs, remote.cluster));
-        var seeded = checked(remote.prefix + ".seeds", () -> named.seeds(TypedValues.seeds(remote.seeds)));
+        var seeded = checked(remote.prefix + ".seeds", () -> named.seeds(PropertyParsers.seeds(remote.seeds)));
         var tuned = StartChecks.configured(() -> tuned(seeded, remote.prefix.equals("raft")));
         String id = remote.clusterId;
         var pinned =

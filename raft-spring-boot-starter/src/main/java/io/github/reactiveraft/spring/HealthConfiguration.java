@@ -26,7 +26,7 @@ import reactor.core.publisher.Mono;
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(Endpoint.class)
-@Conditional(Switches.Health.class)
+@Conditional(EnabledProperties.Health.class)
 final class HealthConfiguration {
 
     private static final String READINESS = "raftHealthIndicator";
@@ -34,7 +34,7 @@ final class HealthConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass({ReactiveHealthIndicator.class, Endpoint.class})
-    @Conditional(Switches.Health.class)
+    @Conditional(EnabledProperties.Health.class)
     static final class BootFour {
 
         @Bean(READINESS)
@@ -44,7 +44,7 @@ final class HealthConfiguration {
         }
 
         @Bean(LIVENESS)
-        @OnNode
+        @ConditionalOnNode
         @ConditionalOnMissingBean(name = LIVENESS, search = SearchStrategy.CURRENT)
         ReactiveHealthIndicator liveness(@Qualifier(RaftAutoConfiguration.CLIENT) RaftNode<?, ?, ?> node) {
             return indicator(HealthChecks.liveness(node));
@@ -58,7 +58,7 @@ final class HealthConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = BootThreeIndicator.TYPE)
-    @Conditional(Switches.Health.class)
+    @Conditional(EnabledProperties.Health.class)
     static final class BootThree {
 
         @Bean(READINESS)
@@ -69,7 +69,7 @@ final class HealthConfiguration {
         }
 
         @Bean(LIVENESS)
-        @OnNode
+        @ConditionalOnNode
         @ConditionalOnMissingBean(name = LIVENESS, search = SearchStrategy.CURRENT)
         BootThreeIndicator liveness(@Qualifier(RaftAutoConfiguration.CLIENT) ObjectProvider<RaftNode<?, ?, ?>> node) {
             return new BootThreeIndicator(() -> HealthChecks.liveness(node.getObject()));
@@ -78,7 +78,7 @@ final class HealthConfiguration {
 
     /** Not default properties: they would fail the start wherever an indicator that they name is switched off. */
     @Bean
-    @OnNode
+    @ConditionalOnNode
     static BeanPostProcessor raftProbeGroups(BeanFactory beans, Environment environment) {
         return new BeanPostProcessor() {
             @Override
@@ -97,7 +97,7 @@ final class HealthConfiguration {
 
     /** By default, Spring Boot 3 has them only in Kubernetes. */
     private static boolean hasProbes(BeanFactory beans, Environment environment) {
-        return Switches.isOn(environment, "management.endpoint.health.probes.enabled", true)
+        return EnabledProperties.isOn(environment, "management.endpoint.health.probes.enabled", true)
                 && beans.containsBean("readinessStateHealthIndicator")
                 && beans.containsBean("livenessStateHealthIndicator");
     }

@@ -11,7 +11,7 @@ final class KeepAliveDefault implements ApplicationListener<ApplicationEnvironme
 
     @Override
     public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
-        if (Switches.isStarterOn(event.getEnvironment()) && NodeCondition.isNode(event.getEnvironment())) {
+        if (EnabledProperties.isStarterOn(event.getEnvironment()) && NodeCondition.isNode(event.getEnvironment())) {
             // Spring Boot binds spring.main.keep-alive later, so that property wins.
             event.getSpringApplication().setKeepAlive(true);
         }

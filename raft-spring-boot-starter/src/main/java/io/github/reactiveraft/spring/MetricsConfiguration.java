@@ -32,14 +32,14 @@ final class MetricsConfiguration {
     }
 
     @Bean
-    @OnNode
+    @ConditionalOnNode
     @ConditionalOnMissingBean
     RaftMetrics raftMetrics(@Qualifier(RaftAutoConfiguration.CLIENT) RaftNode<?, ?, ?> node) {
         return new RaftMetrics(node, tags);
     }
 
     @Bean
-    @OnNode(withTls = true)
+    @ConditionalOnNode(withTls = true)
     @ConditionalOnMissingBean
     TlsMetrics raftTlsMetrics(
             @Qualifier(RaftAutoConfiguration.CLIENT) RaftNode<?, ?, ?> node, RSocketRaftTransport raftTransport) {
@@ -47,7 +47,7 @@ final class MetricsConfiguration {
     }
 
     @Bean
-    @OnNode
+    @ConditionalOnNode
     MeterBinder raftRecipesMetrics(
             @Qualifier(RaftAutoConfiguration.CLIENT) RaftNode<?, ?, ?> node, NodeConfiguration member) {
         Tags ofNode = tags.and("node", node.id().value());

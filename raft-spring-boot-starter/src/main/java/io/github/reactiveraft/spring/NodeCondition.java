@@ -12,15 +12,16 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.StringUtils;
 
 /**
- * Decides {@link OnNode}. A build ahead of time evaluates conditions once and for all, but {@code raft.node} differs
- * from process to process. So such a build keeps all beans, and each start removes those that do not apply.
+ * Decides {@link ConditionalOnNode}. A build ahead of time evaluates conditions once and for all, but {@code raft.node}
+ * differs from process to process. So such a build keeps all beans, and each start removes those that do not apply.
  */
 final class NodeCondition implements Condition {
 
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
         return isBuilding()
-                || applies(metadata.getAnnotations().get(OnNode.class).synthesize(), context.getEnvironment());
+                || applies(
+                        metadata.getAnnotations().get(ConditionalOnNode.class).synthesize(), context.getEnvironment());
     }
 
     static boolean isNode(Environment environment) {
@@ -36,14 +37,14 @@ final class NodeCondition implements Condition {
             return;
         }
         for (String name : beans.getBeanDefinitionNames()) {
-            OnNode mark = beans.findAnnotationOnBean(name, OnNode.class, false);
+            ConditionalOnNode mark = beans.findAnnotationOnBean(name, ConditionalOnNode.class, false);
             if (mark != null && !applies(mark, environment)) {
                 ((BeanDefinitionRegistry) beans).removeBeanDefinition(name);
             }
         }
     }
 
-    private static boolean applies(OnNode mark, Environment environment) {
+    private static boolean applies(ConditionalOnNode mark, Environment environment) {
         return isNode(environment)
                 && (!mark.withTls() || StringUtils.hasText(environment.getProperty("raft.ssl.bundle")));
     }

@@ -39,7 +39,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /** Makes the application a member of its cluster. */
 @Configuration(proxyBeanMethods = false)
-@OnNode
+@ConditionalOnNode
 final class NodeConfiguration {
 
     static final String TRANSPORT = "raftTransport";
@@ -57,7 +57,7 @@ final class NodeConfiguration {
             MachineBean machine,
             List<RaftCustomizer> customizers,
             ConfigurableEnvironment environment,
-            Optional<TestNodePlace> inTest) {
+            Optional<TestNodeLocation> inTest) {
         this.properties = properties;
         this.machine = machine;
         this.customizers = customizers;
@@ -92,7 +92,7 @@ final class NodeConfiguration {
                         ConfigurationPropertySources.from(others), new PropertySourcesPlaceholdersResolver(environment))
                 .bind("raft.seeds", Bindable.listOf(String.class))
                 .orElseGet(List::of);
-        if (!TypedValues.items(elsewhere).isEmpty()) {
+        if (!PropertyParsers.items(elsewhere).isEmpty()) {
             return false;
         }
         LOG.info("RAFT_SEEDS is ignored: raft.node is set, so this application is a member, not a remote client");
@@ -111,7 +111,7 @@ final class NodeConfiguration {
     }
 
     @Bean(TRANSPORT)
-    @OnNode
+    @ConditionalOnNode
     RSocketRaftTransport raftTransport(
             ObjectProvider<SslBundles> bundles,
             Optional<Authenticator> authenticator,

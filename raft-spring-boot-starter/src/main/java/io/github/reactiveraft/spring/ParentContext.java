@@ -32,7 +32,7 @@ final class ParentContext {
             ClientConfiguration.class.getName(),
             MachineBean.class.getName(),
             OpenWatches.class.getName(),
-            Shutdown.class.getName());
+            ShutdownListener.class.getName());
 
     private ParentContext() {}
 

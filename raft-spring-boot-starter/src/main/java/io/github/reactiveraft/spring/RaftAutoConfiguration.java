@@ -32,13 +32,13 @@ import org.springframework.core.env.Environment;
             "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration",
             "org.springframework.boot.actuate.autoconfigure.observation.ObservationAutoConfiguration"
         })
-@Conditional(Switches.Starter.class)
+@Conditional(EnabledProperties.Starter.class)
 @EnableConfigurationProperties(RaftProperties.class)
 @Import({
     KnownProperties.class,
     MachineBean.class,
     OpenWatches.class,
-    Shutdown.class,
+    ShutdownListener.class,
     NodeConfiguration.class,
     ClientConfiguration.class,
     HealthConfiguration.class,
@@ -60,7 +60,7 @@ public final class RaftAutoConfiguration {
     @Bean
     static BeanFactoryPostProcessor raftTypeArguments(Environment environment) {
         return beans -> {
-            TypedValues.checkUnits(environment);
+            PropertyParsers.checkUnits(environment);
             NodeCondition.removeWhatDoesNotApply(beans, environment);
             boolean isNode = !NodeCondition.isBuilding() && NodeCondition.isNode(environment);
             new MachineBean(beans).parameterize(CLIENT, isNode ? RaftNode.class : RaftClient.class);

@@ -1,8 +1,8 @@
 package io.github.reactiveraft.spring;
 
+import static io.github.reactiveraft.spring.PropertyParsers.items;
+import static io.github.reactiveraft.spring.PropertyParsers.text;
 import static io.github.reactiveraft.spring.StartChecks.checked;
-import static io.github.reactiveraft.spring.TypedValues.items;
-import static io.github.reactiveraft.spring.TypedValues.text;
 
 import io.github.reactiveraft.recipes.RecipeQuota;
 import java.time.Duration;

@@ -45,7 +45,7 @@ final class RecipesCondition implements Condition {
 
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            return !TypedValues.items(Binder.get(context.getEnvironment())
+            return !PropertyParsers.items(Binder.get(context.getEnvironment())
                             .bind("raft.recipes.seeds", Bindable.listOf(String.class))
                             .orElseGet(List::of))
                     .isEmpty();

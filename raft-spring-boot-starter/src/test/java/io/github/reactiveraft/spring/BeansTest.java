@@ -107,12 +107,13 @@ class BeansTest extends ApplicationFixture {
 
     @Test
     void aNodeJoins() {
-        var founder = totalOf(start(node(1, 1), Total.class));
-        founder.submit(5L).block(LIMIT);
+        var initialMember = totalOf(start(node(1, 1), Total.class));
+        initialMember.submit(5L).block(LIMIT);
         var joining = start(node(2, 2) + " raft.join=true", Total.class);
         assertThat(nodeOf(joining).diagnosis().cause()).isEqualTo(Diagnosis.Cause.NOT_ADDED);
 
-        founder.admin()
+        initialMember
+                .admin()
                 .changeMembers(Members.of("n1", "n2").at("n2", address(2)))
                 .blockLast(LIMIT);
 

@@ -45,8 +45,8 @@ final class Chaos {
                 .repeat()
                 .flatMap(quiet -> strike(), BROKEN_COUNT)
                 .takeUntilOther(Mono.delay(time, cluster.scheduler()))
-                .then(Mono.<Void>fromRunnable(this::mendEverything))
-                .doOnCancel(this::mendEverything);
+                .then(Mono.<Void>fromRunnable(this::repairEverything))
+                .doOnCancel(this::repairEverything);
     }
 
     private Mono<Void> strike() {
@@ -60,8 +60,8 @@ final class Chaos {
         };
     }
 
-    private Mono<Void> strike(Runnable breaking, Runnable mending) {
-        return Mono.fromRunnable(breaking).then(someTime()).then(Mono.fromRunnable(mending));
+    private Mono<Void> strike(Runnable breaking, Runnable repairing) {
+        return Mono.fromRunnable(breaking).then(someTime()).then(Mono.fromRunnable(repairing));
     }
 
     private Mono<Long> someTime() {
@@ -88,7 +88,7 @@ final class Chaos {
         return rest.toArray(ClusterNode<?, ?, ?>[]::new);
     }
 
-    private void mendEverything() {
+    private void repairEverything() {
         cluster.heal();
         cluster.nodes().forEach(cluster::resume);
         cluster.nodes().forEach(this::revive);

@@ -33,10 +33,10 @@ public final class ClusterNode<C, Q, R> {
     private final int index;
     private final NodeProcesses processes;
     private final ClusterRun run;
-    private final Driver driver;
+    private final TimeDriver driver;
     private Sinks.Empty<Void> crash = Sinks.empty();
 
-    ClusterNode(SimCluster<C, Q, R> cluster, int index, NodeProcesses processes, ClusterRun run, Driver driver) {
+    ClusterNode(SimCluster<C, Q, R> cluster, int index, NodeProcesses processes, ClusterRun run, TimeDriver driver) {
         this.cluster = cluster;
         this.index = index;
         this.processes = processes;
@@ -57,7 +57,7 @@ public final class ClusterNode<C, Q, R> {
      *     down, {@link RaftException.OutcomeUnknown} if it crashes meanwhile
      */
     public Mono<R> submit(C command) {
-        return driver.mono(new OneCommand<>(life(), command).outcome().publishOn(run.clients()));
+        return driver.mono(new AtMostOnceCommand<>(life(), command).outcome().publishOn(run.clients()));
     }
 
     /**
@@ -82,7 +82,7 @@ public final class ClusterNode<C, Q, R> {
 
     /** The members of the cluster, see {@link RaftAdmin#members()}. */
     public Mono<Members> members() {
-        return driver.mono(life().flatMap(NodeLife::members).publishOn(run.clients()));
+        return driver.mono(life().flatMap(NodeLifetime::members).publishOn(run.clients()));
     }
 
     /**
@@ -91,7 +91,7 @@ public final class ClusterNode<C, Q, R> {
      * {@link RaftException.Unavailable} when the node crashes, or at once if the node is down.
      */
     public Flux<Change<R>> watch() {
-        return driver.flux(life().flatMapMany(NodeLife::watch).publishOn(run.clients(), 1));
+        return driver.flux(life().flatMapMany(NodeLifetime::watch).publishOn(run.clients(), 1));
     }
 
     /**
@@ -167,12 +167,12 @@ public final class ClusterNode<C, Q, R> {
         return index;
     }
 
-    Mono<NodeLife<C, Q, R>> life() {
+    Mono<NodeLifetime<C, Q, R>> life() {
         return run.await(() -> {
             if (!isUp()) {
                 throw new RaftException.Unavailable(id() + " is down");
             }
-            return raft().map(node -> new NodeLife<>(node, crash));
+            return raft().map(node -> new NodeLifetime<>(node, crash));
         });
     }
 

@@ -32,7 +32,7 @@ final class ClusterRun {
         this.clients = cluster.simulation().scheduler();
     }
 
-    /** The lane of everybody outside the nodes: what a test does there is never in the middle of a node's step. */
+    /** The scheduler of everybody outside the nodes: what a test does there is never in the middle of a node's step. */
     Scheduler clients() {
         return clients;
     }
@@ -84,8 +84,8 @@ final class ClusterRun {
                 .next();
     }
 
-    /** What a patient client does: tries again, after a pause, what somebody else or a later moment may do. */
-    Retry patience() {
+    /** What a client that retries does: tries again, after a pause, what somebody else or a later moment may do. */
+    Retry timeout() {
         return Retry.from(attempts -> attempts.concatMap(attempt ->
                 isWorthRetrying(attempt.failure()) ? Mono.delay(RETRY_PAUSE, clients) : Mono.error(attempt.failure())));
     }

@@ -30,11 +30,11 @@ import reactor.core.scheduler.Scheduler;
 final class DrivenClient<C, Q, R> implements RaftClient<C, Q, R> {
 
     private final RaftClient<C, Q, R> client;
-    private final Driver driver;
+    private final TimeDriver driver;
     private final Scheduler test;
 
     /** @param test where signals come */
-    DrivenClient(RaftClient<C, Q, R> client, Driver driver, Scheduler test) {
+    DrivenClient(RaftClient<C, Q, R> client, TimeDriver driver, Scheduler test) {
         this.client = client;
         this.driver = driver;
         this.test = test;

@@ -53,22 +53,22 @@ public final class RaftCluster<C, Q, R> {
     private final SimCluster<C, Q, R> cluster;
     private final NodeProcesses processes;
     private final ClusterRun run;
-    private final Driver driver;
+    private final TimeDriver driver;
     private final NetworkSplit split;
     private final List<ClusterNode<C, Q, R>> nodes;
-    private final Leadership<C, Q, R> leadership;
+    private final LeaderFinder<C, Q, R> leadership;
     private final Chaos chaos;
 
     private RaftCluster(SimCluster<C, Q, R> cluster, RaftClusterSpec spec) {
         this.cluster = cluster;
         this.processes = new NodeProcesses(cluster, spec.hasDisks());
         this.run = new ClusterRun(cluster, processes, spec.reproduction());
-        this.driver = new Driver(run, spec.limit());
+        this.driver = new TimeDriver(run, spec.limit());
         this.split = new NetworkSplit(cluster);
         this.nodes = IntStream.range(0, cluster.size())
                 .mapToObj(index -> new ClusterNode<>(cluster, index, processes, run, driver))
                 .toList();
-        this.leadership = new Leadership<>(nodes, cluster.checks()::membership, split);
+        this.leadership = new LeaderFinder<>(nodes, cluster.checks()::membership, split);
         this.chaos = new Chaos(this, split, cluster.simulation().random("chaos"), spec.hasDisks());
         cluster.startAll();
     }
@@ -93,23 +93,23 @@ public final class RaftCluster<C, Q, R> {
     }
 
     /**
-     * Submits a command to the cluster, like a patient client: finds the leader of the majority, waits for one if there
-     * is none, and tries again after {@link RaftException.NotLeader} and {@link RaftException.Unavailable}. Several
-     * subscriptions submit the command only once.
+     * Submits a command to the cluster, like a client that retries: finds the leader of the majority, waits for one if
+     * there is none, and tries again after {@link RaftException.NotLeader} and {@link RaftException.Unavailable}.
+     * Several subscriptions submit the command only once.
      *
      * @return the result; or {@link RaftException.OutcomeUnknown}, after which the command may have been executed; or
      *     another error of {@link RaftNode#submit}
      */
     public Mono<R> submit(C command) {
-        OneCommand<C, R> once = new OneCommand<>(leaderLife(), command);
-        return driver.mono(once.outcome().retryWhen(run.patience()).publishOn(run.clients()));
+        AtMostOnceCommand<C, R> once = new AtMostOnceCommand<>(leaderLife(), command);
+        return driver.mono(once.outcome().retryWhen(run.timeout()).publishOn(run.clients()));
     }
 
     /** Runs one linearizable read for each subscription, as patiently as {@link #submit}. */
     public Mono<R> read(Q query) {
         return driver.mono(leaderLife()
                 .flatMap(node -> node.read(query, ReadMode.LINEARIZABLE))
-                .retryWhen(run.patience())
+                .retryWhen(run.timeout())
                 .publishOn(run.clients()));
     }
 
@@ -384,7 +384,7 @@ public final class RaftCluster<C, Q, R> {
         return run.simulation().failure().isPresent() ? "" : run.simulation().lastLogLines();
     }
 
-    private Mono<NodeLife<C, Q, R>> leaderLife() {
+    private Mono<NodeLifetime<C, Q, R>> leaderLife() {
         return run.await(leadership::current).flatMap(ClusterNode::life);
     }
 

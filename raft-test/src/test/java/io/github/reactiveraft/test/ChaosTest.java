@@ -21,7 +21,7 @@ class ChaosTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
 
-    private static void requireMended(RaftCluster<?, ?, ?> cluster) {
+    private static void requireRepaired(RaftCluster<?, ?, ?> cluster) {
         assertThat(cluster.nodes()).allMatch(ClusterNode::isUp).noneMatch(ClusterNode::isPaused);
         StepVerifier.create(cluster.awaitConverged()).verifyComplete();
         assertThat(cluster.followers()).hasSize(cluster.nodes().size() - 1).noneMatch(ClusterNode::isLeader);
@@ -41,7 +41,7 @@ class ChaosTest {
                         cluster.drive(adds.takeUntilOther(cluster.chaos(MINUTE)).ignoreElements()))
                 .verifyComplete();
 
-        requireMended(cluster);
+        requireRepaired(cluster);
         assertThat(acknowledged).hasSizeGreaterThan(10);
         StepVerifier.create(cluster.read("sum"))
                 .assertNext(sum -> assertThat(sum).isGreaterThanOrEqualTo(acknowledged.size()))
@@ -95,7 +95,7 @@ class ChaosTest {
                 .thenCancel()
                 .verify();
 
-        requireMended(cluster);
+        requireRepaired(cluster);
         StepVerifier.create(cluster.submit(1L)).expectNext(1L).verifyComplete();
     }
 
@@ -122,7 +122,7 @@ class ChaosTest {
 
         StepVerifier.create(cluster.chaos(MINUTE)).verifyComplete();
 
-        requireMended(cluster);
+        requireRepaired(cluster);
     }
 
     @Test

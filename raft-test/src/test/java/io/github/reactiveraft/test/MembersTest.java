@@ -42,7 +42,7 @@ class MembersTest {
     }
 
     @Test
-    void clusterGrowsAndGoesOnWithoutItsFounders() {
+    void clusterGrowsAndGoesOnWithoutItsInitialMembers() {
         add(1, 1);
 
         assertThat(change(cluster.node(1), Members.of("n1", "n2", "n3", "n4", "n5")))

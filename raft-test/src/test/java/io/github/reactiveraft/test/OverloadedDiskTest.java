@@ -49,7 +49,7 @@ class OverloadedDiskTest {
         assertThat(mostUnderWay).as("what waits").isBetween((long) PENDING, (long) PENDING + OFFERED_A_MILLISECOND);
         assertThat(done.get() + refused.get()).isEqualTo(OFFERED_A_MILLISECOND * (LOAD.toMillis() - 1));
         assertThat(refused.get()).as("refused").isGreaterThan(done.get());
-        // What waits is written together: one round of it for every few pieces of file work.
+        // What waits is written together: one round of it for every few chunks of file work.
         assertThat(done.get()).as("done").isGreaterThan((long) (PENDING * LOAD.toSeconds() / (4 * FILE_WORK_SECONDS)));
         StepVerifier.create(leader.read("sum")).expectNext(done.get()).verifyComplete();
         cluster.nodes().forEach(node -> cluster.slowDisk(node, 1));

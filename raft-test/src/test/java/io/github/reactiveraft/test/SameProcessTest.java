@@ -74,7 +74,7 @@ class SameProcessTest {
                         RaftSettings.of(spec -> spec.cluster("c").node("n1").members("n1")))
                 .transport(new Alone())
                 .storage(RaftStorage.on(disk).log())
-                .lanes(clock, clock)
+                .schedulers(clock, clock)
                 .time(new Time())
                 .random(new SplittableRandom(1))
                 .start()

@@ -31,7 +31,7 @@ class StalledDiskTest {
     }
 
     @Test
-    void leaderWhoseDiskStandsStillMakesWayAndDoesNotComeBackBeforeItMoves() {
+    void leaderWhoseDiskStallsMakesWayAndDoesNotComeBackBeforeItMoves() {
         ClusterNode<Long, String, Long> old = ready();
         StepVerifier.create(old.submit(1L)).expectNextCount(1).verifyComplete();
         cluster.stallDisk(old);
@@ -66,7 +66,7 @@ class StalledDiskTest {
     void slowDisksCostNobodyTheLeadership() {
         ClusterNode<Long, String, Long> leader = ready();
         long term = status(leader).term();
-        // Up to a second for every piece of file work, and there is always some.
+        // Up to a second for every chunk of file work, and there is always some.
         cluster.nodes().forEach(node -> cluster.slowDisk(node, 500));
 
         Flux<Long> steady = Flux.interval(Duration.ofMillis(300), cluster.scheduler())
@@ -83,7 +83,7 @@ class StalledDiskTest {
     }
 
     @Test
-    void followerWhoseDiskStandsStillIsCarriedAlong() {
+    void followerWhoseDiskStallsIsCarriedAlong() {
         ClusterNode<Long, String, Long> leader = ready();
         ClusterNode<Long, String, Long> follower = cluster.followers().get(0);
         cluster.stallDisk(follower);

@@ -35,8 +35,7 @@ public sealed interface RaftRequest {
     }
 
     /**
-     * Asks a member whose log is complete to stand for election now, because the leader is about to stop (thesis
-     * §3.10).
+     * Asks a member whose log is complete to start an election now, because the leader is about to stop (thesis §3.10).
      *
      * @param term the leader's term
      * @param leader the sender
@@ -83,7 +82,7 @@ public sealed interface RaftRequest {
 
     /**
      * Announces a snapshot, because the leader no longer has the entries that the receiver needs next (§7). Repeated
-     * like a heartbeat; the receiver fetches the pieces.
+     * like a heartbeat; the receiver fetches the chunks.
      *
      * @param term the leader's term
      * @param leader the sender
@@ -107,11 +106,11 @@ public sealed interface RaftRequest {
     }
 
     /**
-     * Asks for a piece of a snapshot's image. Changes nothing and may be repeated.
+     * Asks for a chunk of a snapshot's image. Changes nothing and may be repeated.
      *
      * @param lastIncluded the snapshot's last entry
-     * @param offset the start of the piece, from 0
-     * @param maxBytes the longest piece wanted, from 1; the answer may be shorter
+     * @param offset the start of the chunk, from 0
+     * @param maxBytes the longest chunk wanted, from 1; the answer may be shorter
      */
     record FetchSnapshot(EntryId lastIncluded, long offset, int maxBytes) implements RaftRequest {
 

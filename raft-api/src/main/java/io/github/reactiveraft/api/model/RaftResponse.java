@@ -33,8 +33,8 @@ public sealed interface RaftResponse {
     /**
      * Answer to {@link RaftRequest.TimeoutNow}.
      *
-     * @param term the receiver's term, before it stands
-     * @param isStanding whether it stands for election
+     * @param term the receiver's term, before it starts an election
+     * @param isStanding whether it starts an election
      */
     record Standing(long term, boolean isStanding) implements RaftResponse {}
 
@@ -69,8 +69,8 @@ public sealed interface RaftResponse {
      * Answer to {@link RaftRequest.FetchSnapshot}.
      *
      * @param lastIncluded the snapshot's last entry
-     * @param offset the start of the piece
-     * @param bytes the piece, empty only after the image's end
+     * @param offset the start of the chunk
+     * @param bytes the chunk, empty only after the image's end
      */
     record SnapshotPiece(EntryId lastIncluded, long offset, Bytes bytes) implements RaftResponse {}
 

@@ -13,7 +13,7 @@ import java.time.Duration;
  */
 public record ClientBounds(Duration patience, int maxCount, long maxBytes, int entryBytes) {
 
-    private static final Duration LONGEST_PATIENCE = Duration.ofHours(1);
+    private static final Duration LONGEST_TIMEOUT = Duration.ofHours(1);
 
     /**
      * Checks the ranges.
@@ -21,7 +21,7 @@ public record ClientBounds(Duration patience, int maxCount, long maxBytes, int e
      * @throws IllegalArgumentException with the bound's name, its value and its range
      */
     public ClientBounds {
-        if (patience.isNegative() || patience.compareTo(LONGEST_PATIENCE) > 0) {
+        if (patience.isNegative() || patience.compareTo(LONGEST_TIMEOUT) > 0) {
             throw new IllegalArgumentException("patience takes 0 to 1 h, but is " + patience);
         }
         if (maxCount < 1 || maxBytes < 1) {

@@ -19,8 +19,8 @@ import reactor.core.scheduler.Scheduler;
 
 /**
  * The cluster that a client in another process works with. In a survey, the client asks all nodes that it knows for a
- * {@link NodeReport}: before its first request, and whenever its gateway has a doubt. For any thread, unless a method
- * says otherwise; decisions are made on the thread of the timers.
+ * {@link NodeReport}: before its first request, and whenever its gateway suspects another cluster. For any thread,
+ * unless a method says otherwise; decisions are made on the thread of the timers.
  */
 public final class ClusterBinding {
 
@@ -76,11 +76,11 @@ public final class ClusterBinding {
     }
 
     /**
-     * @param isBound whether a node of the tie's cluster has answered
+     * @param isBound whether a node of the pin's cluster has answered
      * @param refusal why requests fail, if a pinned client finds only another cluster
      */
     private record State(
-            ClusterTie tie, boolean isBound, @Nullable String refusal) {}
+            ClusterPin pin, boolean isBound, @Nullable String refusal) {}
 
     /** The answers so far, in the order of the addresses; it completes after the decision. */
     private static final class Survey {
@@ -99,7 +99,7 @@ public final class ClusterBinding {
         this.nodes = nodes;
         this.pinned = pinned;
         this.timers = timers;
-        this.state = new State(new ClusterTie(this, pinned), false, null);
+        this.state = new State(new ClusterPin(this, pinned), false, null);
         states.emitNext(state, EmitFailureHandler.FAIL_FAST);
     }
 
@@ -113,13 +113,13 @@ public final class ClusterBinding {
         return binding;
     }
 
-    /** False for such a gateway, which does not end its requests with a tie. */
-    boolean isGatewayTied() {
+    /** False for such a gateway, which does not end its requests with a pin. */
+    boolean isGatewayPinned() {
         return !(nodes instanceof NoNodes);
     }
 
     private void onTold(ClusterId id) {
-        ClusterId own = tie().id();
+        ClusterId own = pin().id();
         if (own == null) {
             bind(id);
         } else if (!own.equals(id)) {
@@ -127,20 +127,20 @@ public final class ClusterBinding {
         }
     }
 
-    /** The tie for new requests. */
-    public ClusterTie tie() {
-        return state.tie();
+    /** The pin for new requests. */
+    public ClusterPin pin() {
+        return state.pin();
     }
 
-    Flux<ClusterTie> ties() {
-        return states.asFlux().map(State::tie).distinctUntilChanged();
+    Flux<ClusterPin> pins() {
+        return states.asFlux().map(State::pin).distinctUntilChanged();
     }
 
     /** The id, now and at every change; fails if a pinned client finds only another cluster. */
     Flux<ClusterId> ids() {
         return states.asFlux()
                 .<ClusterId>handle((now, sink) -> {
-                    ClusterId id = now.tie().id();
+                    ClusterId id = now.pin().id();
                     if (now.refusal() != null) {
                         sink.error(new RaftException.Rejected(now.refusal(), null));
                     } else if (now.isBound() && id != null) {
@@ -153,12 +153,12 @@ public final class ClusterBinding {
 
     /** Whether the client works with the cluster of this id, or with one without an id if it is null. */
     public boolean isBoundTo(@Nullable ClusterId id) {
-        return isSettled() && Objects.equals(tie().id(), id);
+        return isSettled() && Objects.equals(pin().id(), id);
     }
 
     /** Whether the client works with any cluster but that one. */
     public boolean isBoundToOtherThan(@Nullable ClusterId id) {
-        return isSettled() && !Objects.equals(tie().id(), id);
+        return isSettled() && !Objects.equals(pin().id(), id);
     }
 
     /** The leader of the client's cluster has told the members; on the thread of the timers. */
@@ -217,7 +217,7 @@ public final class ClusterBinding {
     }
 
     private boolean isOfOtherCluster(NodeReport report) {
-        ClusterId own = tie().id();
+        ClusterId own = pin().id();
         return own != null && report.clusterId() != null && !own.equals(report.clusterId());
     }
 
@@ -296,11 +296,11 @@ public final class ClusterBinding {
                     leaveFor(first);
                 }
             });
-        } else if (tie().id() == null) {
+        } else if (pin().id() == null) {
             choice.withFirstId(clusters).ifPresent(own -> bind(own.id()));
         }
         if (state.isBound() || pinned != null) {
-            choice.onSurvey(tie().id(), clusters, now()).ifPresent(this::leaveFor);
+            choice.onSurvey(pin().id(), clusters, now()).ifPresent(this::leaveFor);
         }
         if (!reports.isEmpty()) {
             nodes.onReached();
@@ -320,8 +320,8 @@ public final class ClusterBinding {
     }
 
     private void bind(@Nullable ClusterId id) {
-        tie().identify(id);
-        publish(new State(tie(), true, null));
+        pin().identify(id);
+        publish(new State(pin(), true, null));
     }
 
     private void leaveFor(Cluster other) {
@@ -329,23 +329,23 @@ public final class ClusterBinding {
         if (last.refusal() != null) {
             return;
         }
-        String found = ClusterTie.describe(other.id());
+        String found = ClusterPin.describe(other.id());
         String message;
         State next;
         if (pinned == null) {
-            message = "The client has left " + ClusterTie.describe(last.tie().id()) + ", because " + found
+            message = "The client has left " + ClusterPin.describe(last.pin().id()) + ", because " + found
                     + " has replaced it";
             choice.begin(other);
-            next = new State(new ClusterTie(this, other.id()), true, null);
+            next = new State(new ClusterPin(this, other.id()), true, null);
         } else {
             message = "This client is pinned to cluster " + pinned + ", but the nodes that answer belong to " + found
                     + ": check the seeds, or configure the new id if the cluster was replaced on purpose";
-            next = new State(new ClusterTie(this, pinned), last.isBound(), message);
+            next = new State(new ClusterPin(this, pinned), last.isBound(), message);
         }
         nodes.onLeft(message);
-        // Whoever reacts to the end of the old tie must find the new one, and its id.
+        // Whoever reacts to the end of the old pin must find the new one, and its id.
         publish(next);
-        last.tie().end(new ClusterTie.End(message, other.isRestored(), pinned != null));
+        last.pin().end(new ClusterPin.End(message, other.isRestored(), pinned != null));
     }
 
     private void publish(State next) {

@@ -146,14 +146,14 @@ final class ClusterChoice {
         }
         Cluster other = others.stream()
                 .filter(Cluster::hasLeader)
-                .min(Comparator.comparingInt(one -> doubtCount(one, own.isPresent())))
+                .min(Comparator.comparingInt(one -> objectionCount(one, own.isPresent())))
                 .orElse(null);
         if (other == null) {
             candidacy = null;
             return Optional.empty();
         }
         Duration served = extendCandidacy(other, now);
-        boolean isCertain = switch (doubtCount(other, own.isPresent())) {
+        boolean isCertain = switch (objectionCount(other, own.isPresent())) {
             case 0 -> hasTakenOver(other) || served.compareTo(SHORT_WAIT) >= 0;
             case 1 -> served.compareTo(LONG_WAIT) >= 0;
             default -> false;
@@ -180,8 +180,8 @@ final class ClusterChoice {
         return now.minus(since);
     }
 
-    /** How many facts suggest that the other cluster is a mistake or a rehearsal, and no replacement. */
-    private int doubtCount(Cluster other, boolean isOwnAnswering) {
+    /** How many facts suggest that the other cluster is a mistake or a test restore, and no replacement. */
+    private int objectionCount(Cluster other, boolean isOwnAnswering) {
         boolean isDeliberate = other.isRestored() || hasTakenOver(other);
         return (isOwnAnswering ? 1 : 0) + (isStray(other.id()) ? 1 : 0) + (isDeliberate ? 0 : 1);
     }

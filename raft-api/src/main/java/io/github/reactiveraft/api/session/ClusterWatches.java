@@ -53,7 +53,7 @@ final class ClusterWatches {
      * What ends a watch of the cluster that this one has replaced. The log of a restored cluster continues above all
      * earlier indexes, so its watchers have only missed changes; a refused watch tells from where it has them.
      */
-    Mono<RaftException> failureAfter(ClusterTie.End end, Scheduler timers) {
+    Mono<RaftException> failureAfter(ClusterPin.End end, Scheduler timers) {
         if (end.isRefused()) {
             return Mono.just(new RaftException.Rejected(end.message(), null));
         }

@@ -26,7 +26,7 @@ public final class CommandSession {
 
     private final Mono<OpenSession> opened;
     private final Supplier<Pauses> pauses;
-    private final Duration patience;
+    private final Duration timeout;
     private final Scheduler timers;
     /** Ends the commands that are sent again, in their order; each leaves when it has its answer. */
     private final Set<Sinks.One<RaftException>> asking = Collections.synchronizedSet(new LinkedHashSet<>());
@@ -40,12 +40,12 @@ public final class CommandSession {
      * @param opening asks whoever leads for a session once, and answers with its number; may be subscribed to many
      *     times
      * @param pauses what a command waits for before it is sent again
-     * @param patience how long to go on after the first outcome that was not seen, zero for not at all
-     * @param timers where patience ends
+     * @param timeout how long to go on after the first outcome that was not seen, zero for not at all
+     * @param timers where timeout ends
      */
-    public CommandSession(Mono<Long> opening, Supplier<Pauses> pauses, Duration patience, Scheduler timers) {
+    public CommandSession(Mono<Long> opening, Supplier<Pauses> pauses, Duration timeout, Scheduler timers) {
         this.pauses = pauses;
-        this.patience = patience;
+        this.timeout = timeout;
         this.timers = timers;
         this.opened = opening.map(OpenSession::new)
                 .doOnNext(session -> latest = session)
@@ -67,10 +67,10 @@ public final class CommandSession {
      *     than {@link Ticket#MAX_LAG} commands were begun since the oldest that is still under way
      */
     public <R> Mono<R> send(Attempt<R> attempt) {
-        return send(attempt, () -> patience);
+        return send(attempt, () -> timeout);
     }
 
-    /** The same for who has tried before: what is left of the patience is asked for when an outcome was not seen. */
+    /** The same for who has tried before: what is left of the timeout is asked for when an outcome was not seen. */
     public <R> Mono<R> send(Attempt<R> attempt, Supplier<Duration> left) {
         return Mono.defer(() -> inSession(attempt, left, true));
     }

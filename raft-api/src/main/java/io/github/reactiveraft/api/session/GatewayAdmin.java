@@ -50,10 +50,10 @@ final class GatewayAdmin implements RaftAdmin {
                 Flux.defer(() -> {
                     GatewayClient.Attachment<?> to = attachment.get();
                     Flux<MemberStep> steps = asked(any -> to.gateway().members())
-                            .flatMapMany(now -> new FollowedChange(to.gateway(), now, wanted)
+                            .flatMapMany(now -> new TrackedMembershipChange(to.gateway(), now, wanted)
                                     .remaining()
                                     .retryWhen(retries.whileItMayPass()));
-                    return to.tie().within(steps, end -> Mono.just(new RaftException.Rejected(end.message(), null)));
+                    return to.pin().within(steps, end -> Mono.just(new RaftException.Rejected(end.message(), null)));
                 }),
                 closed));
     }

@@ -27,7 +27,7 @@ import reactor.core.scheduler.Scheduler;
 
 /**
  * A client in a process that is not a member. It repeats a request, after longer and longer pauses, until the outcome
- * is known or its patience ends. Works with any {@link ClientGateway}; signals come on the threads of that or of the
+ * is known or its timeout ends. Works with any {@link ClientGateway}; signals come on the threads of that or of the
  * timers.
  *
  * @param <C> commands
@@ -48,11 +48,11 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     private final Supplier<Codec<R>> resultCodec;
     private final Codecs<C, Q, R> codecs;
     private final ClusterBinding binding;
-    private final Function<ClusterTie, ClientGateway> gateways;
+    private final Function<ClusterPin, ClientGateway> gateways;
     private final Retries retries;
     private final Admission admission;
     private final PayloadCodec payloads;
-    private final Duration patience;
+    private final Duration timeout;
     private final Scheduler timers;
     private final Sinks.Empty<Void> closing = Sinks.empty();
     private final Mono<Void> closed = closing.asMono().then(Mono.error(GatewayClient::closedError));
@@ -62,7 +62,7 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     private volatile boolean isClosed;
 
     /** What belongs to one cluster, and is dropped when another one replaces it. */
-    record Attachment<C>(ClusterTie tie, ClientGateway gateway, CommandSession session, VersionGate<C> versions) {}
+    record Attachment<C>(ClusterPin pin, ClientGateway gateway, CommandSession session, VersionGate<C> versions) {}
 
     /**
      * @param codecs called on any thread
@@ -74,20 +74,20 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
      */
     public GatewayClient(
             Codecs<C, Q, R> codecs, ClientGateway cluster, ClientBounds bounds, Scheduler timers, Mono<Void> ways) {
-        this(codecs, ClusterBinding.following(cluster.clusterIds(), timers), tie -> cluster, bounds, timers, ways);
+        this(codecs, ClusterBinding.following(cluster.clusterIds(), timers), pin -> cluster, bounds, timers, ways);
     }
 
     /**
-     * A client whose requests are tied to the cluster that a binding chooses; otherwise as above.
+     * A client whose requests are pinned to the cluster that a binding chooses; otherwise as above.
      *
      * @param binding is closed with this client
-     * @param gateways creates the gateway of a tie, which sends each request through {@link ClusterTie#call} or
-     *     {@link ClusterTie#stream}, and with the tie's id
+     * @param gateways creates the gateway of a pin, which sends each request through {@link ClusterPin#call} or
+     *     {@link ClusterPin#stream}, and with the pin's id
      */
     public GatewayClient(
             Codecs<C, Q, R> codecs,
             ClusterBinding binding,
-            Function<ClusterTie, ClientGateway> gateways,
+            Function<ClusterPin, ClientGateway> gateways,
             ClientBounds bounds,
             Scheduler timers,
             Mono<Void> ways) {
@@ -97,10 +97,10 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
         this.resultCodec = codecs::resultCodec;
         this.binding = binding;
         this.gateways = gateways;
-        this.patience = bounds.patience();
+        this.timeout = bounds.patience();
         this.timers = timers;
         this.retries = new Retries(
-                () -> pauses(FIRST_PAUSE), patience, () -> timers.now(TimeUnit.NANOSECONDS), GatewayClient::mayPass);
+                () -> pauses(FIRST_PAUSE), timeout, () -> timers.now(TimeUnit.NANOSECONDS), GatewayClient::mayPass);
         this.payloads = new PayloadCodec(bounds.entryBytes());
         this.admission = new Admission("this client", bounds.maxCount(), bounds.maxBytes());
         this.admin = new GatewayAdmin(this::attachment, retries, closed);
@@ -109,23 +109,23 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
 
     private Attachment<C> attachment() {
         Attachment<C> last = latest;
-        return last != null && last.tie() == binding.tie() ? last : attach();
+        return last != null && last.pin() == binding.pin() ? last : attach();
     }
 
     private synchronized Attachment<C> attach() {
         Attachment<C> last = latest;
-        ClusterTie tie = binding.tie();
-        if (last != null && last.tie() == tie) {
+        ClusterPin pin = binding.pin();
+        if (last != null && last.pin() == pin) {
             return last;
         }
-        ClientGateway gateway = gateways.apply(tie);
+        ClientGateway gateway = gateways.apply(pin);
         CommandSession session =
-                new CommandSession(Mono.defer(gateway::openSession), () -> pauses(electionPause()), patience, timers);
+                new CommandSession(Mono.defer(gateway::openSession), () -> pauses(electionPause()), timeout, timers);
         Attachment<C> next =
-                new Attachment<>(tie, gateway, session, new VersionGate<>(codecs, Mono.defer(admin::commandVersions)));
+                new Attachment<>(pin, gateway, session, new VersionGate<>(codecs, Mono.defer(admin::commandVersions)));
         latest = next;
         // The next cluster cannot tell what became of a command in this one.
-        tie.ended().subscribe(end -> session.close(new RaftException.Unavailable(end.message())));
+        pin.ended().subscribe(end -> session.close(new RaftException.Unavailable(end.message())));
         if (isClosed) {
             session.close(closedError());
         }
@@ -136,9 +136,9 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
         return attachment().gateway();
     }
 
-    /** Shorter for a client with little patience, which could not ask again otherwise. */
+    /** Shorter for a client with a short timeout, which could not ask again otherwise. */
     private Duration electionPause() {
-        Duration share = patience.dividedBy(4);
+        Duration share = timeout.dividedBy(4);
         return share.compareTo(ELECTION_PAUSE) < 0 ? share : ELECTION_PAUSE;
     }
 
@@ -147,7 +147,7 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     }
 
     private Flux<LeaderChange> leadersOfAllClusters() {
-        return binding.ties().switchMap(tie -> gateway().leaders().onErrorComplete(failure -> tie.end() != null));
+        return binding.pins().switchMap(pin -> gateway().leaders().onErrorComplete(failure -> pin.end() != null));
     }
 
     private static boolean mayPass(Throwable failure) {
@@ -174,7 +174,7 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
                     left -> Mono.defer(() -> {
                         Attachment<C> now = attachment();
                         Mono<R> sent = now.session().send(ticket -> attempt(now, submission, ticket, payload), left);
-                        return now.tie() == first.tie() ? sent : now.versions().before(command, sent);
+                        return now.pin() == first.pin() ? sent : now.versions().before(command, sent);
                     }),
                     submission::refused,
                     () -> admission.release(payload.length()));
@@ -182,7 +182,7 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     }
 
     private Mono<R> attempt(Attachment<C> to, Submission<R> submission, Ticket ticket, Bytes payload) {
-        ClusterTie.End end = to.tie().end();
+        ClusterPin.End end = to.pin().end();
         if (end != null) {
             return Mono.error(new RaftException.Unavailable(end.message()));
         }
@@ -190,9 +190,9 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
             return Mono.empty();
         }
         Mono<Bytes> result = to.gateway().submit(ticket, payload);
-        return (binding.isGatewayTied() || to.tie().id() == null
+        return (binding.isGatewayPinned() || to.pin().id() == null
                         ? result
-                        : to.tie().untilEnded(result))
+                        : to.pin().untilEnded(result))
                 .map(bytes -> payloads.decodeDone(resultCodec, bytes));
     }
 
@@ -244,14 +244,14 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     private Flux<Change<R>> watched(Function<ClusterWatches, Flux<Change<Bytes>>> watch) {
         Flux<Change<Bytes>> changes = Flux.defer(() -> {
             Attachment<C> now = attachment();
-            return now.tie().within(watch.apply(new ClusterWatches(now.gateway(), retries)), this::endOfWatch);
+            return now.pin().within(watch.apply(new ClusterWatches(now.gateway(), retries)), this::endOfWatch);
         });
         return UserCodeGuard.around(untilClosed(changes)
                 .map(change -> new Change<>(
                         change.index(), payloads.decodeResult(resultCodec, change.value()), change.position())));
     }
 
-    private Mono<RaftException> endOfWatch(ClusterTie.End end) {
+    private Mono<RaftException> endOfWatch(ClusterPin.End end) {
         return new ClusterWatches(gateway(), retries).failureAfter(end, timers);
     }
 

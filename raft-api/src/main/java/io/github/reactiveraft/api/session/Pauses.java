@@ -39,9 +39,9 @@ public final class Pauses {
         this.length = first;
     }
 
-    /** Whether all full pauses, with the next one, exceed this patience. Pauses that ended early do not count. */
-    boolean exceed(Duration patience) {
-        return waited.plus(length).compareTo(patience) > 0;
+    /** Whether all full pauses, with the next one, exceed this timeout. Pauses that ended early do not count. */
+    boolean exceed(Duration timeout) {
+        return waited.plus(length).compareTo(timeout) > 0;
     }
 
     /** Whether the next pause may exceed the time left. */

@@ -15,12 +15,12 @@ import reactor.util.retry.Retry;
 
 /**
  * Repeats requests that were definitely not executed and may succeed later, after longer and longer pauses, until
- * patience ends. Used by nodes and by clients in other processes. For any thread.
+ * timeout ends. Used by nodes and by clients in other processes. For any thread.
  */
 public final class Retries {
 
     private final Supplier<Pauses> pauses;
-    private final Duration patience;
+    private final Duration timeout;
     private final LongSupplier nanos;
     private final Predicate<Throwable> mayPass;
     /** Ends all pauses. Each request gets its own exception, because {@code block()} changes it. */
@@ -28,13 +28,13 @@ public final class Retries {
 
     /**
      * @param pauses creates the pauses of one request
-     * @param patience for one request, attempts and pauses together
+     * @param timeout for one request, attempts and pauses together
      * @param nanos a monotonic clock
      * @param mayPass whether a request may succeed after this failure, which says that nothing was done
      */
-    public Retries(Supplier<Pauses> pauses, Duration patience, LongSupplier nanos, Predicate<Throwable> mayPass) {
+    public Retries(Supplier<Pauses> pauses, Duration timeout, LongSupplier nanos, Predicate<Throwable> mayPass) {
         this.pauses = pauses;
-        this.patience = patience;
+        this.timeout = timeout;
         this.nanos = nanos;
         this.mayPass = mayPass;
     }
@@ -56,9 +56,9 @@ public final class Retries {
                 end);
     }
 
-    /** The time left for a request; zero when its patience is over. */
+    /** The time left for a request; zero when its timeout is over. */
     private Duration left(long begunAt) {
-        Duration left = patience.minusNanos(nanos.getAsLong() - begunAt);
+        Duration left = timeout.minusNanos(nanos.getAsLong() - begunAt);
         return left.isNegative() ? Duration.ZERO : left;
     }
 
@@ -71,10 +71,10 @@ public final class Retries {
 
     /** For a stream without an end: only the time waited since its last signal counts. */
     Retry whileItMayPass() {
-        return whileItMayPass(() -> patience, () -> {});
+        return whileItMayPass(() -> timeout, () -> {});
     }
 
-    /** Retries until patience ends; a signal from the source resets the pauses. */
+    /** Retries until timeout ends; a signal from the source resets the pauses. */
     private Retry whileItMayPass(Supplier<Duration> left, Runnable pausing) {
         return Retry.from(failures -> Flux.defer(() -> {
             Pauses own = pauses.get();
@@ -88,7 +88,7 @@ public final class Retries {
     }
 
     private Mono<Void> pause(Pauses own, Supplier<Duration> left, Throwable failure, Runnable pausing) {
-        if (!mayPass.test(failure) || own.exceed(patience) || own.isLongerThan(left.get())) {
+        if (!mayPass.test(failure) || own.exceed(timeout) || own.isLongerThan(left.get())) {
             return Mono.error(failure);
         }
         pausing.run();

@@ -27,11 +27,11 @@ public final class UserCodeGuard<T> extends AtomicReference<@Nullable Subscripti
     private static final Logger LOG = Loggers.getLogger(UserCodeGuard.class);
 
     private final transient CoreSubscriber<? super T> actual;
-    private final transient Consumer<? super Throwable> witness;
+    private final transient Consumer<? super Throwable> listener;
 
-    private UserCodeGuard(CoreSubscriber<? super T> actual, Consumer<? super Throwable> witness) {
+    private UserCodeGuard(CoreSubscriber<? super T> actual, Consumer<? super Throwable> listener) {
         this.actual = actual;
-        this.witness = witness;
+        this.listener = listener;
     }
 
     /** Protects our publisher from a subscriber of the application. */
@@ -47,10 +47,10 @@ public final class UserCodeGuard<T> extends AtomicReference<@Nullable Subscripti
     /**
      * Also reports what the subscriber throws, because an operator that has ended already drops the error.
      *
-     * @param witness gets the exception
+     * @param listener gets the exception
      */
-    public static <T> Flux<T> around(Flux<T> ours, Consumer<? super Throwable> witness) {
-        return new GuardedFlux<>(ours, witness);
+    public static <T> Flux<T> around(Flux<T> ours, Consumer<? super Throwable> listener) {
+        return new GuardedFlux<>(ours, listener);
     }
 
     /** Not a lifted operator, because that takes three more objects for every command. */
@@ -71,16 +71,16 @@ public final class UserCodeGuard<T> extends AtomicReference<@Nullable Subscripti
     private static final class GuardedFlux<T> extends Flux<T> {
 
         private final Flux<T> ours;
-        private final Consumer<? super Throwable> witness;
+        private final Consumer<? super Throwable> listener;
 
-        private GuardedFlux(Flux<T> ours, Consumer<? super Throwable> witness) {
+        private GuardedFlux(Flux<T> ours, Consumer<? super Throwable> listener) {
             this.ours = ours;
-            this.witness = witness;
+            this.listener = listener;
         }
 
         @Override
         public void subscribe(CoreSubscriber<? super T> actual) {
-            ours.subscribe(new UserCodeGuard<>(actual, witness));
+            ours.subscribe(new UserCodeGuard<>(actual, listener));
         }
     }
 
@@ -204,7 +204,7 @@ public final class UserCodeGuard<T> extends AtomicReference<@Nullable Subscripti
 
     /** Signals the exception as Reactor does with one that is not fatal. */
     private void tell(Throwable thrown) {
-        witness.accept(thrown);
+        listener.accept(thrown);
         try {
             actual.onError(thrown);
         } catch (Throwable again) {

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import reactor.core.publisher.Mono;
 
 /**
- * Refuses commands whose version is not in force. It stands where commands are made, because an older leader may take a
- * new command for one that it knows. For any thread.
+ * Refuses commands whose version is not in force. It is used where commands are made, because an older leader may take
+ * a new command for one that it knows. For any thread.
  *
  * @param <C> commands
  */

@@ -11,7 +11,7 @@ import io.github.reactiveraft.api.model.Sender;
  * @param group the consensus group's name
  * @param self the node and its incarnation
  * @param entryBytes the largest command, query or result; only log entries may be larger, as every member must get them
- * @param batchBytes the most bytes of entries in one append request, unless it has a single entry, and in one piece of
+ * @param batchBytes the most bytes of entries in one append request, unless it has a single entry, and in one chunk of
  *     a snapshot
  */
 public record LocalNode(String cluster, String group, Sender self, int entryBytes, int batchBytes) {}

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * The durable log, term and vote of one consensus group on one node.
  *
- * <p>All methods may block. They are called one at a time on the node's {@code io} lane, and never interrupted. Every
+ * <p>All methods may block. They are called one at a time on the node's {@code io} thread, and never interrupted. Every
  * failure is a {@link StorageException}. After a failed {@link #write}, only {@link #close} may be called, and the next
  * {@link #open} may or may not find the data of that write. The exception is {@link StorageException.Reason#FULL}: the
  * write has changed nothing and may be repeated.

@@ -26,6 +26,14 @@ public interface RaftTransport {
     }
 
     /**
+     * Runs the code that answers clients once, so that the JVM has loaded it before a fail-over needs it. It opens no
+     * connection and never fails. Called before {@link #start}, on a thread that may block. Does nothing by default.
+     */
+    default Mono<Void> warmUp() {
+        return Mono.empty();
+    }
+
+    /**
      * Starts to listen; completes once requests of peers are answered. If that fails (port in use, bad address), the
      * message is for people, and nothing stays open. Lazy.
      */

@@ -16,7 +16,7 @@ public interface SnapshotReader {
     long byteCount();
 
     /**
-     * A piece of its image as it is stored, unchecked: the receiver checks it.
+     * A chunk of its image as it is stored, unchecked: the receiver checks it.
      *
      * @param offset 0 to the image's length
      * @param maxBytes the most bytes to return, from 1

@@ -5,17 +5,17 @@ import io.github.reactiveraft.api.model.Bytes;
 /** Stages an image that another member sends. {@link SnapshotStorage} describes threads and failures. */
 public interface SnapshotReceiver {
 
-    /** How many bytes of the image are here: the offset of the next piece. */
+    /** How many bytes of the image are here: the offset of the next chunk. */
     long offset();
 
     /**
-     * Checks the next piece and adds it.
+     * Checks the next chunk and adds it.
      *
      * @throws IllegalArgumentException if the image would become longer than was announced
      * @throws StorageException {@link StorageException.Reason#CORRUPT} if the bytes do not belong to the announced
      *     image; it is then discarded, and the next {@link SnapshotStorage#receive} starts from the beginning
      */
-    void write(Bytes piece);
+    void write(Bytes chunk);
 
     /**
      * Makes the complete image durable, so that it can be adopted.

@@ -87,7 +87,7 @@ class ClusterBindingTest implements ClusterBinding.Nodes {
     }
 
     @Test
-    void rehearsalIsFollowedOnlyAfterALongOutage() {
+    void testRestoreIsFollowedOnlyAfterALongOutage() {
         run(OTHER, "1 member led restored", "d");
         connectToOwn();
 
@@ -119,7 +119,7 @@ class ClusterBindingTest implements ClusterBinding.Nodes {
     @Test
     void clusterAtTheSameAddressesIsFollowedAtOnce() {
         connectToOwn();
-        ClusterTie first = binding.tie();
+        ClusterPin first = binding.pin();
 
         run(OTHER, "3 member led", "a", "b", "c");
         surveyFor(Duration.ofSeconds(1));
@@ -134,7 +134,7 @@ class ClusterBindingTest implements ClusterBinding.Nodes {
         run(null, "3 member led", "a", "b", "c");
         run(OTHER, "1 member led", "d");
         connect();
-        ClusterTie first = binding.tie();
+        ClusterPin first = binding.pin();
 
         stop("a", "b", "c");
         surveyFor(Duration.ofMinutes(1));
@@ -142,7 +142,7 @@ class ClusterBindingTest implements ClusterBinding.Nodes {
         surveyFor(Duration.ofSeconds(1));
 
         assertThat(ids).containsExactly(OWN);
-        assertThat(binding.tie()).isSameAs(first);
+        assertThat(binding.pin()).isSameAs(first);
     }
 
     @Test

@@ -29,14 +29,14 @@ import reactor.test.scheduler.VirtualTimeScheduler;
 class CommandSessionTest {
 
     private static final Duration PAUSE = Duration.ofMillis(100);
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
     private final List<Sinks.One<Long>> openings = new ArrayList<>();
     private final List<Sent> sent = new ArrayList<>();
     private final List<Object> heard = new ArrayList<>();
     private final Sinks.Many<LeaderChange> leaders = Sinks.many().replay().latest();
-    private CommandSession session = session(PATIENCE);
+    private CommandSession session = session(TIMEOUT);
     private int openedCount;
     private long nextNumber;
 
@@ -120,19 +120,19 @@ class CommandSessionTest {
         submit();
 
         fail(0, new Unavailable("nobody leads"));
-        clock.advanceTimeBy(PATIENCE);
+        clock.advanceTimeBy(TIMEOUT);
 
         assertThat(heard).singleElement().isInstanceOf(Unavailable.class);
         assertThat(sent).hasSize(1);
     }
 
     @Test
-    void outcomeThatCannotBeFoundOutIsUnknownWhenPatienceEnds() {
+    void outcomeThatCannotBeFoundOutIsUnknownWhenTimeoutEnds() {
         open(7);
         submit();
         fail(0, new OutcomeUnknown("the leader is gone", null));
         clock.advanceTimeBy(PAUSE);
-        clock.advanceTimeBy(PATIENCE.minus(PAUSE).minusMillis(1));
+        clock.advanceTimeBy(TIMEOUT.minus(PAUSE).minusMillis(1));
         List<Object> early = List.copyOf(heard);
 
         clock.advanceTimeBy(Duration.ofMillis(1));
@@ -144,7 +144,7 @@ class CommandSessionTest {
     }
 
     @Test
-    void withoutPatienceNothingIsAskedAgain() {
+    void withoutTimeoutNothingIsAskedAgain() {
         session = session(Duration.ZERO);
         open(7);
         submit();
@@ -256,7 +256,7 @@ class CommandSessionTest {
         submit();
 
         fail(0, new ResultLost("too large", null));
-        clock.advanceTimeBy(PATIENCE);
+        clock.advanceTimeBy(TIMEOUT);
 
         assertThat(heard).singleElement().isInstanceOf(ResultLost.class);
         assertThat(sent).hasSize(1);
@@ -301,7 +301,7 @@ class CommandSessionTest {
         assertThat(sent.get(sent.size() - 1).ticket()).isEqualTo(new Ticket(7, Ticket.MAX_LAG + 2, Ticket.MAX_LAG));
     }
 
-    private CommandSession session(Duration patience) {
+    private CommandSession session(Duration timeout) {
         Mono<Long> opening = Mono.defer(() -> {
             Sinks.One<Long> opened = Sinks.one();
             openings.add(opened);
@@ -314,7 +314,7 @@ class CommandSessionTest {
         return new CommandSession(
                 opening,
                 () -> new Pauses(PAUSE, PAUSE.multipliedBy(16), leaders.asFlux(), false, clock),
-                patience,
+                timeout,
                 clock);
     }
 

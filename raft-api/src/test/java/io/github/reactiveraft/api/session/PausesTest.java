@@ -113,18 +113,18 @@ class PausesTest {
     }
 
     @Test
-    void onlyFullPausesCountAgainstPatience() {
+    void onlyFullPausesCountAgainstTimeout() {
         leaders.tryEmitNext(NOBODY);
-        Duration patience = FIRST.multipliedBy(3);
+        Duration timeout = FIRST.multipliedBy(3);
 
         assertTakes(pauses.next(), 10);
         leaders.tryEmitNext(SOMEBODY);
         assertTakes(pauses.next(), 0);
         assertTakes(pauses.next(), 10);
-        assertThat(pauses.exceed(patience))
+        assertThat(pauses.exceed(timeout))
                 .as("20 of 30 ms are gone, and 20 are next")
                 .isTrue();
-        assertThat(pauses.exceed(patience.plus(FIRST))).isFalse();
+        assertThat(pauses.exceed(timeout.plus(FIRST))).isFalse();
     }
 
     private void assertTakes(Mono<Void> pause, long millis) {

@@ -4,7 +4,7 @@ import io.github.reactiveraft.examples.members.StartFailure;
 import io.github.reactiveraft.transport.rsocket.Authenticator;
 import io.github.reactiveraft.transport.rsocket.Authorizer;
 import io.github.reactiveraft.transport.rsocket.Caller;
-import io.github.reactiveraft.transport.rsocket.internal.Printable;
+import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
 import io.github.reactiveraft.transport.rsocket.internal.TextFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ public final class AccessFiles implements Authenticator, Authorizer {
     private final @Nullable Path tokenDirectory;
     private final @Nullable Path rolesFile;
     private final List<String> admins;
-    private final @Nullable Function<Request, List<Need>> needs;
+    private final @Nullable Function<Request, List<RequiredRole>> needs;
 
     private volatile Authenticator tokens = token -> Optional.empty();
     private volatile Roles roles;
@@ -57,7 +57,7 @@ public final class AccessFiles implements Authenticator, Authorizer {
             @Nullable Path tokenDirectory,
             @Nullable Path rolesFile,
             List<String> admins,
-            @Nullable Function<Request, List<Need>> needs) {
+            @Nullable Function<Request, List<RequiredRole>> needs) {
         this.tokenDirectory = tokenDirectory;
         this.rolesFile = rolesFile;
         this.admins = List.copyOf(admins);
@@ -73,7 +73,7 @@ public final class AccessFiles implements Authenticator, Authorizer {
             errors.add("--tokens " + tokenDirectory + " has no tokens: add a file NAME.token for each client");
         }
         if (!errors.isEmpty()) {
-            throw new StartFailure(Printable.of(String.join(". ", errors)), null);
+            throw new StartFailure(PrintableText.of(String.join(". ", errors)), null);
         }
     }
 
@@ -99,7 +99,8 @@ public final class AccessFiles implements Authenticator, Authorizer {
         inUse = latest;
         List<String> errors = use(latest);
         hasFailed = !errors.isEmpty();
-        errors.forEach(error -> LOG.warn("A change of the tokens or roles cannot be used: {}", Printable.of(error)));
+        errors.forEach(
+                error -> LOG.warn("A change of the tokens or roles cannot be used: {}", PrintableText.of(error)));
         if (!hasFailed) {
             LOG.info("Using the changed tokens and roles");
         }
@@ -136,7 +137,7 @@ public final class AccessFiles implements Authenticator, Authorizer {
     /** Uses what it can, so that one bad file never keeps another client from being shut out. Returns the errors. */
     private List<String> use(Reading reading) {
         List<String> errors = new ArrayList<>(reading.errors());
-        reading.warnings().forEach(warning -> LOG.warn("{}", Printable.of(warning)));
+        reading.warnings().forEach(warning -> LOG.warn("{}", PrintableText.of(warning)));
         if (reading.tokens() != null) {
             tokens = Authenticator.of(reading.tokens());
         }
@@ -163,7 +164,7 @@ public final class AccessFiles implements Authenticator, Authorizer {
     @Override
     public Optional<String> refusal(Caller caller, Request request) {
         Roles now = roles;
-        for (Need need : needs == null ? List.of(Need.of(request)) : needs.apply(request)) {
+        for (RequiredRole need : needs == null ? List.of(RequiredRole.of(request)) : needs.apply(request)) {
             if (!now.allows(caller.name(), need)) {
                 String scope = scope(need);
                 String advice = scope.equals(WITHOUT_PREFIX) ? "ask only for a prefix that it has, use" : "use";
@@ -174,11 +175,11 @@ public final class AccessFiles implements Authenticator, Authorizer {
         return Optional.empty();
     }
 
-    private String scope(Need need) {
+    private String scope(RequiredRole need) {
         String name = need.name();
         if (name == null || needs == null || rolesFile == null) {
             return "";
         }
-        return name.isEmpty() ? WITHOUT_PREFIX : " to '" + Printable.of(name) + "'";
+        return name.isEmpty() ? WITHOUT_PREFIX : " to '" + PrintableText.of(name) + "'";
     }
 }

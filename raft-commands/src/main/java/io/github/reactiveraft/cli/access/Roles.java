@@ -37,7 +37,7 @@ final class Roles {
     /** @param prefix empty for all names */
     private record Grant(Role role, String prefix) {
 
-        boolean meets(Need need) {
+        boolean meets(RequiredRole need) {
             String name = need.name();
             return role.includes(need.role()) && (name == null || name.startsWith(prefix));
         }
@@ -151,7 +151,7 @@ final class Roles {
         return new Roles(all, others);
     }
 
-    boolean allows(String client, Need need) {
+    boolean allows(String client, RequiredRole need) {
         for (Grant grant : byClient.getOrDefault(client, others)) {
             if (grant.meets(need)) {
                 return true;

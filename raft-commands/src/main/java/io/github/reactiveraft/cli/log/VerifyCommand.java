@@ -20,7 +20,7 @@ public final class VerifyCommand extends InspectCommand {
         ClusterIdentity cluster =
                 inspection.identity() == null ? null : storage.clusterIdentity().orElse(null);
         if (isJsonWanted()) {
-            out.println(Json.line(Report.of(inspection, cluster)));
+            out.println(Json.line(VerifyResult.of(inspection, cluster)));
         } else {
             new ReportText(inspection, cluster).lines().forEach(out::println);
         }

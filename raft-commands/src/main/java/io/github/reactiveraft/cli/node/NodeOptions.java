@@ -4,7 +4,7 @@ import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.cli.access.AccessFiles;
-import io.github.reactiveraft.cli.access.Need;
+import io.github.reactiveraft.cli.access.RequiredRole;
 import io.github.reactiveraft.cli.option.Converters;
 import io.github.reactiveraft.cli.option.TlsOptions;
 import io.github.reactiveraft.config.NodeConfig;
@@ -75,7 +75,7 @@ public final class NodeOptions {
 
     private volatile @Nullable AccessFiles access;
     private final SettingFlags flags;
-    private final @Nullable Function<Authorizer.Request, List<Need>> needs;
+    private final @Nullable Function<Authorizer.Request, List<RequiredRole>> needs;
     private CommandSpec command = CommandSpec.create();
 
     public NodeOptions(String defaultCluster) {
@@ -83,7 +83,7 @@ public final class NodeOptions {
     }
 
     /** @param needs tells which names a request touches, for roles with a prefix; null if there are none */
-    public NodeOptions(String defaultCluster, @Nullable Function<Authorizer.Request, List<Need>> needs) {
+    public NodeOptions(String defaultCluster, @Nullable Function<Authorizer.Request, List<RequiredRole>> needs) {
         this.flags = new SettingFlags(Map.of(Setting.CLUSTER, defaultCluster, Setting.TIMEOUT, Member.TIMEOUT));
         this.needs = needs;
     }

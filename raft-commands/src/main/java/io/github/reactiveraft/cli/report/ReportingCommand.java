@@ -5,7 +5,7 @@ import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.cli.json.Json;
 import io.github.reactiveraft.cli.log.InspectCommand;
 import io.github.reactiveraft.core.backup.BackupProgress;
-import io.github.reactiveraft.transport.rsocket.internal.Printable;
+import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -73,7 +73,7 @@ public abstract class ReportingCommand implements Callable<Integer> {
 
     public final void print(Object json, String text) {
         // The escapes are those of JSON, so the values stay the same.
-        String line = isJsonWanted ? Printable.of(Json.line(json)) : text;
+        String line = isJsonWanted ? PrintableText.of(Json.line(json)) : text;
         (isOutputData() ? spec.commandLine().getErr() : spec.commandLine().getOut()).println(line);
     }
 
@@ -108,7 +108,7 @@ public abstract class ReportingCommand implements Callable<Integer> {
 
     /** Writes a line for people to standard error. */
     public final void tell(String line) {
-        spec.commandLine().getErr().println(Printable.of(line));
+        spec.commandLine().getErr().println(PrintableText.of(line));
     }
 
     /** Tells each tenth of work on a backup, unless that is small. */

@@ -1,6 +1,6 @@
 package io.github.reactiveraft.cli.report;
 
-import io.github.reactiveraft.transport.rsocket.internal.Printable;
+import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -19,10 +19,10 @@ public final class Table {
         rows.add(List.of(heads));
     }
 
-    /** Adds a row with a cell for each head; null is shown as a dash. */
+    /** Adds a row with a cell for each header; null is shown as a dash. */
     public void add(@Nullable Object... cells) {
         rows.add(Arrays.stream(cells)
-                .map(cell -> Printable.of(Objects.toString(cell, "-")))
+                .map(cell -> PrintableText.of(Objects.toString(cell, "-")))
                 .toList());
     }
 

@@ -48,8 +48,8 @@ class AccessFilesTest {
                 directory.resolve("roles"),
                 List.of(admins),
                 request -> List.of(request.command()
-                        .map(name -> new Need(Role.WRITE, Codec.utf8().decode(name)))
-                        .orElse(Need.of(request))));
+                        .map(name -> new RequiredRole(Role.WRITE, Codec.utf8().decode(name)))
+                        .orElse(RequiredRole.of(request))));
     }
 
     private static boolean mayWrite(AccessFiles files, String client, String name) {

@@ -40,6 +40,7 @@ public enum Setting {
             "Do not switch on features above this level, so that an upgrade can be rolled back. Level 0 is release"
                     + " 0.2; level 1 gives the cluster its id."),
     GROUP(TEXT, "main", "The consensus group."),
+    WARM_UP(FLAG, "on", "Whether a fail-over runs in memory at the start, so that the first real one is faster."),
 
     ELECTION_TIMEOUT(
             DURATION,

@@ -16,7 +16,7 @@ import java.time.Instant;
 public record Backup(
         Path file, String cluster, String group, long index, Instant logTime, long byteCount, String checksum) {
 
-    /** The same backup, to be restored under other names, for example in a rehearsal. The file is not changed. */
+    /** The same backup, to be restored under other names, for example in a test restore. The file is not changed. */
     public Backup forCluster(String otherCluster, String otherGroup) {
         return new Backup(file, otherCluster, otherGroup, index, logTime, byteCount, checksum);
     }

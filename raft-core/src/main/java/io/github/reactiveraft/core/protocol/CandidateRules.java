@@ -26,13 +26,16 @@ final class CandidateRules {
 
     /**
      * Starts a pre-vote, also after a failed attempt, so that a hopeless election does not raise the term. A node that
-     * lost entries to damage, or has no vote, does not stand. It forgets the leader, so that nobody waits for that.
+     * lost entries to damage, or has no vote, starts no election. It forgets the leader, so that nobody waits for that.
      */
     void onElectionTimeout(ElectionTimeout event) {
         if (!state.isCurrent(event.epoch()) || state.role() == Role.LEADER) {
             return;
         }
-        if (event.mayStand() && !state.isDoubtful() && BootstrapRules.obstacle(state.view()) == null && mayLead()) {
+        if (event.mayStartElection()
+                && !state.isRecovering()
+                && BootstrapRules.obstacle(state.view()) == null
+                && mayLead()) {
             roles.becomePreCandidate();
         } else {
             state.forgetLeader();
@@ -48,15 +51,15 @@ final class CandidateRules {
     }
 
     /**
-     * Stands without a pre-vote if the leader asks for it (thesis §3.10) and this node has the leader's whole log. A
-     * delayed request has an old term and is rejected.
+     * Starts an election without a pre-vote if the leader asks for it (thesis §3.10) and this node has the leader's
+     * whole log. A delayed request has an old term and is rejected.
      */
     void onTimeoutNow(TimeoutNowReceived event) {
         TimeoutNow request = event.request();
         Refused refusal = follower.refusal(event.from(), request.leader(), request.term());
         if (follower.follows(event.rpcId(), event.from(), refusal, request.term(), request.leader())) {
             long term = state.term();
-            boolean isAble = !state.isDoubtful()
+            boolean isAble = !state.isRecovering()
                     && state.votesIn(state.membership())
                     && state.isTermDurable()
                     && state.log().lastEntry().compareTo(request.lastEntry()) >= 0;

@@ -38,9 +38,9 @@ public sealed interface Event {
     /**
      * The randomised election timeout passed without a leader, or without a result of the vote (§5.2).
      *
-     * @param mayStand whether the node is able to lead; if not, it only forgets the leader that is silent
+     * @param mayStartElection whether the node is able to lead; if not, it only forgets the leader that is silent
      */
-    record ElectionTimeout(long epoch, boolean mayStand) implements Event {
+    record ElectionTimeout(long epoch, boolean mayStartElection) implements Event {
 
         /** For a node that is able to lead. */
         public ElectionTimeout(long epoch) {

@@ -53,7 +53,7 @@ final class FollowerRules {
     /** Restores entries lost to damage, if this node follows and its log has not changed since the search began. */
     void onEntriesFound(EntriesFound event) {
         EntryBatch entries = event.entries();
-        if (state.isDoubtful()
+        if (state.isRecovering()
                 && state.role() == Role.FOLLOWER
                 && state.log().lastEntry().equals(event.previous())
                 && entries.firstIndex() == event.previous().index() + 1
@@ -69,7 +69,7 @@ final class FollowerRules {
      * this node may have followed a later one.
      */
     void onLeaderTold(LeaderTold event) {
-        if (state.isDoubtful() && event.term() >= state.term()) {
+        if (state.isRecovering() && event.term() >= state.term()) {
             state.limitLastKnown(new EntryId(event.term(), event.lastIndex()));
         }
     }

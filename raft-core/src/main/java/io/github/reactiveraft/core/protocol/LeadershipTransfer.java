@@ -22,7 +22,9 @@ final class LeadershipTransfer {
         isAsked = false;
     }
 
-    /** If the successor was asked already, it may still stand, and depose this leader like any candidate. */
+    /**
+     * If the successor was asked already, it may still start an election, and depose this leader like any candidate.
+     */
     void end() {
         successor = null;
     }

@@ -60,7 +60,7 @@ public final class MembershipHistory {
     }
 
     /**
-     * Whether a node may stand for election. One that has just lost its vote still may, as long as that is not known to
+     * Whether a node may start an election. One that has just lost its vote still may, as long as that is not known to
      * be committed: perhaps no voter has that entry yet, and its longer log keeps all others from leading (thesis
      * §4.2.2).
      */

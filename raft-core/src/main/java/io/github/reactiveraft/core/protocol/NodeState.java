@@ -24,7 +24,7 @@ final class NodeState {
 
     private final NodeId self;
 
-    private final boolean isFounder;
+    private final boolean isInitialMember;
 
     private final PendingWrites writes;
     private final Commitment commitment;
@@ -61,7 +61,7 @@ final class NodeState {
     NodeState(NodeId self, Recovered recovered, Binding binding) {
         this.self = self;
         this.binding = binding;
-        this.isFounder = recovered.membership().hasMember(self);
+        this.isInitialMember = recovered.membership().hasMember(self);
         this.hardState = recovered.hardState();
         this.log = new LogTerms(recovered.base(), recovered.termRuns(), recovered.lastIndex());
         this.lastKnown = recovered.lastKnown();
@@ -91,7 +91,7 @@ final class NodeState {
     }
 
     boolean votesIn(Membership membership) {
-        return binding.votesIn(membership, self, isFounder);
+        return binding.votesIn(membership, self, isInitialMember);
     }
 
     Membership membership() {
@@ -161,7 +161,7 @@ final class NodeState {
      * Whether damage removed entries from the log that this node may have acknowledged. They may be committed, counting
      * this node's copy. So it must not lead without them, nor vote for a candidate that lacks them.
      */
-    boolean isDoubtful() {
+    boolean isRecovering() {
         return !lastKnown.equals(EntryId.NONE);
     }
 
@@ -348,7 +348,7 @@ final class NodeState {
     }
 
     private void clearLastKnownIfRecovered() {
-        if (isDoubtful() && durableEntry().compareTo(lastKnown) >= 0) {
+        if (isRecovering() && durableEntry().compareTo(lastKnown) >= 0) {
             lastKnown = EntryId.NONE;
         }
     }

@@ -10,7 +10,7 @@ import io.github.reactiveraft.api.model.RaftResponse.Refused.Reason;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.core.protocol.Event.MembershipTold;
 import io.github.reactiveraft.core.protocol.compat.FirstContactRules;
-import io.github.reactiveraft.core.protocol.compat.OwnState;
+import io.github.reactiveraft.core.protocol.compat.LocalState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,8 +101,8 @@ final class PeerIdentities {
                 && (members.hasMember(from.node()) || members.equals(Membership.NONE));
     }
 
-    private OwnState own() {
-        return new OwnState(
+    private LocalState own() {
+        return new LocalState(
                 state.self(),
                 state.term(),
                 state.lastKnownEntry(),

@@ -53,7 +53,7 @@ public record RaftView(
             long epoch,
             long term,
             @Nullable NodeId leader,
-            Membership founders,
+            Membership initialMembers,
             LogTerms log,
             long durableIndex,
             long commitIndex,
@@ -67,7 +67,7 @@ public record RaftView(
                 epoch,
                 term,
                 leader,
-                MembershipHistory.of(0, founders),
+                MembershipHistory.of(0, initialMembers),
                 log,
                 durableIndex,
                 commitIndex,
@@ -84,7 +84,7 @@ public record RaftView(
     }
 
     /** Whether damage removed entries that the node has not recovered yet. */
-    public boolean isDoubtful() {
+    public boolean isRecovering() {
         return !lastKnown.equals(EntryId.NONE);
     }
 
@@ -122,7 +122,7 @@ public record RaftView(
 
     /** Whether the node has nothing to lose: it is not bound, and its log is empty or begins with a bootstrap. */
     public boolean isEmpty() {
-        return binding.isEmpty(isDoubtful() ? lastKnown : log.lastEntry());
+        return binding.isEmpty(isRecovering() ? lastKnown : log.lastEntry());
     }
 
     /** What this node tells a peer about itself. */

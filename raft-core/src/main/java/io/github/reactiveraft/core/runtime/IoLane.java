@@ -42,6 +42,15 @@ public final class IoLane {
         });
     }
 
+    /** Like {@link #call}, for work without a result. */
+    public Mono<Void> run(Runnable work) {
+        return call(() -> {
+                    work.run();
+                    return true;
+                })
+                .then();
+    }
+
     /**
      * Runs the work now. Wraps errors of the virtual machine, for example a class that cannot be loaded: Reactor would
      * throw them on the spot, and the subscriber would wait for ever.

@@ -43,17 +43,13 @@ public record NodeParts(
         return settings.limits();
     }
 
-    /** Runs file work on the io lane and answers there; never interrupts it. */
+    /** Runs file work on the io thread and answers there; never interrupts it. */
     public <T> Mono<T> onIo(Supplier<T> work) {
         return new IoLane(io).call(work);
     }
 
     /** Like {@link #onIo}, for work without a result. */
     public Mono<Void> runOnIo(Runnable work) {
-        return onIo(() -> {
-                    work.run();
-                    return true;
-                })
-                .then();
+        return new IoLane(io).run(work);
     }
 }

@@ -20,14 +20,13 @@ import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.core.protocol.Binding;
-import io.github.reactiveraft.core.runtime.client.ClientFrontend;
-import io.github.reactiveraft.core.runtime.client.StaleWatchGuard;
-import io.github.reactiveraft.core.runtime.group.GroupContext;
-import io.github.reactiveraft.core.runtime.identity.StoredBinding;
-import io.github.reactiveraft.core.runtime.loop.StatusPublisher;
-import io.github.reactiveraft.core.runtime.node.NodeAdmin;
-import io.github.reactiveraft.core.runtime.node.NodeHost;
-import io.github.reactiveraft.core.runtime.node.NodeRuntime;
+import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
+import io.github.reactiveraft.core.runtime.internal.identity.ClusterOptions;
+import io.github.reactiveraft.core.runtime.internal.identity.StoredBinding;
+import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
+import io.github.reactiveraft.core.runtime.internal.node.NodeAdmin;
+import io.github.reactiveraft.core.runtime.internal.node.NodeHost;
+import io.github.reactiveraft.core.runtime.internal.node.NodeRuntime;
 import java.util.Optional;
 import org.reactivestreams.Publisher;
 import org.slf4j.LoggerFactory;
@@ -41,20 +40,19 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
     private final NodeHost<C, Q, R> host;
     private final NodeRuntime<C, Q, R> runtime;
     private final ClientFrontend<C, Q, R> frontend;
-    private final StaleWatchGuard staleWatches;
 
     /** Builds a node from what its storage held; nothing runs yet. Blocks, because it reads the cluster id. */
     public RunningNode(NodeParts parts, Recovered recovered, StateMachine<C, Q, R> machine) {
         this(parts, recovered, StoredBinding.read(parts, recovered, ClusterOptions.DEFAULTS), machine);
     }
 
-    /** Builds a node from what its storage held; nothing runs yet. */
+    /** For {@code RaftServer}, which has read the cluster id already. */
+    @SuppressWarnings("exports")
     public RunningNode(NodeParts parts, Recovered recovered, Binding binding, StateMachine<C, Q, R> machine) {
         id = parts.self();
         host = new NodeHost<>(parts, recovered, binding, machine, LoggerFactory.getILoggerFactory());
         runtime = host.group();
         frontend = runtime.frontend();
-        staleWatches = new StaleWatchGuard(GroupContext.of(parts), runtime.publisher());
     }
 
     /** Starts the transport, then the node. If the transport cannot start, this fails and nothing runs. */
@@ -104,7 +102,7 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
 
     @Override
     public <T> Flux<T> failWhenStale(Flux<T> watch) {
-        return UserCodeGuard.around(staleWatches.guard(watch));
+        return UserCodeGuard.around(runtime.staleWatches().guard(watch));
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.github.reactiveraft.core.protocol.RaftView;
 import java.util.List;
 
 /** For the simulator's checks. Called on the loop, in order; must not block. An exception stops the node. */
+@SuppressWarnings("exports")
 public interface StepObserver {
 
     /** Observes nothing. */

@@ -3,11 +3,11 @@ package io.github.reactiveraft.core.storage;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.model.LogEntry;
 import io.github.reactiveraft.api.spi.LogStorage;
-import io.github.reactiveraft.core.storage.file.IdentityFile;
-import io.github.reactiveraft.core.storage.file.StorageErrors;
-import io.github.reactiveraft.core.storage.inspect.DirectoryInspector;
-import io.github.reactiveraft.core.storage.inspect.LiveEntries;
-import io.github.reactiveraft.core.storage.recovery.SegmentedLog;
+import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
+import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
+import io.github.reactiveraft.core.storage.internal.inspect.DirectoryInspector;
+import io.github.reactiveraft.core.storage.internal.inspect.EntryStream;
+import io.github.reactiveraft.core.storage.internal.recovery.SegmentedLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -113,7 +113,7 @@ public final class RaftStorage {
         if (fromIndex < 1) {
             throw new IllegalArgumentException("fromIndex takes 1 and more, but was " + fromIndex);
         }
-        return LiveEntries.of(disk, fromIndex, upToIndex);
+        return EntryStream.of(disk, fromIndex, upToIndex);
     }
 
     @Override

@@ -16,7 +16,7 @@ public enum StorageVerdict {
     TORN_TAIL,
     /**
      * Entries that may have been acknowledged are damaged or missing. A node starts with the log before the damage.
-     * Until other members have sent it the missing entries, it does not stand for election, and votes for no candidate
+     * Until other members have sent it the missing entries, it does not start an election, and votes for no candidate
      * that lacks them.
      */
     DOUBTFUL,

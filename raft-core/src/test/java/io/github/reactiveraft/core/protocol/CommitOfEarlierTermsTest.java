@@ -118,7 +118,7 @@ class CommitOfEarlierTermsTest implements LabMember.Observer {
         return member.diskLog().stream().map(entry -> entry.id().term()).toList();
     }
 
-    /** Lets a member stand for election, asking only these; the first attempt may only teach it a later term. */
+    /** Lets a member start an election, asking only these; the first attempt may only teach it a later term. */
     private void elect(LabMember candidate, LabMember... voters) {
         attempt(candidate, voters);
         if (candidate.view().role() != Role.LEADER) {

@@ -219,7 +219,7 @@ class LeaderElectionTest {
     }
 
     @Test
-    void whoHasNoVoteDoesNotStandForElection() {
+    void whoHasNoVoteDoesNotStartAnElection() {
         Membership others = new Membership(new TreeSet<>(List.of(N2, N3)));
         RaftCore core = new RaftCore(N1, new Recovered(Incarnation.of(1), hard(4, null), List.of(), 0, 0, others));
 

@@ -154,10 +154,10 @@ class MembershipElectionTest {
     /** Whoever was away while members changed has to follow and elect those that came meanwhile. */
     @Test
     void newMembersLeadThoseWhoHaveNotHeardOfThem() {
-        RaftCore founder = follower(3, 1, 1);
-        founder.step(append(2, N5, 2, id(1, 1), 0, EntryBatch.empty()));
-        founder.step(new Persisted(1));
-        assertThat(founder.view().leader()).as("only founders are known").isNotEqualTo(N5);
+        RaftCore initialMember = follower(3, 1, 1);
+        initialMember.step(append(2, N5, 2, id(1, 1), 0, EntryBatch.empty()));
+        initialMember.step(new Persisted(1));
+        assertThat(initialMember.view().leader()).as("only founders are known").isNotEqualTo(N5);
 
         RaftCore core = followerIn(new Membership(of(N1, N2, N4), voters(4).members()));
         core.step(append(2, N5, 2, id(1, 2), 0, EntryBatch.empty()));

@@ -209,7 +209,7 @@ class MembershipRulesTest {
 
     /** A new voter has not met the founders, and would take the vote of one that has lost its data. */
     @Test
-    void dataOfFoundersAreNamedBeforeVotersChange() {
+    void dataOfInitialMembersAreNamedBeforeVotersChange() {
         Membership joint = joint();
 
         assertThat(joint.members().keySet())
@@ -223,7 +223,7 @@ class MembershipRulesTest {
 
     /** Nobody had met it when it lost its vote, so the log has no number of its data. */
     @Test
-    void founderThatBecameALearnerCanVoteAgain() {
+    void initialMemberThatBecameALearnerCanVoteAgain() {
         NodeId silent = NodeId.of("n6");
         RaftCore six = leader(6, 1, 1);
         Membership all = voters(6);

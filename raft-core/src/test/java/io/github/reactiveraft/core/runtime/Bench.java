@@ -11,15 +11,15 @@ import io.github.reactiveraft.api.spi.RaftPeer;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.api.spi.RequestHandler;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.group.GroupContext;
-import io.github.reactiveraft.core.runtime.group.GroupStorage;
-import io.github.reactiveraft.core.runtime.log.LogCache;
-import io.github.reactiveraft.core.runtime.loop.Throttle;
-import io.github.reactiveraft.core.runtime.peer.PeerClient;
-import io.github.reactiveraft.core.runtime.peer.PeerClients;
-import io.github.reactiveraft.core.runtime.peer.RequestSize;
-import io.github.reactiveraft.core.runtime.role.ReplicationCursor;
-import io.github.reactiveraft.core.runtime.state.SnapshotCatalog;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.log.LogCache;
+import io.github.reactiveraft.core.runtime.internal.loop.Throttle;
+import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
+import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
+import io.github.reactiveraft.core.runtime.internal.peer.RequestSize;
+import io.github.reactiveraft.core.runtime.internal.role.ReplicationCursor;
+import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -30,12 +30,12 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
-/** What n1 of three is plugged into, all in the test's hand: virtual time, a lane for files, two peers. */
+/** What n1 of three is plugged into, all in the test's hand: virtual time, a scheduler for files, two peers. */
 public final class Bench {
 
     public final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
-    public final CountedLane loop = new CountedLane(clock);
-    public final HandLane io = new HandLane();
+    public final CountingScheduler loop = new CountingScheduler(clock);
+    public final ManualScheduler io = new ManualScheduler();
     public final HookedStorage storage = new HookedStorage();
     public final ScriptedPeer n2 = new ScriptedPeer(Words.N2);
     public final ScriptedPeer n3 = new ScriptedPeer(Words.N3);

@@ -30,14 +30,14 @@ import reactor.core.publisher.Mono;
 class FollowerFixture {
 
     final Bench bench = new Bench();
-    final HandLane disk = bench.io;
+    final ManualScheduler disk = bench.io;
     final HookedSnapshots snapshots = bench.storage.snapshots();
     final List<RaftResponse> answers = new ArrayList<>();
     final List<Throwable> ends = new ArrayList<>();
     Adder machine = new Adder();
     private final Wires wires = new Wires();
     private final Map<EntryId, Bytes> images = new HashMap<>();
-    private Wires.End door = wires.transport(N1);
+    private Wires.End server = wires.transport(N1);
 
     FollowerFixture() {
         LocalNode leader = new LocalNode("test", "main", sender(N2), 1024 * 1024, 1024 * 1024);
@@ -45,14 +45,14 @@ class FollowerFixture {
                 .start(
                         leader,
                         (from, request) ->
-                                request instanceof FetchSnapshot fetch ? Mono.just(piece(fetch)) : Mono.never())
+                                request instanceof FetchSnapshot fetch ? Mono.just(chunk(fetch)) : Mono.never())
                 .subscribe();
     }
 
-    private RaftResponse piece(FetchSnapshot fetch) {
+    private RaftResponse chunk(FetchSnapshot fetch) {
         Bytes image = Objects.requireNonNull(images.get(fetch.lastIncluded()));
         return new SnapshotPiece(
-                fetch.lastIncluded(), fetch.offset(), Images.piece(image, fetch.offset(), fetch.maxBytes()));
+                fetch.lastIncluded(), fetch.offset(), Images.chunk(image, fetch.offset(), fetch.maxBytes()));
     }
 
     /** Starts n1 and lets its disk be read. */
@@ -65,11 +65,11 @@ class FollowerFixture {
     /** Starts n1, with the restoring of what its disk held still to come. */
     RaftNode<Long, Long, Long> startOnly() {
         List<RaftNode<Long, Long, Long>> started = new ArrayList<>();
-        door = wires.transport(N1);
+        server = wires.transport(N1);
         RaftServer.of(machine, Words.settings(bench.limits, bench.policy, "n1", "n1", "n2", "n3"))
-                .transport(door)
+                .transport(server)
                 .storage(bench.storage)
-                .lanes(bench.loop, disk)
+                .schedulers(bench.loop, disk)
                 .time(bench.time)
                 .random(bench.random)
                 .observe(bench.observer)
@@ -121,17 +121,17 @@ class FollowerFixture {
 
     /** Another leader asks likewise. */
     void hears(Sender leader, RaftRequest request) {
-        Objects.requireNonNull(door.handler()).handle(leader, request).subscribe(answers::add);
+        Objects.requireNonNull(server.handler()).handle(leader, request).subscribe(answers::add);
         disk.runAll();
     }
 
     /** The connection of a life of the leader ends. */
     void losesTheLeader(Sender life) {
-        Objects.requireNonNull(door.handler()).gone(life);
+        Objects.requireNonNull(server.handler()).gone(life);
     }
 
     /** The leader asks. */
     void asks(RaftRequest request) {
-        Objects.requireNonNull(door.handler()).handle(sender(N2), request).subscribe(answers::add);
+        Objects.requireNonNull(server.handler()).handle(sender(N2), request).subscribe(answers::add);
     }
 }

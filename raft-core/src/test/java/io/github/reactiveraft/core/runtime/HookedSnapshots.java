@@ -103,9 +103,9 @@ public final class HookedSnapshots implements SnapshotStorage {
             }
 
             @Override
-            public void write(Bytes piece) {
-                called("piece " + receiver.offset() + "+" + piece.length());
-                receiver.write(piece);
+            public void write(Bytes part) {
+                called("piece " + receiver.offset() + "+" + part.length());
+                receiver.write(part);
             }
 
             @Override

@@ -66,7 +66,7 @@ public final class Images {
         storage.write(List.of(new LogWrite(null, adoption, 0, EntryBatch.empty())));
     }
 
-    public static Bytes piece(Bytes image, long offset, int length) {
+    public static Bytes chunk(Bytes image, long offset, int length) {
         byte[] whole = new byte[image.length()];
         image.copyTo(whole, 0);
         int from = Math.toIntExact(offset);

@@ -24,7 +24,7 @@ class IoLaneTest {
         io.setDaemon(true);
         return io;
     });
-    private final IoLane lane = new IoLane(thread);
+    private final IoLane executor = new IoLane(thread);
 
     @AfterEach
     void endThread() {
@@ -37,7 +37,7 @@ class IoLaneTest {
         CountDownLatch release = new CountDownLatch(1);
         CompletableFuture<Boolean> wasInterrupted = new CompletableFuture<>();
         List<String> answers = new ArrayList<>();
-        Disposable asked = lane.call(() -> {
+        Disposable asked = executor.call(() -> {
                     started.countDown();
                     wasInterrupted.complete(isInterruptedUntil(release));
                     return "answer";
@@ -49,13 +49,13 @@ class IoLaneTest {
         release.countDown();
 
         assertThat(wasInterrupted.get(10, TimeUnit.SECONDS)).isFalse();
-        StepVerifier.create(lane.call(() -> "next")).expectNext("next").verifyComplete();
+        StepVerifier.create(executor.call(() -> "next")).expectNext("next").verifyComplete();
         assertThat(answers).isEmpty();
     }
 
     @Test
     void workThatWasGivenUpBeforeItBeganIsStillDone() {
-        HandLane hand = new HandLane();
+        ManualScheduler hand = new ManualScheduler();
         List<String> done = new ArrayList<>();
 
         Disposable asked = new IoLane(hand).call(() -> done.add("work")).subscribe();
@@ -67,7 +67,7 @@ class IoLaneTest {
 
     @Test
     void nothingIsDoneBeforeTheSubscriptionAndOnceForEach() {
-        HandLane hand = new HandLane();
+        ManualScheduler hand = new ManualScheduler();
         List<String> done = new ArrayList<>();
         Mono<Boolean> work = new IoLane(hand).call(() -> done.add("work"));
 
@@ -82,11 +82,11 @@ class IoLaneTest {
 
     @Test
     void failureOfAnyKindIsTheAnswer() {
-        StepVerifier.create(lane.call(() -> {
+        StepVerifier.create(executor.call(() -> {
                     throw new IllegalArgumentException("no");
                 }))
                 .verifyErrorMessage("no");
-        StepVerifier.create(lane.call(() -> {
+        StepVerifier.create(executor.call(() -> {
                     throw new AssertionError("never");
                 }))
                 .verifyErrorMessage("never");
@@ -95,7 +95,7 @@ class IoLaneTest {
     /** Reactor throws such errors where they happen, and hands them to nobody. */
     @Test
     void errorOfTheVirtualMachineIsTheAnswerToo() {
-        Mono<String> work = lane.call(() -> {
+        Mono<String> work = executor.call(() -> {
             throw new NoClassDefFoundError("gone");
         });
 
@@ -105,10 +105,10 @@ class IoLaneTest {
     }
 
     @Test
-    void endedLaneIsAFailureToo() {
+    void endedSchedulerIsAFailureToo() {
         thread.dispose();
 
-        StepVerifier.create(lane.call(() -> "late")).verifyError(RejectedExecutionException.class);
+        StepVerifier.create(executor.call(() -> "late")).verifyError(RejectedExecutionException.class);
     }
 
     private static boolean isInterruptedUntil(CountDownLatch release) {

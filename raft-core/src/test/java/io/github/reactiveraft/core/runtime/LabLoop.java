@@ -27,11 +27,11 @@ import io.github.reactiveraft.core.protocol.Event.Persisted;
 import io.github.reactiveraft.core.protocol.RaftCore;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.replicated.Applied;
-import io.github.reactiveraft.core.runtime.client.AppliedIndexWaiters;
-import io.github.reactiveraft.core.runtime.client.ProposalQueue;
-import io.github.reactiveraft.core.runtime.client.ReadIndexRequests;
-import io.github.reactiveraft.core.runtime.loop.RaftLoop;
-import io.github.reactiveraft.core.runtime.node.InboundRpcs;
+import io.github.reactiveraft.core.runtime.internal.client.AppliedIndexWaiters;
+import io.github.reactiveraft.core.runtime.internal.client.ProposalQueue;
+import io.github.reactiveraft.core.runtime.internal.client.ReadIndexRequests;
+import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
+import io.github.reactiveraft.core.runtime.internal.node.InboundRpcs;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -40,12 +40,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The loop of n1 of three around a real core. The lane runs, and the disk writes, when the test says so; an applied
- * command's result is ten times its value.
+ * The loop of n1 of three around a real core. The scheduler runs, and the disk writes, when the test says so; an
+ * applied command's result is ten times its value.
  */
 public final class LabLoop implements Effect.Handler {
 
-    public final HandLane lane = new HandLane();
+    public final ManualScheduler scheduler = new ManualScheduler();
     public final RaftLoop loop;
     public final List<Throwable> failures = new ArrayList<>();
     final List<Effect.Reply> replies = new ArrayList<>();
@@ -64,7 +64,7 @@ public final class LabLoop implements Effect.Handler {
         HardState met = HardState.INITIAL.knowing(N2, Incarnation.of(2)).knowing(N3, Incarnation.of(3));
         RaftCore core =
                 new RaftCore(N1, new Recovered(Incarnation.of(1), met, List.of(), 0, 0, Words.members(N1, N2, N3)));
-        loop = new RaftLoop(core, lane, StepObserver.NONE, () -> this, failures::add);
+        loop = new RaftLoop(core, scheduler, StepObserver.NONE, () -> this, failures::add);
     }
 
     public void connect(ProposalQueue<Long> room) {
@@ -139,7 +139,7 @@ public final class LabLoop implements Effect.Handler {
     /** Takes a step, and whatever follows. */
     public void happens(Event event) {
         loop.emit(event);
-        lane.runAll();
+        scheduler.runAll();
     }
 
     /** Everything the core wants written is on disk. */
@@ -150,13 +150,13 @@ public final class LabLoop implements Effect.Handler {
                 write.then().forEach(this::reply);
                 loop.step(new Persisted(write.writeId()));
             });
-            lane.runAll();
+            scheduler.runAll();
         }
     }
 
     /** Everything up to an index is on disk here and at n2, so it commits. */
     public void commit(long index) {
-        lane.runAll();
+        scheduler.runAll();
         write();
         happens(new AppendAnswered(view().epoch(), sender(N2), index, new Appended(view().term(), index)));
     }
@@ -167,7 +167,7 @@ public final class LabLoop implements Effect.Handler {
     }
 
     public void commitAll() {
-        lane.runAll();
+        scheduler.runAll();
         commit(view().log().lastIndex());
     }
 

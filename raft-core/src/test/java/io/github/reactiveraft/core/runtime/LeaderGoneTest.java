@@ -16,7 +16,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A follower whose leader's connection ends stands for election long before it would miss a heartbeat. */
+/** A follower whose leader's connection ends starts an election long before it would miss a heartbeat. */
 class LeaderGoneTest {
 
     private static final Duration SOON = MIN.dividedBy(8).plusMillis(1);

@@ -25,7 +25,7 @@ class NodeFixture {
     Adder machine = new Adder();
     Scheduler io = bench.clock;
     String[] members = {"n1"};
-    Wires.End door = wires.transport(N1);
+    Wires.End server = wires.transport(N1);
 
     RaftNode<Long, Long, Long> lead() {
         RaftNode<Long, Long, Long> node = start();
@@ -41,7 +41,7 @@ class NodeFixture {
         return started.get(0);
     }
 
-    RaftNode<Long, Long, Long> startByHand(HandLane disk) {
+    RaftNode<Long, Long, Long> startByHand(ManualScheduler disk) {
         List<RaftNode<Long, Long, Long>> started = new ArrayList<>();
         server().start().subscribe(started::add);
         disk.runAll();
@@ -50,9 +50,9 @@ class NodeFixture {
 
     RaftServer<Long, Long, Long> server() {
         return RaftServer.of(machine, Words.settings(bench.limits, "n1", members))
-                .transport(door)
+                .transport(server)
                 .storage(bench.storage)
-                .lanes(bench.loop, io)
+                .schedulers(bench.loop, io)
                 .time(bench.time)
                 .random(bench.random);
     }
@@ -62,7 +62,7 @@ class NodeFixture {
     }
 
     Mono<RaftResponse> request(RaftRequest request) {
-        return Mono.defer(() -> Objects.requireNonNull(door.handler()).handle(Words.sender(N2), request));
+        return Mono.defer(() -> Objects.requireNonNull(server.handler()).handle(Words.sender(N2), request));
     }
 
     void hear(Mono<Long> answer) {

@@ -34,7 +34,7 @@ class RaftServerTest {
             .members("n1")
             .timing(Duration.ofMillis(5), Duration.ofMillis(20), Duration.ofMillis(40)));
 
-    private final Wires.End door = new Wires().transport(N1);
+    private final Wires.End endpoint = new Wires().transport(N1);
     private final HookedStorage storage = new HookedStorage();
     private final Noting machine = new Noting();
 
@@ -102,12 +102,12 @@ class RaftServerTest {
                         .hasMessageContaining("memory storage"))
                 .verify(LIMIT);
 
-        assertThat(door.stopCount()).isEqualTo(1);
+        assertThat(endpoint.stopCount()).isEqualTo(1);
     }
 
     @Test
     void linkageErrorOfTheTransportFailsTheStart() {
-        door.opening(Mono.fromRunnable(() -> {
+        endpoint.opening(Mono.fromRunnable(() -> {
             throw new NoSuchMethodError("ticker");
         }));
 
@@ -132,7 +132,7 @@ class RaftServerTest {
             return 7;
         };
 
-        StepVerifier.create(server(machine).lanes(loop, io).random(broken).start())
+        StepVerifier.create(server(machine).schedulers(loop, io).random(broken).start())
                 .expectErrorSatisfies(
                         cause -> assertThat(cause).isInstanceOf(Fatal.class).hasMessageContaining("Missing"))
                 .verify(LIMIT);
@@ -143,7 +143,7 @@ class RaftServerTest {
 
     @Test
     void busyPortIsOneClearLineAndTheDiskIsGivenBack() {
-        door.opening(Mono.error(new IllegalStateException("Port 7001 is in use")));
+        endpoint.opening(Mono.error(new IllegalStateException("Port 7001 is in use")));
 
         StepVerifier.create(server(machine).start())
                 .expectErrorSatisfies(cause ->
@@ -151,8 +151,8 @@ class RaftServerTest {
                 .verify(LIMIT);
 
         assertThat(storage.isOpen()).isFalse();
-        assertThat(door.stopCount()).isEqualTo(1);
-        door.opening(Mono.empty());
+        assertThat(endpoint.stopCount()).isEqualTo(1);
+        endpoint.opening(Mono.empty());
         RaftNode<Long, Long, Long> node = start(server(machine));
         StepVerifier.create(node.close()).expectComplete().verify(LIMIT);
     }
@@ -161,7 +161,7 @@ class RaftServerTest {
     void startThatIsGivenUpLeavesNothingOpen() throws InterruptedException {
         CountDownLatch opening = new CountDownLatch(1);
         CountDownLatch closed = new CountDownLatch(1);
-        door.opening(Mono.<Void>never().doOnSubscribe(ignored -> opening.countDown()));
+        endpoint.opening(Mono.<Void>never().doOnSubscribe(ignored -> opening.countDown()));
         storage.onClose(closed::countDown);
         Disposable starting = server(machine).start().subscribe();
         assertThat(opening.await(30, TimeUnit.SECONDS)).isTrue();
@@ -169,7 +169,7 @@ class RaftServerTest {
         starting.dispose();
 
         assertThat(closed.await(30, TimeUnit.SECONDS)).isTrue();
-        assertThat(door.stopCount()).isEqualTo(1);
+        assertThat(endpoint.stopCount()).isEqualTo(1);
         assertThat(storage.isOpen()).isFalse();
     }
 
@@ -179,7 +179,7 @@ class RaftServerTest {
 
         assertThat(start).isNotNull();
         assertThat(storage.isOpen()).isFalse();
-        assertThat(door.handler()).isNull();
+        assertThat(endpoint.handler()).isNull();
     }
 
     @Test
@@ -189,20 +189,20 @@ class RaftServerTest {
         StepVerifier.create(bare.start())
                 .expectErrorSatisfies(cause -> assertThat(cause).hasMessageContaining("transport("))
                 .verify(LIMIT);
-        StepVerifier.create(bare.transport(door).start())
+        StepVerifier.create(bare.transport(endpoint).start())
                 .expectErrorSatisfies(cause -> assertThat(cause).hasMessageContaining("storage("))
                 .verify(LIMIT);
     }
 
     @Test
-    void lanesOfTheCallerOutliveTheNode() {
+    void schedulersOfTheCallerOutliveTheNode() {
         Scheduler loop = Schedulers.newSingle("shared-loop", true);
         Scheduler io = Schedulers.newSingle(task -> {
             Thread thread = new Thread(task, "shared-io");
             thread.setDaemon(true);
             return thread;
         });
-        RaftNode<Long, Long, Long> node = start(server(machine).lanes(loop, io));
+        RaftNode<Long, Long, Long> node = start(server(machine).schedulers(loop, io));
         StepVerifier.create(node.close()).expectComplete().verify(LIMIT);
 
         StepVerifier.create(Mono.fromCallable(() -> Thread.currentThread().getName())
@@ -219,12 +219,12 @@ class RaftServerTest {
     void descriptionIsImmutable() {
         RaftServer<Long, Long, Long> bare = RaftServer.of(machine, SETTINGS);
 
-        assertThat(bare.transport(door)).isNotSameAs(bare);
+        assertThat(bare.transport(endpoint)).isNotSameAs(bare);
         assertThatThrownBy(() -> bare.start().block(LIMIT)).hasMessageContaining("transport(");
     }
 
     private RaftServer<Long, Long, Long> server(Adder adder) {
-        return RaftServer.of(adder, SETTINGS).transport(door).storage(storage);
+        return RaftServer.of(adder, SETTINGS).transport(endpoint).storage(storage);
     }
 
     private static RaftNode<Long, Long, Long> start(RaftServer<Long, Long, Long> server) {

@@ -72,7 +72,7 @@ class RunningNodeTest extends NodeFixture {
         first.submit(4L).subscribe();
         close(first);
         machine = new Adder();
-        door = wires.transport(N1);
+        server = wires.transport(N1);
 
         RaftNode<Long, Long, Long> second = start();
         second.watch(4).subscribe(heard::add, heard::add);
@@ -129,7 +129,7 @@ class RunningNodeTest extends NodeFixture {
         close(first);
         List<String> before = List.copyOf(machine.history());
         machine = new Adder();
-        door = wires.transport(N1);
+        server = wires.transport(N1);
 
         RaftNode<Long, Long, Long> second = lead();
         hear(second.submit(5L));
@@ -142,7 +142,7 @@ class RunningNodeTest extends NodeFixture {
 
     @Test
     void nothingIsAnsweredBeforeTheDiskHasIt() {
-        HandLane disk = new HandLane();
+        ManualScheduler disk = new ManualScheduler();
         io = disk;
         RaftNode<Long, Long, Long> node = startByHand(disk);
         bench.pass(Words.MAX);
@@ -159,7 +159,7 @@ class RunningNodeTest extends NodeFixture {
 
     @Test
     void closeAnswersWhoWaitsLetsTheWriteUnderWayEndAndThenGivesTheDiskBack() {
-        HandLane disk = new HandLane();
+        ManualScheduler disk = new ManualScheduler();
         io = disk;
         RaftNode<Long, Long, Long> node = startByHand(disk);
         bench.pass(Words.MAX);
@@ -186,10 +186,10 @@ class RunningNodeTest extends NodeFixture {
         assertThat(bench.storage.groups()).as("the write under way").hasSize(written + 1);
         assertThat(bench.storage.isOpen()).isFalse();
         assertThat(ends).containsExactlyInAnyOrder("terminated", "closed");
-        assertThat(door.stopCount()).isEqualTo(1);
+        assertThat(server.stopCount()).isEqualTo(1);
     }
 
-    private static void openSession(RaftNode<Long, Long, Long> node, HandLane disk) {
+    private static void openSession(RaftNode<Long, Long, Long> node, ManualScheduler disk) {
         node.submit(0L).subscribe();
         disk.runAll();
     }
@@ -300,7 +300,7 @@ class RunningNodeTest extends NodeFixture {
         StepVerifier.create(node.statuses()).expectNextCount(1).verifyError(Fatal.class);
         StepVerifier.create(node.close()).verifyComplete();
         assertThat(bench.storage.isOpen()).isFalse();
-        assertThat(door.stopCount()).isEqualTo(1);
+        assertThat(server.stopCount()).isEqualTo(1);
     }
 
     @Test
@@ -350,9 +350,9 @@ class RunningNodeTest extends NodeFixture {
     }
 
     @Test
-    void requestThatComesAsSoonAsTheDoorIsOpenIsAnswered() {
+    void requestThatComesAsSoonAsTheServerIsOpenIsAnswered() {
         members = new String[] {"n1", "n2", "n3"};
-        door.opening(Mono.fromRunnable(
+        server.opening(Mono.fromRunnable(
                 () -> request(new RequestVote(1, N2, EntryId.NONE)).subscribe(heard::add)));
 
         start();

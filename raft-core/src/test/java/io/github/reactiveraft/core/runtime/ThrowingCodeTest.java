@@ -92,7 +92,7 @@ class ThrowingCodeTest extends NodeFixture {
     }
 
     private RaftClient<Long, Long, Long> client() {
-        ClientGateway gateway = Objects.requireNonNull(door.handler()).clients();
+        ClientGateway gateway = Objects.requireNonNull(server.handler()).clients();
         return new GatewayClient<>(machine, gateway, ClientBounds.defaults(), bench.clock, Mono.empty());
     }
 

@@ -34,7 +34,7 @@ public final class Wires {
         private final AtomicInteger stopCount = new AtomicInteger();
         private Mono<Void> opening = Mono.empty();
         private Set<NodeId> known = Set.of();
-        private UnaryOperator<RequestHandler> answering = door -> door;
+        private UnaryOperator<RequestHandler> answering = server -> server;
         private volatile @Nullable LocalNode local;
         private volatile @Nullable RequestHandler handler;
 
@@ -130,12 +130,12 @@ public final class Wires {
                 End target = ends.get(to);
                 LocalNode caller = from.local;
                 LocalNode callee = target == null ? null : target.local;
-                RequestHandler door = target == null ? null : target.handler;
-                if (caller == null || target == null || callee == null || door == null) {
+                RequestHandler server = target == null ? null : target.handler;
+                if (caller == null || target == null || callee == null || server == null) {
                     return Mono.error(new PeerException(to + " is not there", false, null));
                 }
                 return Mono.firstWithSignal(
-                        door.handle(caller.self(), request).map(response -> new PeerReply(callee.self(), response)),
+                        server.handle(caller.self(), request).map(response -> new PeerReply(callee.self(), response)),
                         target.stopped.asMono().then(Mono.error(() -> new PeerException(to + " left", true, null))));
             });
         }

@@ -30,10 +30,10 @@ class ChangedMembersTest {
     Path directory;
 
     /** Changes the members behind entries 1 to 6, and then damages one of the first three. */
-    private void writeAndDamage(StorageIdentity founder, Membership changed) throws IOException {
-        GoldenFiles.write(directory, founder);
+    private void writeAndDamage(StorageIdentity initialMember, Membership changed) throws IOException {
+        GoldenFiles.write(directory, initialMember);
         LogStorage storage = RaftStorage.in(directory).log();
-        storage.open(founder);
+        storage.open(initialMember);
         Proposal change = Proposal.membership(changed);
         storage.write(List.of(new LogWrite(null, 0, EntryBatch.encode(7, 3, 1_700_000_000_007L, List.of(change)))));
         storage.close();
@@ -42,7 +42,7 @@ class ChangedMembersTest {
     }
 
     @Test
-    void founderThatWasAloneStartsInDoubtOnceThereAreOthers() throws IOException {
+    void initialMemberThatWasAloneStartsRecoveringOnceThereAreOthers() throws IOException {
         writeAndDamage(GoldenFiles.alone(), THREE);
 
         assertThat(RaftStorage.in(directory).inspect().verdict()).isEqualTo(StorageVerdict.DOUBTFUL);
@@ -52,7 +52,7 @@ class ChangedMembersTest {
 
     /** That voter can have all that this log has lost. */
     @Test
-    void learnerStartsInDoubtThoughOnlyOneOtherMemberVotes() throws IOException {
+    void learnerStartsRecoveringThoughOnlyOneOtherMemberVotes() throws IOException {
         SortedSet<NodeId> other = new TreeSet<>(THREE.voters());
         other.remove(GoldenFiles.IDENTITY.node());
         other.remove(other.last());

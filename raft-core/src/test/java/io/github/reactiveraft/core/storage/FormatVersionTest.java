@@ -87,9 +87,14 @@ class FormatVersionTest {
 
     @Test
     void nodeThatJoinsHasVersion2FromItsFirstStart() throws IOException {
-        StorageIdentity founder = GoldenFiles.IDENTITY;
+        StorageIdentity initialMember = GoldenFiles.IDENTITY;
         StorageIdentity joining = new StorageIdentity(
-                founder.cluster(), founder.group(), founder.node(), Membership.NONE, 7, founder.entryBytes());
+                initialMember.cluster(),
+                initialMember.group(),
+                initialMember.node(),
+                Membership.NONE,
+                7,
+                initialMember.entryBytes());
         Path joined = directory.resolve("joined");
         for (int start = 1; start <= 2; start++) {
             LogStorage storage = RaftStorage.in(joined).log();
@@ -99,12 +104,12 @@ class FormatVersionTest {
 
         assertThat(version(joined)).isEqualTo(2);
         LogStorage corrected = RaftStorage.in(joined).log();
-        assertThat(corrected.open(founder).membership())
+        assertThat(corrected.open(initialMember).membership())
                 .as("nothing was stored yet")
-                .isEqualTo(founder.founders());
+                .isEqualTo(initialMember.founders());
         corrected.close();
         LogStorage founded = RaftStorage.in(directory).log();
-        assertThat(founded.open(joining).membership()).as("a founder stays one").isEqualTo(founder.founders());
+        assertThat(founded.open(joining).membership()).as("a founder stays one").isEqualTo(initialMember.founders());
         founded.close();
     }
 

@@ -1,6 +1,6 @@
 package io.github.reactiveraft.core.storage;
 
-import io.github.reactiveraft.core.storage.memory.MemoryDisk;
+import io.github.reactiveraft.core.storage.internal.memory.MemoryDisk;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -8,15 +8,15 @@ import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.spi.StorageException;
-import io.github.reactiveraft.core.storage.file.OwnerStamp;
-import io.github.reactiveraft.core.storage.memory.MemoryDisk;
-import io.github.reactiveraft.core.storage.snapshot.SnapshotFile;
-import io.github.reactiveraft.core.storage.snapshot.SnapshotFileReader;
-import io.github.reactiveraft.core.storage.snapshot.SnapshotHeader;
-import io.github.reactiveraft.core.storage.snapshot.SnapshotName;
-import io.github.reactiveraft.core.storage.snapshot.SnapshotRecord;
-import io.github.reactiveraft.core.storage.snapshot.StagedSnapshot;
-import io.github.reactiveraft.core.storage.snapshot.StagedSnapshotReceiver;
+import io.github.reactiveraft.core.storage.internal.file.OwnerStamp;
+import io.github.reactiveraft.core.storage.internal.memory.MemoryDisk;
+import io.github.reactiveraft.core.storage.internal.snapshot.SnapshotFile;
+import io.github.reactiveraft.core.storage.internal.snapshot.SnapshotFileReader;
+import io.github.reactiveraft.core.storage.internal.snapshot.SnapshotHeader;
+import io.github.reactiveraft.core.storage.internal.snapshot.SnapshotName;
+import io.github.reactiveraft.core.storage.internal.snapshot.SnapshotRecord;
+import io.github.reactiveraft.core.storage.internal.snapshot.StagedSnapshot;
+import io.github.reactiveraft.core.storage.internal.snapshot.StagedSnapshotReceiver;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -44,7 +44,7 @@ class HostileImagesTest {
     }
 
     @Test
-    void imagesThatComeInInPieces() {
+    void imagesThatComeInInChunks() {
         hostile(true).within(RECORD_BYTES, 64).feed(HostileImagesTest::receive).requireReached(6);
     }
 

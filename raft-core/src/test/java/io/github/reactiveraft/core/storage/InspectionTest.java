@@ -13,7 +13,7 @@ import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
-import io.github.reactiveraft.core.storage.recovery.FirstStart;
+import io.github.reactiveraft.core.storage.internal.recovery.DirectoryInitializer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -186,7 +186,7 @@ class InspectionTest {
 
     @Test
     void firstStartThatDidNotGetToItsEndIsNoDamage() throws IOException {
-        new FirstStart(new SystemDisk(directory), GoldenFiles.IDENTITY, 4096).run(List.of());
+        new DirectoryInitializer(new SystemDisk(directory), GoldenFiles.IDENTITY, 4096).run(List.of());
         Files.delete(directory.resolve("identity"));
 
         StorageInspection inspection = storage().inspect();

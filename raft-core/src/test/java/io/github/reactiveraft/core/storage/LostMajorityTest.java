@@ -48,8 +48,8 @@ class LostMajorityTest {
         return new Membership(new TreeSet<>(Stream.of(names).map(NodeId::of).toList()));
     }
 
-    private static StorageIdentity identity(String cluster, String node, Membership founders) {
-        return new StorageIdentity(cluster, "main", NodeId.of(node), founders, node.hashCode(), 2048);
+    private static StorageIdentity identity(String cluster, String node, Membership initialMembers) {
+        return new StorageIdentity(cluster, "main", NodeId.of(node), initialMembers, node.hashCode(), 2048);
     }
 
     private static StorageIdentity identity(String node) {
@@ -195,7 +195,7 @@ class LostMajorityTest {
     }
 
     @Test
-    void directoryOfTheFirstReleaseWillDo() throws IOException {
+    void directoryOfRelease01WillDo() throws IOException {
         Path golden = Path.of("src/test/resources/golden/storage-v1");
         Files.createDirectories(directory.resolve("n1"));
         for (String file : new SystemDisk(golden).list("")) {

@@ -1,13 +1,13 @@
 package io.github.reactiveraft.core.storage;
 
 import io.github.reactiveraft.api.fuzz.Checksums;
-import io.github.reactiveraft.core.storage.file.ChecksummedBlock;
-import io.github.reactiveraft.core.storage.file.HardStateSlot;
-import io.github.reactiveraft.core.storage.log.Frame;
-import io.github.reactiveraft.core.storage.log.Segment;
-import io.github.reactiveraft.core.storage.log.SegmentHeader;
-import io.github.reactiveraft.core.storage.memory.MemoryDisk;
-import io.github.reactiveraft.core.storage.snapshot.SnapshotRecord;
+import io.github.reactiveraft.core.storage.internal.file.ChecksummedBlock;
+import io.github.reactiveraft.core.storage.internal.file.HardStateSlot;
+import io.github.reactiveraft.core.storage.internal.log.Frame;
+import io.github.reactiveraft.core.storage.internal.log.Segment;
+import io.github.reactiveraft.core.storage.internal.log.SegmentHeader;
+import io.github.reactiveraft.core.storage.internal.memory.MemoryDisk;
+import io.github.reactiveraft.core.storage.internal.snapshot.SnapshotRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

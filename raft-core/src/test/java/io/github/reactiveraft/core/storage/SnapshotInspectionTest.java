@@ -67,7 +67,7 @@ class SnapshotInspectionTest {
         return inspection;
     }
 
-    private static StorageFinding doubtful(
+    private static StorageFinding recovering(
             String file, long offset, long byteCount, String what, long firstIndex, long lastIndex) {
         return new StorageFinding(StorageVerdict.DOUBTFUL, file, offset, byteCount, what, firstIndex, lastIndex);
     }
@@ -131,7 +131,7 @@ class SnapshotInspectionTest {
 
         inspected(
                 StorageVerdict.DOUBTFUL,
-                doubtful(BEHIND, 0, 0, "it needs a snapshot up to index 5 or later, which is missing", 1, 5));
+                recovering(BEHIND, 0, 0, "it needs a snapshot up to index 5 or later, which is missing", 1, 5));
         assertThat(readable()).containsExactly(6L);
     }
 
@@ -230,8 +230,8 @@ class SnapshotInspectionTest {
 
         StorageInspection inspection = inspected(
                 StorageVerdict.DOUBTFUL,
-                doubtful(SECOND, 0, 0, "segment 1 should come before it", 1, 3),
-                doubtful(SNAPSHOT, 24, 124, "the checksum does not match", 0, 0));
+                recovering(SECOND, 0, 0, "segment 1 should come before it", 1, 3),
+                recovering(SNAPSHOT, 24, 124, "the checksum does not match", 0, 0));
         assertThat(inspection.log().lastKnown()).isEqualTo(new EntryId(3, 6));
         assertThat(inspection.snapshots())
                 .containsExactly(new InspectedSnapshot(SNAPSHOT, new EntryId(3, 5), null, 148, false));

@@ -53,7 +53,7 @@ class TamperingTest {
         return inspection;
     }
 
-    private static StorageFinding doubtful(
+    private static StorageFinding recovering(
             String file, long offset, long byteCount, String what, long firstIndex, long lastIndex) {
         return new StorageFinding(StorageVerdict.DOUBTFUL, file, offset, byteCount, what, firstIndex, lastIndex);
     }
@@ -118,7 +118,7 @@ class TamperingTest {
 
         StorageInspection inspection = inspected(
                 StorageVerdict.DOUBTFUL,
-                doubtful(FIRST, 87, 2598, "no valid frame, though another file follows", 1, 3));
+                recovering(FIRST, 87, 2598, "no valid frame, though another file follows", 1, 3));
         assertThat(inspection.log().entryCount()).isEqualTo(3);
         assertThat(inspection.log().lastKnown()).isEqualTo(new EntryId(3, 6));
         assertThat(readable(true)).isEqualTo(indexes(4, 5, 6));
@@ -156,7 +156,7 @@ class TamperingTest {
 
         inspected(
                 StorageVerdict.DOUBTFUL,
-                doubtful(SECOND, 87, 1348, "no valid frame, though a later write follows at byte 1435", 4, 5));
+                recovering(SECOND, 87, 1348, "no valid frame, though a later write follows at byte 1435", 4, 5));
         assertThat(readable(true)).isEqualTo(indexes(1, 2, 3, 6));
     }
 
@@ -181,9 +181,9 @@ class TamperingTest {
         inspected(
                 StorageVerdict.DOUBTFUL,
                 lostCopy(0),
-                doubtful(FIRST, 87, 2598, "no valid frame, though another file follows", 1, 3),
-                doubtful(SECOND, 87, 1348, "no valid frame, though a later write follows at byte 1435", 4, 5),
-                doubtful(SECOND, 1629, 3_001 - 1629, "no valid frame, behind other damage", 7, 0));
+                recovering(FIRST, 87, 2598, "no valid frame, though another file follows", 1, 3),
+                recovering(SECOND, 87, 1348, "no valid frame, though a later write follows at byte 1435", 4, 5),
+                recovering(SECOND, 1629, 3_001 - 1629, "no valid frame, behind other damage", 7, 0));
         assertThat(readable(true)).isEqualTo(indexes(6));
     }
 
@@ -211,7 +211,7 @@ class TamperingTest {
 
         inspected(
                 StorageVerdict.DOUBTFUL,
-                doubtful(SECOND, 1483, 98, "no valid frame, though a later write follows at byte 1581", 6, 6));
+                recovering(SECOND, 1483, 98, "no valid frame, though a later write follows at byte 1581", 6, 6));
     }
 
     @Test
@@ -229,8 +229,8 @@ class TamperingTest {
 
         inspected(
                 StorageVerdict.DOUBTFUL,
-                doubtful(FIRST, 87, 1913, "no valid frame, though another file follows", 1, 3),
-                doubtful(FIRST, 2000, 2096, "its last 2096 bytes are missing", 1, 3));
+                recovering(FIRST, 87, 1913, "no valid frame, though another file follows", 1, 3),
+                recovering(FIRST, 2000, 2096, "its last 2096 bytes are missing", 1, 3));
         assertThat(readable(true)).isEqualTo(indexes(4, 5, 6));
     }
 
@@ -240,8 +240,8 @@ class TamperingTest {
 
         inspected(
                 StorageVerdict.DOUBTFUL,
-                doubtful(SECOND, 1483, 13, "no valid frame, and the file has other damage", 6, 0),
-                doubtful(SECOND, 1496, 2600, "its last 2600 bytes are missing", 6, 0));
+                recovering(SECOND, 1483, 13, "no valid frame, and the file has other damage", 6, 0),
+                recovering(SECOND, 1496, 2600, "its last 2600 bytes are missing", 6, 0));
         assertThat(readable(true)).isEqualTo(indexes(1, 2, 3, 4, 5));
     }
 
@@ -250,7 +250,7 @@ class TamperingTest {
         Files.delete(file(FIRST));
         Files.delete(file(SNAPSHOT));
 
-        inspected(StorageVerdict.DOUBTFUL, doubtful(SECOND, 0, 0, "segment 1 should come before it", 1, 3));
+        inspected(StorageVerdict.DOUBTFUL, recovering(SECOND, 0, 0, "segment 1 should come before it", 1, 3));
         assertThat(readable(true)).isEqualTo(indexes(4, 5, 6));
     }
 
@@ -261,8 +261,8 @@ class TamperingTest {
 
         inspected(
                 StorageVerdict.DOUBTFUL,
-                doubtful(FIRST, 0, 87, "it was created as " + SECOND, 1, 3),
-                doubtful(FIRST, 87, 1535, "no valid frame, though another file follows", 1, 3));
+                recovering(FIRST, 0, 87, "it was created as " + SECOND, 1, 3),
+                recovering(FIRST, 87, 1535, "no valid frame, though another file follows", 1, 3));
         assertThat(readable(true)).isEqualTo(indexes(4, 5, 6));
     }
 

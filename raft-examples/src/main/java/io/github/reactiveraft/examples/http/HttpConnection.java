@@ -28,17 +28,17 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private final HttpConnections connections;
     private final Channel channel;
-    private final Duration patience;
+    private final Duration timeout;
 
     /** Ends the wait for the rest of a request; null while none is being received. */
     private @Nullable Future<?> deadline;
 
     private boolean wasRefused;
 
-    HttpConnection(HttpConnections connections, Channel channel, Duration patience) {
+    HttpConnection(HttpConnections connections, Channel channel, Duration timeout) {
         this.connections = connections;
         this.channel = channel;
-        this.patience = patience;
+        this.timeout = timeout;
         channel.attr(KEY).set(this);
     }
 
@@ -77,7 +77,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (deadline == null && connections.requestBegins(this)) {
-            deadline = channel.eventLoop().schedule(this::close, patience.toNanos(), TimeUnit.NANOSECONDS);
+            deadline = channel.eventLoop().schedule(this::close, timeout.toNanos(), TimeUnit.NANOSECONDS);
         }
         context.fireChannelRead(message);
     }

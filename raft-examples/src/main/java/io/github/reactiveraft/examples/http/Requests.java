@@ -21,26 +21,26 @@ import reactor.netty.http.server.HttpServerRoutes;
 public final class Requests {
 
     private final HttpLimits limits;
-    private final Scheduler lane;
+    private final Scheduler executor;
     private final ServerSentEvents events;
     private final AtomicInteger underWay = new AtomicInteger();
 
     /**
-     * @param lane the server's thread
+     * @param executor the server's thread
      * @param closing ends every stream of events
      */
-    public Requests(HttpLimits limits, Scheduler lane, Publisher<Void> closing) {
+    public Requests(HttpLimits limits, Scheduler executor, Publisher<Void> closing) {
         this.limits = limits;
-        this.lane = lane;
-        this.events = new ServerSentEvents(new Watchers(limits.watcherCount()), closing, limits.heartbeat(), lane);
+        this.executor = executor;
+        this.events = new ServerSentEvents(new Watchers(limits.watcherCount()), closing, limits.heartbeat(), executor);
     }
 
     public HttpLimits limits() {
         return limits;
     }
 
-    public Scheduler lane() {
-        return lane;
+    public Scheduler scheduler() {
+        return executor;
     }
 
     /** Sends the events of every stream, so that their number is limited. */
@@ -110,12 +110,12 @@ public final class Requests {
     public <T> Mono<T> inTime(Mono<T> question) {
         Mono<T> late =
                 Mono.error(() -> new RaftException.Unavailable("No answer within " + limits.answer() + ": ask again"));
-        return question.timeout(limits.answer(), late, lane).publishOn(lane);
+        return question.timeout(limits.answer(), late, executor).publishOn(executor);
     }
 
     /** Completes once no request is under way. */
     public Mono<Void> idle() {
-        return Flux.interval(Duration.ZERO, Duration.ofMillis(5), lane)
+        return Flux.interval(Duration.ZERO, Duration.ofMillis(5), executor)
                 .takeUntil(tick -> underWay.get() == 0)
                 .then();
     }

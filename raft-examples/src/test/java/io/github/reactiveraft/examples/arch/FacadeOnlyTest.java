@@ -67,7 +67,7 @@ class FacadeOnlyTest {
             .allowEmptyShould(true);
 
     @ArchTest
-    static final ArchRule onlyTheHttpDoorNamesTheHttpServer = noClasses()
+    static final ArchRule onlyTheHttpServerNamesTheHttpServer = noClasses()
             .that()
             .resideOutsideOfPackage(EXAMPLES + "..http..")
             .should()

@@ -17,21 +17,21 @@ import reactor.test.StepVerifier;
 
 class CounterStateMachineTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final FakeNode node = new FakeNode();
 
     @AfterEach
     void close() {
-        node.close().block(PATIENCE);
+        node.close().block(TIMEOUT);
     }
 
     private CounterResult add(long delta) {
-        return node.submit(delta).blockOptional(PATIENCE).orElseThrow();
+        return node.submit(delta).blockOptional(TIMEOUT).orElseThrow();
     }
 
     private CounterResult value() {
-        return node.read(CounterQuery.VALUE).blockOptional(PATIENCE).orElseThrow();
+        return node.read(CounterQuery.VALUE).blockOptional(TIMEOUT).orElseThrow();
     }
 
     @Test
@@ -52,13 +52,13 @@ class CounterStateMachineTest {
     void digestTellsTheValueAndItsPositionApart() {
         CounterStateMachine one = new CounterStateMachine();
         CounterStateMachine other = new CounterStateMachine();
-        one.restore(state(7, 3)).block(PATIENCE);
+        one.restore(state(7, 3)).block(TIMEOUT);
 
-        other.restore(state(7, 3)).block(PATIENCE);
+        other.restore(state(7, 3)).block(TIMEOUT);
         assertThat(other.digest()).isEqualTo(one.digest());
-        other.restore(state(7, 4)).block(PATIENCE);
+        other.restore(state(7, 4)).block(TIMEOUT);
         assertThat(other.digest()).isNotEqualTo(one.digest());
-        other.restore(state(8, 3)).block(PATIENCE);
+        other.restore(state(8, 3)).block(TIMEOUT);
         assertThat(other.digest()).isNotEqualTo(one.digest());
     }
 
@@ -100,7 +100,7 @@ class CounterStateMachineTest {
                 .then(() -> add(1))
                 .expectNext("4: " + new Value(6, 4))
                 .thenCancel()
-                .verify(PATIENCE);
+                .verify(TIMEOUT);
     }
 
     @Test

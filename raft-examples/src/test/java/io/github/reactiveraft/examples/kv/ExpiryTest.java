@@ -38,7 +38,7 @@ class ExpiryTest {
     }
 
     @Test
-    void timeStandsStillWithoutCommands() {
+    void timeDoesNotAdvanceWithoutCommands() {
         replica.apply(put("a", "1", SECOND));
 
         assertThat(replica.after(Duration.ofDays(1)).get("a")).isEqualTo(new Value(Optional.of("1"), 1));

@@ -21,7 +21,7 @@ import reactor.test.StepVerifier;
 
 class LocalClusterTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final NodeId N2 = NodeId.of("n2");
 
     @TempDir
@@ -41,56 +41,56 @@ class LocalClusterTest {
                         .hasMessageContaining(message)
                         .asInstanceOf(InstanceOfAssertFactories.type(Refused.class))
                         .returns(isKnown, Refused::isKnown))
-                .verify(PATIENCE);
+                .verify(TIMEOUT);
     }
 
     @Test
     void nodesAreStoppedAndStartedOneByOne() {
         LocalCluster<Long, CounterQuery, CounterResult> cluster =
-                start(members()).blockOptional(PATIENCE).orElseThrow();
+                start(members()).blockOptional(TIMEOUT).orElseThrow();
         assertThat(cluster.positions().values()).containsOnly(Position.RUNNING);
 
-        cluster.stop(N2).block(PATIENCE);
+        cluster.stop(N2).block(TIMEOUT);
 
         assertThat(cluster.positions().get(N2)).isEqualTo(Position.STOPPED);
         assertThat(cluster.statuses()).extracting(MemberStatus::isReachable).containsExactly(true, false, true);
         assertRefused(cluster.stop(N2), "n2 is stopped", true);
 
-        cluster.start(N2).block(PATIENCE);
+        cluster.start(N2).block(TIMEOUT);
 
         assertThat(cluster.positions().values()).containsOnly(Position.RUNNING);
         assertRefused(cluster.start(N2), "n2 is running", true);
         assertRefused(cluster.stop(NodeId.of("n9")), "no node n9", false);
-        cluster.close().block(PATIENCE);
-        StepVerifier.create(cluster.terminated()).expectComplete().verify(PATIENCE);
+        cluster.close().block(TIMEOUT);
+        StepVerifier.create(cluster.terminated()).expectComplete().verify(TIMEOUT);
     }
 
     @Test
     void changesAreOneAtATimeAndTheEndWaitsForThem() {
         LocalCluster<Long, CounterQuery, CounterResult> cluster =
-                start(members()).blockOptional(PATIENCE).orElseThrow();
-        cluster.stop(N2).block(PATIENCE);
+                start(members()).blockOptional(TIMEOUT).orElseThrow();
+        cluster.stop(N2).block(TIMEOUT);
 
         cluster.start(N2).subscribe().dispose();
 
         assertRefused(cluster.start(N2), "n2 is ", true);
-        cluster.close().block(PATIENCE);
+        cluster.close().block(TIMEOUT);
         assertThat(cluster.positions().values()).containsOnly(Position.STOPPED);
         assertRefused(cluster.start(N2), "n2 is stopped", true);
-        start(members()).flatMap(LocalCluster::close).block(PATIENCE);
+        start(members()).flatMap(LocalCluster::close).block(TIMEOUT);
     }
 
     @Test
     void memberThatCannotStartTakesTheOthersDownWithIt() {
         List<Member> members = members();
         LocalCluster<Long, CounterQuery, CounterResult> first =
-                start(members).blockOptional(PATIENCE).orElseThrow();
+                start(members).blockOptional(TIMEOUT).orElseThrow();
 
         StepVerifier.create(start(members))
                 .expectError(RaftException.Fatal.class)
-                .verify(PATIENCE);
+                .verify(TIMEOUT);
 
-        first.close().block(PATIENCE);
-        start(members).flatMap(LocalCluster::close).block(PATIENCE);
+        first.close().block(TIMEOUT);
+        start(members).flatMap(LocalCluster::close).block(TIMEOUT);
     }
 }

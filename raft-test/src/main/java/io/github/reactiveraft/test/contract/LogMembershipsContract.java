@@ -17,7 +17,7 @@ import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.LogWrite;
-import io.github.reactiveraft.core.runtime.log.LogMemberships;
+import io.github.reactiveraft.core.runtime.internal.log.LogMemberships;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -29,10 +29,10 @@ interface LogMembershipsContract extends StorageUnderTest {
 
     /** The initial members, and a learner of which more than the name is known. */
     private static Membership withLearner(String name) {
-        Membership founders = voters("n1", "n2", "n3");
-        SortedMap<NodeId, Member> members = new TreeMap<>(founders.members());
+        Membership initialMembers = voters("n1", "n2", "n3");
+        SortedMap<NodeId, Member> members = new TreeMap<>(initialMembers.members());
         members.put(NodeId.of(name), new Member(name + ".example:7000", -4));
-        return new Membership(founders.voters(), members);
+        return new Membership(initialMembers.voters(), members);
     }
 
     private static EntryBatch change(long term, long index, Membership membership) {

@@ -238,7 +238,7 @@ public interface LogStorageContract extends LogCompactionContract, LogMembership
         assertEquals(0, storage().open(identity()).lastIndex());
     }
 
-    /** A log larger than any one file, read from everywhere in pieces of every size. */
+    /** A log larger than any one file, read from everywhere in chunks of every size. */
     @Test
     default void longLogIsReadFromAnyIndexWithinTheByteLimit() {
         LogStorage storage = storage();
@@ -339,13 +339,13 @@ public interface LogStorageContract extends LogCompactionContract, LogMembership
         storage.open(identity());
         storage.write(List.of(append(commands(1, 1, 1, 5))));
         storage.close();
-        Membership founders = identity().founders();
+        Membership initialMembers = identity().founders();
         NodeId node = NodeId.of("n1");
 
         List<StorageIdentity> foreigners = List.of(
-                new StorageIdentity("other", "main", node, founders, 1, ENTRY_BYTES),
-                new StorageIdentity("counter", "other", node, founders, 1, ENTRY_BYTES),
-                new StorageIdentity("counter", "main", NodeId.of("n2"), founders, 1, ENTRY_BYTES));
+                new StorageIdentity("other", "main", node, initialMembers, 1, ENTRY_BYTES),
+                new StorageIdentity("counter", "other", node, initialMembers, 1, ENTRY_BYTES),
+                new StorageIdentity("counter", "main", NodeId.of("n2"), initialMembers, 1, ENTRY_BYTES));
 
         for (StorageIdentity foreigner : foreigners) {
             LogStorage asked = storage();

@@ -32,7 +32,7 @@ public interface SnapshotImageContract extends StorageUnderTest {
     /** The longest chunk that a reader may return. */
     int CHUNK_BYTES = 64 * 1024;
 
-    /** An image is the same wherever it is made, and is taken in pieces of any length. */
+    /** An image is the same wherever it is made, and is taken in chunks of any length. */
     @Test
     default void imageTravelsFromMemberToMember() {
         LogStorage storage = opened(this);
@@ -42,10 +42,10 @@ public interface SnapshotImageContract extends StorageUnderTest {
         assertEquals(image(identity(), taken, state), imageIn(storage, taken));
 
         int index = 10;
-        for (int piece : new int[] {997, CHUNK_BYTES, Integer.MAX_VALUE}) {
+        for (int chunk : new int[] {997, CHUNK_BYTES, Integer.MAX_VALUE}) {
             SnapshotMeta meta = meta(1, ++index);
             Bytes image = image(identity(), meta, state);
-            receive(storage, meta, image, piece);
+            receive(storage, meta, image, chunk);
             storage.write(List.of(adopt(meta, meta.lastIncluded(), false)));
 
             assertEquals(state, stateIn(storage, meta));
@@ -54,7 +54,7 @@ public interface SnapshotImageContract extends StorageUnderTest {
         storage.close();
     }
 
-    /** Pieces may be read from anywhere within the image, the end included, and only there. */
+    /** Chunks may be read from anywhere within the image, the end included, and only there. */
     @Test
     default void imageIsReadFromAnywhere() {
         LogStorage storage = opened(this);
@@ -65,9 +65,9 @@ public interface SnapshotImageContract extends StorageUnderTest {
 
         assertEquals(image.length(), reader.byteCount());
         for (int offset = 0; offset <= image.length(); offset += 99) {
-            Bytes piece = reader.image(offset, 300);
-            assertTrue(piece.length() > 0 || offset == image.length(), "nothing at " + offset);
-            assertEquals(part(image, offset, piece.length()), piece);
+            Bytes chunk = reader.image(offset, 300);
+            assertTrue(chunk.length() > 0 || offset == image.length(), "nothing at " + offset);
+            assertEquals(part(image, offset, chunk.length()), chunk);
         }
         assertEquals(Bytes.empty(), reader.image(image.length(), 1));
         assertThrows(IllegalArgumentException.class, () -> reader.image(image.length() + 1L, 1));

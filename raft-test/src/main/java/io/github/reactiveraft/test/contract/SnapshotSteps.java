@@ -67,11 +67,11 @@ public final class SnapshotSteps {
         }
     }
 
-    /** Receives an image from another member in pieces of this length, but does not adopt it yet. */
-    public static void receive(LogStorage storage, SnapshotMeta meta, Bytes image, int pieceBytes) {
+    /** Receives an image from another member in chunks of this length, but does not adopt it yet. */
+    public static void receive(LogStorage storage, SnapshotMeta meta, Bytes image, int partBytes) {
         SnapshotReceiver receiver = storage.snapshots().receive(meta, image.length());
         while (receiver.offset() < image.length()) {
-            receiver.write(part(image, receiver.offset(), pieceBytes));
+            receiver.write(part(image, receiver.offset(), partBytes));
         }
         receiver.finish();
     }
@@ -126,9 +126,9 @@ public final class SnapshotSteps {
         Bytes image() {
             byte[] image = new byte[(int) reader.byteCount()];
             int offset = 0;
-            for (Bytes piece = reader.image(0, 1_000); piece.length() > 0; piece = reader.image(offset, 1_000)) {
-                piece.copyTo(image, offset);
-                offset += piece.length();
+            for (Bytes part = reader.image(0, 1_000); part.length() > 0; part = reader.image(offset, 1_000)) {
+                part.copyTo(image, offset);
+                offset += part.length();
             }
             return Bytes.of(image);
         }

@@ -30,7 +30,7 @@ interface StateMachineUnderTest<C, Q, R> {
         return 500;
     }
 
-    /** The seed for {@link #commands}; default 1. */
+    /** The seed for the commands; default 1. */
     default long commandSeed() {
         return 1;
     }

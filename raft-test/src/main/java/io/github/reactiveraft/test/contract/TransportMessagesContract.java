@@ -194,7 +194,7 @@ interface TransportMessagesContract extends TransportUnderTest {
     }
 
     @Test
-    default void requestsOfOthersAreRefusedAtTheDoor() {
+    default void requestsOfOthersAreRefusedAtTheServer() {
         AtomicInteger handled = new AtomicInteger();
         try (ContractNodes nodes = new ContractNodes(this)) {
             nodes.start("n2", (from, request) -> {

@@ -141,7 +141,7 @@ public final class CrashDisk implements Disk {
 
     /** Cancels planned failures of reads and syncs, and makes room. */
     public void mend() {
-        faults.mend();
+        faults.repair();
     }
 
     /** Fills the disk, or makes room again. */

@@ -63,7 +63,7 @@ final class DiskFaults {
     }
 
     /** A guard, a stop and a death are none of what can be repaired: they are the end of a process or of the power. */
-    void mend() {
+    void repair() {
         isReadFailing = false;
         room(Long.MAX_VALUE);
         failingForce = Long.MAX_VALUE;

@@ -25,6 +25,9 @@ public final class History<I, O> {
     /** Operations that left no trace; they keep their handles, so that those of the others stay what they are. */
     private final BitSet struck = new BitSet();
 
+    /** An empty history. */
+    public History() {}
+
     /**
      * Records that a client starts an operation.
      *

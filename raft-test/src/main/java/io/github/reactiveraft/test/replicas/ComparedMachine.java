@@ -117,12 +117,12 @@ public final class ComparedMachine<C, Q, R> implements StateMachine<C, Q, R> {
             answer = machine.query(query);
         } catch (RuntimeException refused) {
             if (here != null) {
-                onAnswered(query, Probe.Answer.refused(here, query, refused));
+                onAnswered(query, StateProbe.Answer.refused(here, query, refused));
             }
             throw refused;
         }
         if (here != null) {
-            onAnswered(query, Probe.Answer.answered(machine, here, query, answer));
+            onAnswered(query, StateProbe.Answer.answered(machine, here, query, answer));
         }
         return answer;
     }
@@ -142,7 +142,7 @@ public final class ComparedMachine<C, Q, R> implements StateMachine<C, Q, R> {
     public long digest() {
         long digest = machine.digest();
         if (point != null && !hasLeft) {
-            comparison.compare(this, new Probe.Digest(), Probe.Digest.said(digest, point));
+            comparison.compare(this, new StateProbe.Digest(), StateProbe.Digest.said(digest, point));
         }
         return digest;
     }

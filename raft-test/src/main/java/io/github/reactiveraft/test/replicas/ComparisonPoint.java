@@ -42,7 +42,7 @@ final class ComparisonPoint {
     /** Something that was put out, and by whom. */
     record Said(Output output, Source source) {}
 
-    private record Seen(List<Output> outputs, Source source, Map<Probe, Said> probes) {}
+    private record Seen(List<Output> outputs, Source source, Map<StateProbe, Said> probes) {}
 
     /** What is said of something at this point. */
     private record At(String what, ComparisonPoint point) {
@@ -113,7 +113,7 @@ final class ComparisonPoint {
     }
 
     /** What was asked here, with the first answers; to be added to. */
-    Map<Probe, Said> probes() {
+    Map<StateProbe, Said> probes() {
         return seen == null ? new LinkedHashMap<>() : seen.probes();
     }
 

@@ -9,9 +9,9 @@ import java.util.function.Function;
  */
 final class Diagnosis<C, Q, R> {
 
-    private final Rerun<C, Q, R> rerun;
+    private final CommandReplay<C, Q, R> rerun;
 
-    Diagnosis(Rerun<C, Q, R> rerun) {
+    Diagnosis(CommandReplay<C, Q, R> rerun) {
         this.rerun = rerun;
     }
 
@@ -21,12 +21,12 @@ final class Diagnosis<C, Q, R> {
             ComparisonPoint point,
             ComparedReplica left,
             ComparedReplica right,
-            Function<Rerun.Fed<C, Q, R>, List<Output>> again) {
+            Function<CommandReplay.Fed<C, Q, R>, List<Output>> again) {
         if (rerun.isShared()) {
             return Mistake.shared();
         }
         RealClock.moveOn();
-        Rerun.Fed<C, Q, R> settled = rerun.upTo(point, 0);
+        CommandReplay.Fed<C, Q, R> settled = rerun.upTo(point, 0);
         StateMachine<C, Q, R> machine = settled.machine();
         ComparedReplica repeated = new ComparedReplica(again.apply(settled), left.source());
         ComparedReplica other = repeated.isSame(left) ? right : left;

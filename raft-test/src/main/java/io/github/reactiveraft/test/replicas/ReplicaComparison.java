@@ -41,11 +41,11 @@ public final class ReplicaComparison<C, Q, R> {
 
     private final Supplier<? extends StateMachine<C, Q, R>> machines;
     private final Consumer<Throwable> failures;
-    private final Rerun<C, Q, R> rerun;
+    private final CommandReplay<C, Q, R> rerun;
     private final List<ComparisonPoint> points = new ArrayList<>();
     private final Deque<ComparisonPoint> open = new ArrayDeque<>();
     private final List<ComparedMachine<C, Q, R>> standing = new ArrayList<>();
-    private final Set<Probe> questions = new LinkedHashSet<>();
+    private final Set<StateProbe> questions = new LinkedHashSet<>();
     private final Set<Class<?>> shown = new LinkedHashSet<>();
     private final ComparisonBudget states = new ComparisonBudget();
     private final ComparisonBudget answers = new ComparisonBudget();
@@ -61,7 +61,7 @@ public final class ReplicaComparison<C, Q, R> {
     public ReplicaComparison(Supplier<? extends StateMachine<C, Q, R>> machines, Consumer<Throwable> failures) {
         this.machines = machines;
         this.failures = failures;
-        this.rerun = new Rerun<>(machines, points);
+        this.rerun = new CommandReplay<>(machines, points);
         ComparisonPoint start = new ComparisonPoint(null, Codec.bytes(), Bytes.empty());
         start.open(List.of(), new Source("", 0));
         points.add(start);
@@ -125,13 +125,13 @@ public final class ReplicaComparison<C, Q, R> {
         if (open.isEmpty() || open.getLast().index() < point.index()) {
             open(point, outputs, replica.source());
             if (states.isThere()) {
-                states.spend(compare(replica, new Probe.State()));
+                states.spend(compare(replica, new StateProbe.State()));
             }
         } else if (point.isOpen()) {
             ComparedReplica first = new ComparedReplica(point.outputs(), point.source());
             ComparedReplica other = new ComparedReplica(outputs, replica.source());
             if (!first.isSame(other)) {
-                differ(point, first, other, Rerun.Fed::outputs);
+                differ(point, first, other, CommandReplay.Fed::outputs);
             }
             onArrived(replica);
         }
@@ -167,7 +167,7 @@ public final class ReplicaComparison<C, Q, R> {
      * here.
      */
     void onAnswered(ComparedMachine<C, Q, R> replica, Bytes query, Output answer) {
-        Probe question = new Probe.Answer(query);
+        StateProbe question = new StateProbe.Answer(query);
         ComparisonPoint point = replica.point();
         if (point == null || isOver) {
             return;
@@ -187,7 +187,7 @@ public final class ReplicaComparison<C, Q, R> {
     }
 
     /** Answers how many bytes that took. */
-    private long compare(ComparedMachine<C, Q, R> replica, Probe probe) {
+    private long compare(ComparedMachine<C, Q, R> replica, StateProbe probe) {
         ComparisonPoint point = replica.point();
         if (isOver || point == null || !point.isOpen()) {
             return 0;
@@ -201,7 +201,7 @@ public final class ReplicaComparison<C, Q, R> {
      * Differences that are gone once both sides are decoded mean nothing: the order of a hash set in a snapshot, for
      * one.
      */
-    void compare(ComparedMachine<C, Q, R> replica, Probe probe, Output output) {
+    void compare(ComparedMachine<C, Q, R> replica, StateProbe probe, Output output) {
         ComparisonPoint point = replica.point();
         if (isOver || point == null || !point.isOpen()) {
             return;
@@ -231,7 +231,7 @@ public final class ReplicaComparison<C, Q, R> {
             ComparisonPoint point,
             ComparedReplica left,
             ComparedReplica right,
-            Function<Rerun.Fed<C, Q, R>, List<Output>> again) {
+            Function<CommandReplay.Fed<C, Q, R>, List<Output>> again) {
         Divergence divergence = left.divergence(right);
         end("Replicas differ: " + divergence.told() + ". "
                 + new Diagnosis<>(rerun).of(divergence, point, left, right, again));
@@ -269,7 +269,7 @@ public final class ReplicaComparison<C, Q, R> {
     }
 
     private void compareAll(ComparedMachine<C, Q, R> replica) {
-        List<Probe> probes = new ArrayList<>(List.of(new Probe.State(), new Probe.Digest()));
+        List<StateProbe> probes = new ArrayList<>(List.of(new StateProbe.State(), new StateProbe.Digest()));
         probes.addAll(questions);
         probes.forEach(probe -> compare(replica, probe));
     }

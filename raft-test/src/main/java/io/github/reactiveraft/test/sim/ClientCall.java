@@ -46,10 +46,10 @@ final class ClientCall<T> extends SimCall {
     }
 
     @Override
-    Mono<Reply> ask(SimTransport door) {
+    Mono<Reply> ask(SimTransport server) {
         network.note(from(), to(), question.what(), Fingerprint.of(question.what()));
         return question.asking()
-                .apply(door)
+                .apply(server)
                 .map(answer -> {
                     isDone = true;
                     return reply(answer, () -> sink.success(answer));

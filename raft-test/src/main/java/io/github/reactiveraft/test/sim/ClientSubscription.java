@@ -11,7 +11,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
 
 /**
- * A client's subscription to what a member tells, such as changes, at the member's end. Each piece is the answer to a
+ * A client's subscription to what a member tells, such as changes, at the member's end. Each chunk is the answer to a
  * call of its own, so there are no gaps.
  *
  * @param <T> what is told
@@ -27,15 +27,15 @@ final class ClientSubscription<T> extends BaseSubscriber<T> {
         this.source = source;
     }
 
-    /** The next piece from the process that told the first one. */
-    Mono<T> next(SimTransport door) {
+    /** The next chunk from the process that told the first one. */
+    Mono<T> next(SimTransport server) {
         return Mono.create(sink -> {
             waiting = sink;
             if (member == null) {
-                member = door;
-                source.apply(door.clients()).subscribe(this);
+                member = server;
+                source.apply(server.clients()).subscribe(this);
             }
-            if (member != door) {
+            if (member != server) {
                 sink.error(new RaftException.Unavailable("Another process told what came before"));
             } else if (failure != null) {
                 sink.error(failure);
@@ -57,13 +57,13 @@ final class ClientSubscription<T> extends BaseSubscriber<T> {
 
     @Override
     protected void hookOnSubscribe(Subscription subscription) {
-        // Each piece is asked for.
+        // Each chunk is asked for.
     }
 
     @Override
-    protected void hookOnNext(T piece) {
+    protected void hookOnNext(T chunk) {
         if (waiting != null) {
-            waiting.success(piece);
+            waiting.success(chunk);
         }
     }
 

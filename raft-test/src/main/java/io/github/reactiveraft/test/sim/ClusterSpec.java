@@ -111,7 +111,7 @@ public final class ClusterSpec {
     }
 
     /**
-     * Up to nine members stand for election in the order of their numbers; or in turns after a leader that was punctual
+     * Up to nine members start an election in the order of their numbers; or in turns after a leader that was punctual
      * for long, or whose connection closes. By default, the seed decides who is first.
      */
     public ClusterSpec electionsInOrder() {
@@ -157,12 +157,12 @@ public final class ClusterSpec {
         return reproduction.isEmpty() ? Simulation.ofSeed(seed) : Simulation.ofSeed(seed, reproduction);
     }
 
-    /** @param founders without the node itself if it is a newcomer */
-    RaftSettings settingsOf(String node, List<String> founders) {
+    /** @param initialMembers without the node itself if it is a newcomer */
+    RaftSettings settingsOf(String node, List<String> initialMembers) {
         return RaftSettings.of(spec -> {
             spec.cluster("simulated").node(node).snapshots(snapshots);
-            if (founders.contains(node)) {
-                spec.members(founders.toArray(new String[0]));
+            if (initialMembers.contains(node)) {
+                spec.members(initialMembers.toArray(new String[0]));
             } else {
                 spec.joining();
             }

@@ -71,7 +71,7 @@ public enum Fault {
     STALLED_SYNC,
     /** A bit of an entry that had been acknowledged flipped. */
     ROT_ENTRY,
-    /** A bit of a log file's head flipped. */
+    /** A bit of a log file's header flipped. */
     ROT_HEADER,
     /** A bit of one copy of term and vote flipped. */
     ROT_STATE,

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A process as its file work sees it: it rests with the process, and whenever the disk stalls. */
-final class FileHost implements Host {
+final class FileHost implements SchedulerHost {
 
-    private final Host process;
+    private final SchedulerHost process;
     private final List<Runnable> sleepers = new ArrayList<>();
     private boolean isStalled;
 
-    FileHost(Host process) {
+    FileHost(SchedulerHost process) {
         this.process = process;
     }
 
@@ -25,7 +25,7 @@ final class FileHost implements Host {
     }
 
     @Override
-    public Scope scope() {
+    public TaskScope scope() {
         return process.scope();
     }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Packs the messages of members: into the bytes of a codec, which may be damaged, or without a codec as objects. */
 final class Framing {
 
-    private final NetworkChance chance;
+    private final NetworkRandomness chance;
     private final FaultLog faults;
     private @Nullable FrameCodec codec;
 
@@ -29,7 +29,7 @@ final class Framing {
         }
     }
 
-    Framing(NetworkChance chance, FaultLog faults) {
+    Framing(NetworkRandomness chance, FaultLog faults) {
         this.chance = chance;
         this.faults = faults;
     }

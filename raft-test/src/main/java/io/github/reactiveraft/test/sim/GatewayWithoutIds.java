@@ -88,7 +88,7 @@ final class GatewayWithoutIds implements ClientGateway {
     private <T> Mono<T> ask(String what, Function<ClientGateway, Mono<T>> asking) {
         return Mono.defer(() -> {
             NodeId chosen = links.choose();
-            return links.call(chosen, new Question<>(what, true, door -> asking.apply(door.clients())))
+            return links.call(chosen, new Question<>(what, true, server -> asking.apply(server.clients())))
                     .timeout(SILENCE, Mono.error(() -> new OutcomeUnknown(chosen + " did not answer", null)), world)
                     .doOnError(failure -> links.passOver(chosen, failure));
         });

@@ -12,7 +12,7 @@ interface Message {
     }
 
     /** Whether it waits in front of a cut until the link is repaired, as what is sent again and again. */
-    default boolean isPatient() {
+    default boolean waitsForLink() {
         return false;
     }
 

@@ -26,8 +26,8 @@ final class MessageContent {
     }
 
     static int byteCount(RaftResponse response) {
-        if (response instanceof SnapshotPiece piece) {
-            return HEADER_BYTES + piece.bytes().length();
+        if (response instanceof SnapshotPiece chunk) {
+            return HEADER_BYTES + chunk.bytes().length();
         }
         return HEADER_BYTES
                 + (response instanceof Forwarded forwarded ? forwarded.payload().length() : 0);
@@ -51,21 +51,21 @@ final class MessageContent {
     /** The same in every run, other than hash codes, which enums take from their addresses. */
     static long fingerprint(RaftRequest request) {
         if (request instanceof AppendEntries append) {
-            long head = Fingerprint.combine(append.term(), append.commitIndex());
+            long header = Fingerprint.combine(append.term(), append.commitIndex());
             long previous = Fingerprint.combine(
                     append.previous().term(), append.previous().index());
             return Fingerprint.combine(
-                    Fingerprint.combine(head, previous),
+                    Fingerprint.combine(header, previous),
                     Fingerprint.of(append.entries().bytes()));
         }
         return Fingerprint.of(request.toString());
     }
 
     static long fingerprint(RaftResponse response) {
-        if (response instanceof SnapshotPiece piece) {
+        if (response instanceof SnapshotPiece chunk) {
             return Fingerprint.combine(
-                    Fingerprint.of(piece.toString()),
-                    Fingerprint.of(piece.bytes().buffer()));
+                    Fingerprint.of(chunk.toString()),
+                    Fingerprint.of(chunk.bytes().buffer()));
         }
         return Fingerprint.of(response.toString());
     }

@@ -99,9 +99,9 @@ public final class MessageText {
         if (response instanceof SnapshotWanted wanted) {
             return "SnapshotWanted term " + wanted.term();
         }
-        if (response instanceof SnapshotPiece piece) {
-            return "SnapshotPiece up to " + piece.lastIncluded() + " from byte " + piece.offset() + ": "
-                    + piece.bytes();
+        if (response instanceof SnapshotPiece chunk) {
+            return "SnapshotPiece up to " + chunk.lastIncluded() + " from byte " + chunk.offset() + ": "
+                    + chunk.bytes();
         }
         if (response instanceof Forwarded forwarded) {
             return "Forwarded " + forwarded.outcome() + of(forwarded.payload())

@@ -6,6 +6,7 @@ import io.github.reactiveraft.core.protocol.RaftView;
 import java.util.List;
 
 /** Sees every step of every member. */
+@SuppressWarnings("exports")
 public interface NodeObserver {
 
     /**

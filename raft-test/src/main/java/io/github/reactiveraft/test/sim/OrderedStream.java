@@ -40,7 +40,7 @@ final class OrderedStream {
         }
 
         @Override
-        public boolean isPatient() {
+        public boolean waitsForLink() {
             return !isVoid();
         }
 

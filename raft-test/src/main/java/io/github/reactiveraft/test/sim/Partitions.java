@@ -16,15 +16,15 @@ public final class Partitions {
 
     private final SimNetwork network;
     private final List<NodeId> nodes;
-    private final int lane;
+    private final int queue;
 
-    private record Beat(Runnable shape, long shortest, long longest, long end, Scope scope) {}
+    private record Beat(Runnable shape, long shortest, long longest, long end, TaskScope scope) {}
 
     /** Creates partitions of these nodes. Some shapes depend on their order. */
     public Partitions(SimNetwork network, Collection<NodeId> nodes) {
         this.network = network;
         this.nodes = List.copyOf(nodes);
-        this.lane = network.simulation().newLane();
+        this.queue = network.simulation().newQueue();
     }
 
     /** Ends the partition. */
@@ -106,7 +106,7 @@ public final class Partitions {
     public Disposable flap(Runnable shape, Duration shortest, Duration longest, Duration total) {
         Simulation simulation = network.simulation();
         onFault(Fault.FLAP, total);
-        Scope scope = new Scope(simulation.world());
+        TaskScope scope = new TaskScope(simulation.world());
         long end = simulation.nanos() + total.toNanos();
         cut(new Beat(shape, shortest.toNanos(), longest.toNanos(), end, scope));
         return scope;
@@ -115,14 +115,14 @@ public final class Partitions {
     private void cut(Beat beat) {
         beat.shape.run();
         long healing = Math.min(next(beat), beat.end);
-        network.simulation().schedule(lane, healing, beat.scope, () -> mend(beat));
+        network.simulation().schedule(queue, healing, beat.scope, () -> repair(beat));
     }
 
-    private void mend(Beat beat) {
+    private void repair(Beat beat) {
         heal();
         long cutting = next(beat);
         if (cutting < beat.end) {
-            network.simulation().schedule(lane, cutting, beat.scope, () -> cut(beat));
+            network.simulation().schedule(queue, cutting, beat.scope, () -> cut(beat));
         }
     }
 

@@ -30,7 +30,7 @@ final class PeerCall extends SimCall {
      *
      * @throws PeerException if it cannot be sent
      */
-    PeerCall(SimTransport caller, NodeId to, Route route, RaftRequest request, MonoSink<PeerReply> sink) {
+    PeerCall(SimTransport caller, NodeId to, MessageRoute route, RaftRequest request, MonoSink<PeerReply> sink) {
         super(caller.network(), caller.node(), to, route);
         this.caller = caller;
         this.local = caller.local();
@@ -49,8 +49,8 @@ final class PeerCall extends SimCall {
 
     @Override
     @Nullable
-    SimTransport door() {
-        return caller.door(to());
+    SimTransport server() {
+        return caller.server(to());
     }
 
     @Override
@@ -59,11 +59,11 @@ final class PeerCall extends SimCall {
     }
 
     @Override
-    Mono<Reply> ask(SimTransport door) {
+    Mono<Reply> ask(SimTransport server) {
         network.onRequestArrives(from(), to(), request);
-        return door.handle(packed).map(response -> {
+        return server.handle(packed).map(response -> {
             network.onReplyLeaves(to(), from(), request, response);
-            Packed<PeerReply> reply = network.framing().pack(door.local(), from(), response);
+            Packed<PeerReply> reply = network.framing().pack(server.local(), from(), response);
             return new Reply(reply.byteCount(), () -> open(response, reply));
         });
     }

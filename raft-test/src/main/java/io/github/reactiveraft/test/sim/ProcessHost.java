@@ -4,17 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** A process as its lanes see it: when they may run, and how time passes for them. */
-final class ProcessHost implements Host {
+/** A process as its schedulers see it: when they may run, and how time passes for them. */
+final class ProcessHost implements SchedulerHost {
 
-    private final Scope scope;
+    private final TaskScope scope;
     private final SimClock clock;
     private final RandomGenerator random;
     private final List<Runnable> sleepers = new ArrayList<>();
     private boolean isPaused;
     private long longestDelay;
 
-    ProcessHost(Scope scope, SimClock clock, RandomGenerator random) {
+    ProcessHost(TaskScope scope, SimClock clock, RandomGenerator random) {
         this.scope = scope;
         this.clock = clock;
         this.random = random;
@@ -44,7 +44,7 @@ final class ProcessHost implements Host {
     }
 
     @Override
-    public Scope scope() {
+    public TaskScope scope() {
         return scope;
     }
 

@@ -15,7 +15,7 @@ abstract class SimCall {
 
     private final NodeId from;
     private final NodeId to;
-    private final Route route;
+    private final MessageRoute route;
     private @Nullable SimTransport callee;
     private @Nullable Disposable handling;
     private boolean isEnded;
@@ -28,7 +28,7 @@ abstract class SimCall {
      */
     record Reply(int byteCount, Runnable arrival) {}
 
-    SimCall(SimNetwork network, NodeId from, NodeId to, Route route) {
+    SimCall(SimNetwork network, NodeId from, NodeId to, MessageRoute route) {
         this.network = network;
         this.from = from;
         this.to = to;
@@ -39,7 +39,7 @@ abstract class SimCall {
     abstract int byteCount();
 
     /** Hands the request, or a copy of it, to a process that it came to. Always has an answer. */
-    abstract Mono<Reply> ask(SimTransport door);
+    abstract Mono<Reply> ask(SimTransport server);
 
     /** Whether a copy of the request may come to the node as things are. */
     abstract boolean isRepeatable();
@@ -75,10 +75,10 @@ abstract class SimCall {
         return to;
     }
 
-    /** The open door of the node where the caller believes it to be, or null if nobody listens there. */
+    /** The listening transport of the node where the caller believes it to be, or null if nobody listens there. */
     @Nullable
-    SimTransport door() {
-        return network.door(to);
+    SimTransport server() {
+        return network.server(to);
     }
 
     final SimLink there() {
@@ -94,10 +94,10 @@ abstract class SimCall {
     }
 
     /** The request came to a process, which answers this call. */
-    final void serve(SimTransport door) {
-        callee = door;
-        door.onServed(this);
-        handling = ask(door)
+    final void serve(SimTransport server) {
+        callee = server;
+        server.onServed(this);
+        handling = ask(server)
                 .switchIfEmpty(Mono.error(() -> new IllegalStateException("no value")))
                 .subscribe(
                         reply -> route.reply(this, reply),
@@ -106,8 +106,8 @@ abstract class SimCall {
     }
 
     /** A copy of the request came to a process; nobody gets the answer. */
-    final void serveCopy(SimTransport door) {
-        ask(door).subscribe(reply -> {}, cause -> {});
+    final void serveCopy(SimTransport server) {
+        ask(server).subscribe(reply -> {}, cause -> {});
     }
 
     /** Whoever still works on the answer is told that nobody waits for it; a killed process hears nothing. */

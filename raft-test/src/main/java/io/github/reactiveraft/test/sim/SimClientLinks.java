@@ -4,7 +4,7 @@ import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.session.ClusterBinding;
-import io.github.reactiveraft.api.session.ClusterTie;
+import io.github.reactiveraft.api.session.ClusterPin;
 import io.github.reactiveraft.api.session.NodeReport;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.test.sim.ClientCall.Question;
@@ -51,16 +51,16 @@ final class SimClientLinks implements ClusterBinding.Nodes {
     @Override
     public Mono<NodeReport> report(String address) {
         NodeId node = NodeId.of(address);
-        return call(node, new Question<>("identity", true, door -> NodeReport.of(node, door.clients())))
+        return call(node, new Question<>("identity", true, server -> NodeReport.of(node, server.clients())))
                 .timeout(ANSWER_TIMEOUT, Mono.empty(), network.simulation().scheduler())
                 .onErrorComplete(RaftException.class);
     }
 
-    /** At the node's end: returns its gateway, or throws if the request is tied to another cluster. */
+    /** At the node's end: returns its gateway, or throws if the request is pinned to another cluster. */
     ClientGateway admitted(NodeId node, ClientGateway gateway, @Nullable ClusterId wanted) {
         ClusterId own = NodeReport.clusterIdOf(gateway);
         if (!Objects.equals(own, wanted)) {
-            throw new RaftException.Unavailable(OTHER_CLUSTER + ClusterTie.refusal(node.value(), own, wanted));
+            throw new RaftException.Unavailable(OTHER_CLUSTER + ClusterPin.refusal(node.value(), own, wanted));
         }
         return gateway;
     }

@@ -35,7 +35,7 @@ public final class SimCluster<C, Q, R> {
     private final Simulation simulation;
     private final SimNetwork network;
     private final SafetyChecks checks;
-    private final ClusterWatch watch;
+    private final ClusterObserver watch;
     private final ClusterSpec spec;
     private final Supplier<StateMachine<C, Q, R>> machines;
     private final ReplicaComparison<C, Q, R> comparison;
@@ -59,7 +59,7 @@ public final class SimCluster<C, Q, R> {
         }
         this.connected = new boolean[names.size()];
         this.failures = (node, isStart, cause) -> simulation.fail(cause);
-        this.watch = new ClusterWatch(simulation, checks);
+        this.watch = new ClusterObserver(simulation, checks);
         network.model(spec.network());
         network.observe(watch);
         SimNode.Surroundings surroundings = new SimNode.Surroundings(
@@ -112,6 +112,7 @@ public final class SimCluster<C, Q, R> {
     }
 
     /** What is known about the whole cluster, such as the committed log and the contents of disks. */
+    @SuppressWarnings("exports")
     public SafetyChecks checks() {
         return checks;
     }
@@ -351,13 +352,13 @@ public final class SimCluster<C, Q, R> {
      * A production client in another process.
      *
      * @param name tells clients apart
-     * @param patience how long it retries what failed, and asks for unknown outcomes
+     * @param timeout how long it retries what failed, and asks for unknown outcomes
      * @param members the numbers of the members that it knows; all members if there are none
      */
-    public RaftClient<C, Q, R> client(String name, Duration patience, int... members) {
+    public RaftClient<C, Q, R> client(String name, Duration timeout, int... members) {
         int[] known = members.length == 0 ? IntStream.range(0, size()).toArray() : members;
         List<NodeId> ids = IntStream.of(known).mapToObj(this::id).toList();
-        ClientBounds bounds = ClientBounds.defaults().withPatience(patience);
+        ClientBounds bounds = ClientBounds.defaults().withPatience(timeout);
         return SimGateway.client(machines.get(), network, NodeId.of(name), ids, bounds);
     }
 

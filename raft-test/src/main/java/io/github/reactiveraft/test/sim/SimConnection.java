@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Both ends learn of its end late, each for itself, and so a call that is made before the caller has learned of it is
  * lost.
  */
-final class SimConnection implements Route {
+final class SimConnection implements MessageRoute {
 
     private static final long CONNECT_TIMEOUT = Duration.ofSeconds(1).toNanos();
 
@@ -30,14 +30,14 @@ final class SimConnection implements Route {
     }
 
     private final SimNetwork network;
-    private final NetworkChance chance;
+    private final NetworkRandomness chance;
     private final Sender caller;
     private final NodeId from;
     private final NodeId to;
-    private final Supplier<@Nullable SimTransport> door;
+    private final Supplier<@Nullable SimTransport> server;
     private final OrderedStream there;
     private final OrderedStream back;
-    private final long patience;
+    private final long timeout;
     /** Calls that wait for the connection to be open. */
     private final Set<SimCall> waiting = new LinkedHashSet<>();
     /** Calls that were sent and have no end. */
@@ -51,17 +51,17 @@ final class SimConnection implements Route {
     private State state = State.OPENING;
     private long lastUse;
 
-    /** @param door that of the node, where the caller looks for it */
-    SimConnection(SimNetwork network, Sender caller, NodeId to, Supplier<@Nullable SimTransport> door) {
+    /** @param server that of the node, where the caller looks for it */
+    SimConnection(SimNetwork network, Sender caller, NodeId to, Supplier<@Nullable SimTransport> server) {
         this.network = network;
         this.chance = network.chance();
         this.caller = caller;
         this.from = caller.node();
         this.to = to;
-        this.door = door;
+        this.server = server;
         this.there = new OrderedStream(this, network.link(from, to));
         this.back = new OrderedStream(this, network.link(to, from));
-        this.patience = chance.patience();
+        this.timeout = chance.timeout();
     }
 
     void open() {
@@ -83,9 +83,9 @@ final class SimConnection implements Route {
         return state == State.BROKEN || state == State.CLOSED;
     }
 
-    /** Something waits in front of a cut: if it still does when patience is over, the connection is given up. */
+    /** Something waits in front of a cut: if it still does when timeout is over, the connection is given up. */
     void suspect(BooleanSupplier isStuck) {
-        there.link().after(patience, () -> {
+        there.link().after(timeout, () -> {
             if (!isBroken() && isStuck.getAsBoolean()) {
                 close("was silent for too long");
             }
@@ -150,13 +150,13 @@ final class SimConnection implements Route {
     void onCalleeGone() {
         if (!isBroken()) {
             breakOff();
-            long delay = back.link().isPassable() ? chance.resetDelay() : patience;
+            long delay = back.link().isPassable() ? chance.resetDelay() : timeout;
             back.link().after(delay, () -> close("closed the connection"));
         }
     }
 
     private void onKnock() {
-        SimTransport found = door.get();
+        SimTransport found = server.get();
         if (found == null) {
             back.carry(() -> close("refused the connection"));
         } else {
@@ -203,7 +203,7 @@ final class SimConnection implements Route {
         if (callee != null) {
             callee.onDropped(this);
         }
-        long delay = there.link().isPassable() ? chance.resetDelay() : patience;
+        long delay = there.link().isPassable() ? chance.resetDelay() : timeout;
         there.link().after(delay, () -> {
             List<SimCall> orphans = List.copyOf(served);
             served.clear();

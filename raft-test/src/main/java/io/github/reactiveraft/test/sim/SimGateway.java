@@ -19,7 +19,7 @@ import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.ClientBounds;
-import io.github.reactiveraft.api.session.ClusterTie;
+import io.github.reactiveraft.api.session.ClusterPin;
 import io.github.reactiveraft.api.session.GatewayClient;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.TopicEvent;
@@ -48,12 +48,12 @@ final class SimGateway implements ClientGateway {
     private static final Duration SILENCE = Duration.ofSeconds(3);
 
     private final SimClientLinks links;
-    private final ClusterTie tie;
+    private final ClusterPin pin;
     private final Scheduler world;
 
-    private SimGateway(SimClientLinks links, ClusterTie tie, Scheduler world) {
+    private SimGateway(SimClientLinks links, ClusterPin pin, Scheduler world) {
         this.links = links;
-        this.tie = tie;
+        this.pin = pin;
         this.world = world;
     }
 
@@ -63,7 +63,7 @@ final class SimGateway implements ClientGateway {
         Scheduler world = network.simulation().scheduler();
         SimClientLinks links = new SimClientLinks(network, client, members);
         return new GatewayClient<>(
-                codecs, links.binding(), tie -> new SimGateway(links, tie, world), bounds, world, Mono.empty());
+                codecs, links.binding(), pin -> new SimGateway(links, pin, world), bounds, world, Mono.empty());
     }
 
     @Override
@@ -193,22 +193,22 @@ final class SimGateway implements ClientGateway {
     /** Asks a member if one answers, and else a node that is none. */
     private <T> Mono<T> inquire(String what, Function<ClientGateway, Mono<T>> asking) {
         Mono<T> informed = links.binding().bestInformed().flatMap(best -> ask(NodeId.of(best.address()), what, asking));
-        return tie.call(informed)
+        return pin.call(informed)
                 .switchIfEmpty(ask(what, asking))
                 .onErrorMap(RaftException.class, SimGateway::ofQuestion);
     }
 
     private <T> Mono<T> ask(String what, Function<ClientGateway, Mono<T>> asking) {
-        return tie.call(Mono.defer(() -> {
+        return pin.call(Mono.defer(() -> {
             NodeId chosen = links.choose();
-            ClusterId id = tie.id();
+            ClusterId id = pin.id();
             return ask(chosen, what, gateway -> Mono.defer(() -> asking.apply(links.admitted(chosen, gateway, id))));
         }));
     }
 
     /** Asks one node once. If no answer comes, the outcome is unknown. */
     private <T> Mono<T> ask(NodeId chosen, String what, Function<ClientGateway, Mono<T>> asking) {
-        return links.call(chosen, new Question<>(what, true, door -> asking.apply(door.clients())))
+        return links.call(chosen, new Question<>(what, true, server -> asking.apply(server.clients())))
                 .timeout(SILENCE, world)
                 .onErrorMap(
                         TimeoutException.class,
@@ -224,7 +224,7 @@ final class SimGateway implements ClientGateway {
     private <T> Flux<T> listen(String what, @Nullable NodeId member, Function<ClientGateway, Flux<T>> source) {
         Flux<T> told = Flux.defer(() -> {
             NodeId chosen = member != null && links.knows(member) ? member : links.choose();
-            ClusterId id = tie.id();
+            ClusterId id = pin.id();
             SimLink there = links.linkTo(chosen);
             ClientSubscription<T> subscription = new ClientSubscription<>(
                     gateway -> Flux.defer(() -> source.apply(links.admitted(chosen, gateway, id))));
@@ -233,7 +233,7 @@ final class SimGateway implements ClientGateway {
                     .doFinally(end -> there.carry(subscription::leave, 0, there.latency()))
                     .doOnError(failure -> links.passOver(chosen, failure));
         });
-        return tie.stream(told).onErrorMap(RaftException.class, SimGateway::ofQuestion);
+        return pin.stream(told).onErrorMap(RaftException.class, SimGateway::ofQuestion);
     }
 
     /** What only asks has changed nothing, whether or not it was received. */

@@ -21,7 +21,7 @@ public final class SimLink {
     private final RandomGenerator random;
     private final FaultLog faults;
     private final String name;
-    private final int lane;
+    private final int queue;
     /** What waits here is bounded by what its senders have in flight, and goes when they lose interest in it. */
     private final Deque<Message> held = new ArrayDeque<>();
 
@@ -42,7 +42,7 @@ public final class SimLink {
         this.random = random;
         this.faults = faults;
         this.name = from + " -> " + to;
-        this.lane = simulation.newLane();
+        this.queue = simulation.newQueue();
     }
 
     /** Whether messages can pass. */
@@ -107,7 +107,7 @@ public final class SimLink {
     }
 
     /** Repairs or cuts the cable. */
-    void mend(boolean enabled) {
+    void repair(boolean enabled) {
         isWhole = enabled;
         release();
     }
@@ -130,12 +130,12 @@ public final class SimLink {
     /** Brings a message to the other end, where it arrives once. */
     void carry(Message message, int byteCount, long latency) {
         long at = message.arrival(leaving(byteCount) + latency + slowness());
-        simulation.schedule(lane, at, simulation.world(), () -> onArrival(message));
+        simulation.schedule(queue, at, simulation.world(), () -> onArrival(message));
     }
 
     /** Does something about a message that takes this way, after a delay. */
     void after(long nanos, Runnable action) {
-        simulation.schedule(lane, simulation.nanos() + nanos, simulation.world(), action);
+        simulation.schedule(queue, simulation.nanos() + nanos, simulation.world(), action);
     }
 
     /** Forgets what waits here in vain. */
@@ -165,12 +165,12 @@ public final class SimLink {
     }
 
     private boolean canPass(Message message) {
-        return !isClogged && (isPassable() || !message.isPatient());
+        return !isClogged && (isPassable() || !message.waitsForLink());
     }
 
     private void hold(Message message) {
         held.addLast(message);
-        if (!isPassable() && message.isPatient()) {
+        if (!isPassable() && message.waitsForLink()) {
             message.onCut();
         }
     }
@@ -178,7 +178,7 @@ public final class SimLink {
     private void release() {
         if (!held.isEmpty() && !isReleasing) {
             isReleasing = true;
-            simulation.schedule(lane, simulation.nanos(), simulation.world(), () -> {
+            simulation.schedule(queue, simulation.nanos(), simulation.world(), () -> {
                 isReleasing = false;
                 for (int count = held.size(); count > 0; count--) {
                     onArrival(held.removeFirst());

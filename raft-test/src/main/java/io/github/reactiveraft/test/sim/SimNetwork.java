@@ -28,13 +28,13 @@ import reactor.core.scheduler.Scheduler;
 public final class SimNetwork {
 
     private final Simulation simulation;
-    private final NetworkChance chance;
+    private final NetworkRandomness chance;
     private final FaultLog faults;
     private final Framing framing;
-    private final Packets packets;
+    private final PacketRoute packets;
     private final Traffic traffic = new Traffic();
     private final SortedMap<NodeId, SortedMap<NodeId, SimLink>> links = new TreeMap<>();
-    private final SortedMap<NodeId, SimTransport> doors = new TreeMap<>();
+    private final SortedMap<NodeId, SimTransport> servers = new TreeMap<>();
     /** Where nodes are that have moved. */
     private final SortedMap<NodeId, String> addresses = new TreeMap<>();
 
@@ -50,10 +50,10 @@ public final class SimNetwork {
     /** A network that connects these nodes. */
     public SimNetwork(Simulation simulation, Collection<NodeId> nodes) {
         this.simulation = simulation;
-        this.chance = new NetworkChance(simulation.random("network"));
+        this.chance = new NetworkRandomness(simulation.random("network"));
         this.faults = new FaultLog(simulation);
         this.framing = new Framing(chance, faults);
-        this.packets = new Packets(chance, faults);
+        this.packets = new PacketRoute(chance, faults);
         for (NodeId from : nodes) {
             nodes.forEach(to -> connect(from, to));
         }
@@ -114,7 +114,7 @@ public final class SimNetwork {
 
     /** Repairs or cuts the link from one node to another. The opposite direction stays as it is. */
     public void link(NodeId from, NodeId to, boolean isWhole) {
-        link(from, to).mend(isWhole);
+        link(from, to).repair(isWhole);
     }
 
     /** Whether messages can pass from one node to another: the link is whole, and no partition separates them. */
@@ -147,9 +147,9 @@ public final class SimNetwork {
      * arrived or not. The next call after that opens a new connection.
      */
     public void reset(NodeId from, NodeId to) {
-        SimTransport door = doors.get(from);
-        if (door != null) {
-            door.reset(to);
+        SimTransport server = servers.get(from);
+        if (server != null) {
+            server.reset(to);
         }
     }
 
@@ -167,7 +167,7 @@ public final class SimNetwork {
         return simulation;
     }
 
-    NetworkChance chance() {
+    NetworkRandomness chance() {
         return chance;
     }
 
@@ -179,7 +179,7 @@ public final class SimNetwork {
         return framing;
     }
 
-    Packets packets() {
+    PacketRoute packets() {
         return packets;
     }
 
@@ -208,13 +208,13 @@ public final class SimNetwork {
         return links.containsKey(node);
     }
 
-    /** Opens a node's door, unless another process of the node has one open. */
-    boolean open(NodeId node, SimTransport door) {
-        return doors.putIfAbsent(node, door) == null;
+    /** Opens a node's port, unless another process of the node has one open. */
+    boolean open(NodeId node, SimTransport server) {
+        return servers.putIfAbsent(node, server) == null;
     }
 
-    void close(NodeId node, SimTransport door) {
-        doors.remove(node, door);
+    void close(NodeId node, SimTransport server) {
+        servers.remove(node, server);
     }
 
     /**
@@ -238,10 +238,10 @@ public final class SimNetwork {
         return "sim://" + node;
     }
 
-    /** The open door of a node, or null if nobody listens there. */
+    /** The listening transport of a node, or null if nobody listens there. */
     @Nullable
-    SimTransport door(NodeId node) {
-        return doors.get(node);
+    SimTransport server(NodeId node) {
+        return servers.get(node);
     }
 
     /** Takes note of a message that arrived. */

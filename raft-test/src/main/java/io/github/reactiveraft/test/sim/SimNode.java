@@ -52,7 +52,7 @@ final class SimNode<C, Q, R> {
     record Surroundings(
             Simulation simulation,
             SimNetwork network,
-            ClusterWatch watch,
+            ClusterObserver watch,
             SafetyChecks checks,
             NodeFailures failures,
             boolean hasElectionOrder,
@@ -104,7 +104,7 @@ final class SimNode<C, Q, R> {
         RaftServer.of(machine, settings)
                 .transport(surroundings.network().transport(fresh, id()))
                 .storage(new SimStorage(disk.storage(), id(), surroundings.watch()))
-                .lanes(fresh.loop(), fresh.io())
+                .schedulers(fresh.loop(), fresh.io())
                 .time(fresh.time())
                 .maxFeatureLevel(surroundings.maxFeatureLevel())
                 .random(random(fresh))

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.scheduler.Scheduler;
 
 /**
- * One simulated process from start to end, with two lanes, a clock and a random generator. After it is killed, none of
- * its tasks run.
+ * One simulated process from start to end, with two schedulers, a clock and a random generator. After it is killed,
+ * none of its tasks run.
  *
  * <p>Clocks are as wrong as Raft allows. The monotonic clock starts at any value and may run too fast or too slow. The
  * wall clock is wrong by up to an hour and may jump.
@@ -22,7 +22,7 @@ public final class SimProcess {
     private static final long LONGEST_FILE_WORK = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final Simulation simulation;
-    private final Scope scope;
+    private final TaskScope scope;
     private final String name;
     private final ProcessHost host;
     private final FileHost files;
@@ -32,7 +32,7 @@ public final class SimProcess {
     private final List<Runnable> mourners = new ArrayList<>();
     private long fileSlowness = 1;
 
-    SimProcess(Simulation simulation, Scope scope, String name) {
+    SimProcess(Simulation simulation, TaskScope scope, String name) {
         this.simulation = simulation;
         this.scope = scope;
         this.name = name;
@@ -43,12 +43,12 @@ public final class SimProcess {
         this.io = new SimScheduler(simulation, files, this::fileWorkTime);
     }
 
-    /** The lane for the event loop and timers. Its tasks take no time. */
+    /** The scheduler for the event loop and timers. Its tasks take no time. */
     public Scheduler loop() {
         return loop;
     }
 
-    /** The lane for file operations: one at a time, each taking 0.1 to 2 ms or more. */
+    /** The scheduler for file operations: one at a time, each taking 0.1 to 2 ms or more. */
     public Scheduler io() {
         return io;
     }

@@ -22,31 +22,31 @@ import reactor.core.scheduler.Scheduler;
 final class SimScheduler implements Scheduler {
 
     private final Simulation simulation;
-    private final Host host;
-    private final Scope own;
-    private final int lane;
+    private final SchedulerHost host;
+    private final TaskScope own;
+    private final int queue;
     private final LongSupplier serviceTime;
-    private final Deque<LaneTask> waiting = new ArrayDeque<>();
+    private final Deque<QueuedTask> waiting = new ArrayDeque<>();
     private boolean isServing;
     private boolean isWakePlanned;
 
     /**
-     * A lane of a host.
+     * A scheduler of a host.
      *
      * @param serviceTime draws how many nanoseconds the next task takes
      */
-    SimScheduler(Simulation simulation, Host host, LongSupplier serviceTime) {
+    SimScheduler(Simulation simulation, SchedulerHost host, LongSupplier serviceTime) {
         this.simulation = simulation;
         this.host = host;
         this.serviceTime = serviceTime;
-        this.own = new Scope(host.scope());
-        this.lane = simulation.newLane();
+        this.own = new TaskScope(host.scope());
+        this.queue = simulation.newQueue();
     }
 
-    /** What the lane's present task would have done, had it come to its end; null if there is none under way. */
+    /** What the scheduler's present task would have done, had it come to its end; null if there is none under way. */
     @Nullable
     Runnable underWay() {
-        LaneTask first = waiting.peekFirst();
+        QueuedTask first = waiting.peekFirst();
         return first == null || !first.isServed() ? null : first.action();
     }
 
@@ -72,7 +72,7 @@ final class SimScheduler implements Scheduler {
 
     @Override
     public Worker createWorker() {
-        return new LaneWorker(new Scope(own));
+        return new SimWorker(new TaskScope(own));
     }
 
     @Override
@@ -85,20 +85,20 @@ final class SimScheduler implements Scheduler {
         return own.isDisposed();
     }
 
-    private Disposable schedule(Scope scope, Runnable task, long delay, TimeUnit unit) {
+    private Disposable schedule(TaskScope scope, Runnable task, long delay, TimeUnit unit) {
         if (isRefused(scope)) {
             return Disposables.disposed();
         }
         return at(simulation.nanos() + host.toWorld(Math.max(0, unit.toNanos(delay))), scope, task);
     }
 
-    private Disposable at(long due, Scope scope, Runnable action) {
-        LaneTask task = new LaneTask(scope, action);
-        simulation.schedule(lane, due, scope, () -> arrive(task));
+    private Disposable at(long due, TaskScope scope, Runnable action) {
+        QueuedTask task = new QueuedTask(scope, action);
+        simulation.schedule(queue, due, scope, () -> arrive(task));
         return task;
     }
 
-    private void arrive(LaneTask task) {
+    private void arrive(QueuedTask task) {
         waiting.add(task);
         serve();
     }
@@ -128,7 +128,7 @@ final class SimScheduler implements Scheduler {
             host.onResume(() -> wakeAt(simulation.nanos()));
             return false;
         }
-        LaneTask first = waiting.element();
+        QueuedTask first = waiting.element();
         if (!first.isServed()) {
             first.serve();
             long time = first.isDisposed() ? 0 : serviceTime.getAsLong();
@@ -142,21 +142,22 @@ final class SimScheduler implements Scheduler {
     }
 
     private void wakeAt(long instant) {
-        simulation.schedule(lane, instant, own, () -> {
+        simulation.schedule(queue, instant, own, () -> {
             isWakePlanned = false;
             serve();
         });
     }
 
-    private Disposable schedulePeriodically(Scope scope, Runnable task, long initialDelay, long period, TimeUnit unit) {
+    private Disposable schedulePeriodically(
+            TaskScope scope, Runnable task, long initialDelay, long period, TimeUnit unit) {
         if (isRefused(scope)) {
             return Disposables.disposed();
         }
         long first = simulation.nanos() + host.toWorld(Math.max(0, unit.toNanos(initialDelay)));
-        return new Periodic(new Scope(scope), task, host.toWorld(Math.max(1, unit.toNanos(period)))).startAt(first);
+        return new Periodic(new TaskScope(scope), task, host.toWorld(Math.max(1, unit.toNanos(period)))).startAt(first);
     }
 
-    private boolean isRefused(Scope scope) {
+    private boolean isRefused(TaskScope scope) {
         if (host.scope().isDisposed()) {
             return true;
         }
@@ -168,29 +169,29 @@ final class SimScheduler implements Scheduler {
 
     /** Fixed rate: the n-th run is due at the first one's instant plus n - 1 periods. */
     private final class Periodic {
-        private final Scope scope;
+        private final TaskScope scope;
         private final Runnable task;
         private final long period;
 
-        Periodic(Scope scope, Runnable task, long period) {
+        Periodic(TaskScope scope, Runnable task, long period) {
             this.scope = scope;
             this.task = task;
             this.period = period;
         }
 
         Disposable startAt(long due) {
-            simulation.schedule(lane, due, scope, () -> {
+            simulation.schedule(queue, due, scope, () -> {
                 startAt(due + period);
-                arrive(new LaneTask(scope, task));
+                arrive(new QueuedTask(scope, task));
             });
             return scope;
         }
     }
 
-    private final class LaneWorker implements Worker {
-        private final Scope scope;
+    private final class SimWorker implements Worker {
+        private final TaskScope scope;
 
-        LaneWorker(Scope scope) {
+        SimWorker(TaskScope scope) {
             this.scope = scope;
         }
 

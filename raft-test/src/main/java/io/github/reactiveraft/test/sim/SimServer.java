@@ -61,7 +61,7 @@ public final class SimServer {
         process = fresh;
         return node.transport(network.transport(fresh, id))
                 .storage(new WatchedStorage(disk.storage(), identities))
-                .lanes(fresh.loop(), fresh.io())
+                .schedulers(fresh.loop(), fresh.io())
                 .time(fresh.time())
                 .random(fresh.random("node"));
     }

@@ -11,17 +11,17 @@ import java.util.List;
 
 /**
  * A node's storage, watched: what is being written, and when it is durable, is told to the checks, and what is read
- * back at a start is compared with that. A call takes effect at the end of the time that the io lane charges for it; if
- * the process dies before, the disk says whether some of it is carried out all the same.
+ * back at a start is compared with that. A call takes effect at the end of the time that the io thread charges for it;
+ * if the process dies before, the disk says whether some of it is carried out all the same.
  */
 final class SimStorage extends ForwardingStorage {
 
     private static final int READ_BYTES = 64 * 1024;
 
     private final NodeId node;
-    private final ClusterWatch watch;
+    private final ClusterObserver watch;
 
-    SimStorage(LogStorage storage, NodeId node, ClusterWatch watch) {
+    SimStorage(LogStorage storage, NodeId node, ClusterObserver watch) {
         super(storage);
         this.node = node;
         this.watch = watch;

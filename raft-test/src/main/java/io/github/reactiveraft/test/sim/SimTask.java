@@ -9,15 +9,15 @@ final class SimTask implements Disposable, Comparable<SimTask> {
     private final long at;
     private final long tie;
     private final long sequence;
-    private final int lane;
-    private final Scope scope;
+    private final int queue;
+    private final TaskScope scope;
     private @Nullable Runnable action;
 
-    SimTask(long at, long tie, long sequence, int lane, Scope scope, Runnable action) {
+    SimTask(long at, long tie, long sequence, int queue, TaskScope scope, Runnable action) {
         this.at = at;
         this.tie = tie;
         this.sequence = sequence;
-        this.lane = lane;
+        this.queue = queue;
         this.scope = scope;
         this.action = action;
     }
@@ -30,11 +30,11 @@ final class SimTask implements Disposable, Comparable<SimTask> {
         return sequence;
     }
 
-    int lane() {
-        return lane;
+    int queue() {
+        return queue;
     }
 
-    Scope scope() {
+    TaskScope scope() {
         return scope;
     }
 

@@ -89,10 +89,10 @@ final class SimTransport implements RaftTransport {
         return addresses.contains(address) ? address : SimNetwork.firstAddress(id);
     }
 
-    /** The open door of a node, or null if nobody listens where this process looks for it. */
+    /** The listening transport of a node, or null if nobody listens where this process looks for it. */
     @Nullable
-    SimTransport door(NodeId id) {
-        return addressOf(id).equals(network.address(id)) ? network.door(id) : null;
+    SimTransport server(NodeId id) {
+        return addressOf(id).equals(network.address(id)) ? network.server(id) : null;
     }
 
     @Override
@@ -134,7 +134,7 @@ final class SimTransport implements RaftTransport {
         return Objects.requireNonNull(local, "not started");
     }
 
-    /** Hands a request to the node, unless it is to be refused at the door. */
+    /** Hands a request to the node, unless it is to be refused by the transport. */
     Mono<RaftResponse> handle(Packed<Incoming> packed) {
         Incoming incoming = packed.open(local());
         if (incoming instanceof Incoming.Accepted accepted) {
@@ -150,7 +150,7 @@ final class SimTransport implements RaftTransport {
         }
     }
 
-    /** The node's door for clients in other processes. */
+    /** The node's gateway for clients in other processes. */
     ClientGateway clients() {
         return Objects.requireNonNull(handler, "not started").clients();
     }
@@ -229,7 +229,7 @@ final class SimTransport implements RaftTransport {
             });
         }
 
-        private Route route() {
+        private MessageRoute route() {
             return network.model().carriage() == Carriage.PACKETS ? network.packets() : connection();
         }
 
@@ -237,7 +237,7 @@ final class SimTransport implements RaftTransport {
         private SimConnection connection() {
             SimConnection current = connection;
             if (current == null || current.isClosed()) {
-                current = new SimConnection(network, local().self(), id, () -> door(id));
+                current = new SimConnection(network, local().self(), id, () -> server(id));
                 connection = current;
                 current.open();
             }

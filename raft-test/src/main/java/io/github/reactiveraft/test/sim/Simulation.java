@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.scheduler.Scheduler;
 
 /**
- * Runs tasks in virtual time, as fast as possible, ordered by their time. Tasks of one lane with the same time run in
- * the order in which they were scheduled. Between lanes, the seed decides. All randomness comes from the seed.
+ * Runs tasks in virtual time, as fast as possible, ordered by their time. Tasks of one queue with the same time run in
+ * the order in which they were scheduled. Between queues, the seed decides. All randomness comes from the seed.
  *
  * <p>Only the thread that created the simulation may use it. A call from another thread throws: mostly, an operator of
  * the code under test has chosen a scheduler of its own, and the run could not be repeated.
@@ -30,12 +30,12 @@ public final class Simulation {
     private final Thread owner = Thread.currentThread();
     private final PriorityQueue<SimTask> queue = new PriorityQueue<>();
     private final Trace trace = new Trace();
-    private final Scope world = new Scope(null);
+    private final TaskScope world = new TaskScope(null);
     private final NodeLogs logs = new NodeLogs(this::author);
-    private Scope running = world;
+    private TaskScope running = world;
     private long now;
     private long sequence;
-    private int laneCount;
+    private int queueCount;
     private int instantTaskCount;
     private boolean isRunning;
     private @Nullable AssertionError failure;
@@ -80,12 +80,12 @@ public final class Simulation {
 
     /** A scheduler in virtual time, for clients and for tests of single operators. */
     public Scheduler scheduler() {
-        return new SimScheduler(this, Host.of(new Scope(world)), () -> 0);
+        return new SimScheduler(this, SchedulerHost.of(new TaskScope(world)), () -> 0);
     }
 
-    /** A new process with its own lanes, clock and randomness. It can be killed. */
+    /** A new process with its own schedulers, clock and randomness. It can be killed. */
     public SimProcess process(String name) {
-        return new SimProcess(this, new Scope(world, name), name);
+        return new SimProcess(this, new TaskScope(world, name), name);
     }
 
     /** A hash of everything that has happened so far. Two runs with the same hash were the same. */
@@ -206,21 +206,21 @@ public final class Simulation {
     }
 
     /** What belongs to no process: only its owner cancels it. */
-    Scope world() {
+    TaskScope world() {
         return world;
     }
 
-    int newLane() {
-        return laneCount++;
+    int newQueue() {
+        return queueCount++;
     }
 
-    /** Queues a task of a lane for an instant, at the earliest now. */
-    SimTask schedule(int lane, long at, Scope scope, Runnable action) {
+    /** Queues a task of a queue for an instant, at the earliest now. */
+    SimTask schedule(int queueId, long at, TaskScope scope, Runnable action) {
         requireOwner();
         long due = Math.max(at, now);
-        // All of a lane share the tie at one instant, which leaves the sequence to order them: first in, first out.
-        long tie = Fingerprint.combine(Fingerprint.combine(seed, lane), due);
-        SimTask task = new SimTask(due, tie, sequence++, lane, scope, action);
+        // All of a queue share the tie at one instant, which leaves the sequence to order them: first in, first out.
+        long tie = Fingerprint.combine(Fingerprint.combine(seed, queueId), due);
+        SimTask task = new SimTask(due, tie, sequence++, queueId, scope, action);
         queue.add(task);
         return task;
     }
@@ -236,7 +236,7 @@ public final class Simulation {
             instantTaskCount = next.at() == now ? instantTaskCount + 1 : 0;
             now = next.at();
             running = next.scope();
-            trace.task(now, next.lane(), next.sequence());
+            trace.task(now, next.queue(), next.sequence());
             try {
                 action.run();
             } catch (RuntimeException | AssertionError bug) {

@@ -29,9 +29,9 @@ final class Trace {
         listener = newListener;
     }
 
-    void task(long at, int lane, long sequence) {
+    void task(long at, int queue, long sequence) {
         taskCount++;
-        hash = Fingerprint.combine(Fingerprint.combine(Fingerprint.combine(hash, at), lane), sequence);
+        hash = Fingerprint.combine(Fingerprint.combine(Fingerprint.combine(hash, at), queue), sequence);
     }
 
     void note(long at, Object what, long fingerprint) {

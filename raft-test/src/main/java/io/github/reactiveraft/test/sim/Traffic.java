@@ -26,6 +26,9 @@ public final class Traffic {
         private long bytes;
     }
 
+    /** Nothing is counted yet. */
+    public Traffic() {}
+
     /** All requests that arrived. */
     public long requestCount() {
         return requests(link -> true);

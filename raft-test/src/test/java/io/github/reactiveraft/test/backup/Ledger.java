@@ -11,7 +11,7 @@ import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Keeps every command, in order. Its snapshots are padded, so that they take many pieces. */
+/** Keeps every command, in order. Its snapshots are padded, so that they take many chunks. */
 final class Ledger extends Sum {
 
     private static final int ENTRY_BYTES = 2048;

@@ -72,7 +72,7 @@ class RestoredClusterTest {
         }
         client = await(RSocketRaftClient.of(new Ledger(), "c")
                 .seeds(address("n1"))
-                .patience(Duration.ofSeconds(50))
+                .timeout(Duration.ofSeconds(50))
                 .connect());
     }
 

@@ -7,7 +7,7 @@ import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
-import io.github.reactiveraft.core.backup.file.BackupSchedule;
+import io.github.reactiveraft.core.backup.internal.file.BackupSchedule;
 import io.github.reactiveraft.core.storage.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -8,8 +8,8 @@ import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.spi.StorageException;
-import io.github.reactiveraft.core.backup.format.BackupEncoder;
-import io.github.reactiveraft.core.backup.format.BackupHead;
+import io.github.reactiveraft.core.backup.internal.format.BackupEncoder;
+import io.github.reactiveraft.core.backup.internal.format.BackupHeader;
 import io.github.reactiveraft.core.replicated.SnapshotStart;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +29,7 @@ final class Samples {
 
     static byte[] backup(String cluster, String state) {
         return backup(
-                new BackupHead(100, new EntryId(3, 40), 5, cluster, "g"),
+                new BackupHeader(100, new EntryId(3, 40), 5, cluster, "g"),
                 Bytes.of(state.getBytes(StandardCharsets.UTF_8)));
     }
 
@@ -41,12 +41,12 @@ final class Samples {
             start.take(state);
             state = start.with(ClusterIdentity.of(id));
         }
-        return backup(new BackupHead(100, new EntryId(3, index), 5, "c", "g"), Bytes.copyOf(state));
+        return backup(new BackupHeader(100, new EntryId(3, index), 5, "c", "g"), Bytes.copyOf(state));
     }
 
-    private static byte[] backup(BackupHead described, Bytes state) {
+    private static byte[] backup(BackupHeader described, Bytes state) {
         BackupEncoder encoder = new BackupEncoder();
-        Bytes head = encoder.head(described);
+        Bytes head = encoder.header(described);
         Bytes chunk = encoder.chunk(state);
         Bytes end = encoder.end();
         return ByteBuffer.allocate(head.length() + chunk.length() + end.length())

@@ -1,6 +1,6 @@
 package io.github.reactiveraft.test.cluster;
 
-import static io.github.reactiveraft.test.cluster.RealCluster.PATIENCE;
+import static io.github.reactiveraft.test.cluster.RealCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.Members;
@@ -20,7 +20,7 @@ class EmptyMemberTest {
             cluster.start("n1");
             cluster.start("n2");
             RaftNode<Long, String, Long> last = cluster.start("n3");
-            last.submit(5L).block(PATIENCE);
+            last.submit(5L).block(TIMEOUT);
             for (String name : List.of("n1", "n2", "n3")) {
                 cluster.awaitIntroductions(name);
             }
@@ -30,14 +30,14 @@ class EmptyMemberTest {
                 cluster.wipe(name);
                 cluster.move(name);
                 last = cluster.start(name);
-                last.statuses().filter(status -> status.problem().isPresent()).blockFirst(PATIENCE);
-                last.statuses().filter(status -> status.problem().isEmpty()).blockFirst(PATIENCE);
+                last.statuses().filter(status -> status.problem().isPresent()).blockFirst(TIMEOUT);
+                last.statuses().filter(status -> status.problem().isEmpty()).blockFirst(TIMEOUT);
                 // Completes when all three vote again.
-                last.admin().changeMembers(Members.of("n1", "n2", "n3")).blockLast(PATIENCE);
+                last.admin().changeMembers(Members.of("n1", "n2", "n3")).blockLast(TIMEOUT);
             }
 
-            assertThat(last.read("last").block(PATIENCE)).isEqualTo(5L);
-            assertThat(last.admin().members().block(PATIENCE)).hasToString("[n1, n2, n3]");
+            assertThat(last.read("last").block(TIMEOUT)).isEqualTo(5L);
+            assertThat(last.admin().members().block(TIMEOUT)).hasToString("[n1, n2, n3]");
         }
     }
 }

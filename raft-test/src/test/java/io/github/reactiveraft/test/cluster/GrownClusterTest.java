@@ -1,6 +1,6 @@
 package io.github.reactiveraft.test.cluster;
 
-import static io.github.reactiveraft.test.cluster.RealCluster.PATIENCE;
+import static io.github.reactiveraft.test.cluster.RealCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.Members;
@@ -13,42 +13,46 @@ import org.junit.jupiter.api.Test;
 class GrownClusterTest {
 
     @Test
-    void removedMemberThatAsksDoesNotDeposeTheFounder() {
+    void removedMemberThatAsksDoesNotDeposeTheInitialMember() {
         try (RealCluster cluster = new RealCluster()) {
-            RaftNode<Long, String, Long> founder = cluster.startAlone("n1");
+            RaftNode<Long, String, Long> initialMember = cluster.startAlone("n1");
             RaftNode<Long, String, Long> second = cluster.startJoining("n2");
-            founder.admin().changeMembers(cluster.members("n1", "n2")).blockLast(PATIENCE);
-            founder.admin().changeMembers(Members.of("n1")).blockLast(PATIENCE);
-            long term = founder.status().term();
+            initialMember.admin().changeMembers(cluster.members("n1", "n2")).blockLast(TIMEOUT);
+            initialMember.admin().changeMembers(Members.of("n1")).blockLast(TIMEOUT);
+            long term = initialMember.status().term();
 
-            second.read("last").onErrorComplete(RaftException.class).block(PATIENCE);
+            second.read("last").onErrorComplete(RaftException.class).block(TIMEOUT);
 
-            assertThat(founder.submit(7L).block(PATIENCE)).isEqualTo(7L);
-            assertThat(founder.status().term()).isEqualTo(term);
+            assertThat(initialMember.submit(7L).block(TIMEOUT)).isEqualTo(7L);
+            assertThat(initialMember.status().term()).isEqualTo(term);
         }
     }
 
     /** Started as on the first day, the founder could found a second cluster. */
     @Test
-    void founderComesBackWithoutItsData() {
+    void initialMemberComesBackWithoutItsData() {
         try (RealCluster cluster = new RealCluster(RaftSettings.Spec::readmitEmptyMembers)) {
-            RaftNode<Long, String, Long> founder = cluster.startAlone("n1");
-            founder.submit(7L).block(PATIENCE);
+            RaftNode<Long, String, Long> initialMember = cluster.startAlone("n1");
+            initialMember.submit(7L).block(TIMEOUT);
             RaftNode<Long, String, Long> second = cluster.startJoining("n2");
             cluster.startJoining("n3");
-            founder.admin().changeMembers(cluster.members("n1", "n2", "n3")).blockLast(PATIENCE);
+            initialMember
+                    .admin()
+                    .changeMembers(cluster.members("n1", "n2", "n3"))
+                    .blockLast(TIMEOUT);
 
             cluster.stop("n1");
             cluster.wipe("n1");
-            second.submit(8L).block(PATIENCE);
-            founder = cluster.startAlone("n1");
+            second.submit(8L).block(TIMEOUT);
+            initialMember = cluster.startAlone("n1");
 
-            assertThat(second.submit(9L).block(PATIENCE)).isEqualTo(9L);
-            founder.statuses()
+            assertThat(second.submit(9L).block(TIMEOUT)).isEqualTo(9L);
+            initialMember
+                    .statuses()
                     .filter(status -> status.lastApplied() >= second.status().commitIndex())
-                    .blockFirst(PATIENCE);
-            second.admin().changeMembers(Members.of("n1", "n2", "n3")).blockLast(PATIENCE);
-            assertThat(founder.read("last").block(PATIENCE)).isEqualTo(9L);
+                    .blockFirst(TIMEOUT);
+            second.admin().changeMembers(Members.of("n1", "n2", "n3")).blockLast(TIMEOUT);
+            assertThat(initialMember.read("last").block(TIMEOUT)).isEqualTo(9L);
         }
     }
 }

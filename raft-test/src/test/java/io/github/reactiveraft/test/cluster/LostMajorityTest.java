@@ -52,8 +52,8 @@ import reactor.util.retry.Retry;
 /** Three of five members are lost for good, the cluster goes on without them, and then they come back. */
 class LostMajorityTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-    private static final List<String> FOUNDERS = List.of("n1", "n2", "n3", "n4", "n5");
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final List<String> INITIAL_MEMBERS = List.of("n1", "n2", "n3", "n4", "n5");
     private static final List<String> ALL = List.of("n1", "n2", "n3", "n4", "n5", "n6", "n7");
 
     @TempDir
@@ -87,8 +87,8 @@ class LostMajorityTest {
     /** Writes what a node has that ran before. */
     private void write(String name, long term, List<Proposal> proposals) {
         LogStorage log = storage(name).log();
-        Membership founders = FOUNDERS.contains(name) ? voters(FOUNDERS) : Membership.NONE;
-        log.open(new StorageIdentity("lost", "main", NodeId.of(name), founders, name.hashCode(), 1024));
+        Membership initialMembers = INITIAL_MEMBERS.contains(name) ? voters(INITIAL_MEMBERS) : Membership.NONE;
+        log.open(new StorageIdentity("lost", "main", NodeId.of(name), initialMembers, name.hashCode(), 1024));
         EntryBatch entries = EntryBatch.encode(1, term, 0, proposals);
         log.write(List.of(new LogWrite(HardState.INITIAL.inTerm(term, null), 0, entries)));
         log.close();
@@ -103,7 +103,7 @@ class LostMajorityTest {
     }
 
     private RaftNode<Long, String, Long> start(String name) {
-        boolean isFounder = FOUNDERS.contains(name);
+        boolean isInitialMember = INITIAL_MEMBERS.contains(name);
         RSocketRaftTransport transport = RSocketRaftTransport.listening(address(name));
         for (Map.Entry<String, String> peer : addresses.entrySet()) {
             transport = peer.getKey().equals(name) ? transport : transport.peer(peer.getKey(), peer.getValue());
@@ -112,7 +112,7 @@ class LostMajorityTest {
             spec.cluster("lost")
                     .node(name)
                     .timing(Duration.ofMillis(50), Duration.ofMillis(300), Duration.ofMillis(600));
-            if (isFounder) {
+            if (isInitialMember) {
                 spec.members("n1", "n2", "n3", "n4", "n5");
             } else {
                 spec.joining();
@@ -122,7 +122,7 @@ class LostMajorityTest {
                 .transport(transport)
                 .storage(storage(name).log())
                 .start()
-                .block(PATIENCE);
+                .block(TIMEOUT);
         running.put(name, Objects.requireNonNull(node));
         return node;
     }
@@ -135,7 +135,7 @@ class LostMajorityTest {
         Flux.fromArray(names)
                 .mapNotNull(running::remove)
                 .flatMap(RaftNode::close)
-                .blockLast(PATIENCE);
+                .blockLast(TIMEOUT);
     }
 
     private static Mono<Long> add(RaftNode<Long, String, Long> node, long delta) {
@@ -150,8 +150,8 @@ class LostMajorityTest {
         List<Proposal> lost = new ArrayList<>(List.of(add(1), add(10)));
         lost.addAll(Collections.nCopies(20, Proposal.noop()));
         // Later than any change of the members in the cluster that goes on.
-        lost.add(Proposal.membership(voters(FOUNDERS)));
-        for (String name : FOUNDERS) {
+        lost.add(Proposal.membership(voters(INITIAL_MEMBERS)));
+        for (String name : INITIAL_MEMBERS) {
             boolean isLeft = name.equals("n1") || name.equals("n2");
             write(name, 1, isLeft ? lost.subList(0, 1) : lost);
         }
@@ -166,7 +166,7 @@ class LostMajorityTest {
         Members three = Members.of(survivor, "n6", "n7");
         first.admin()
                 .changeMembers(three.at("n6", address("n6")).at("n7", address("n7")))
-                .blockLast(PATIENCE);
+                .blockLast(TIMEOUT);
         stop(survivor, "n6", "n7");
 
         // While nobody tells them, the lost members are a cluster of their own, with a longer log.
@@ -186,9 +186,9 @@ class LostMajorityTest {
         Flux.interval(Duration.ofMillis(20), Schedulers.parallel())
                 .filter(tick ->
                         back.stream().anyMatch(node -> node.diagnosis().cause() == Diagnosis.Cause.OTHER_CLUSTER))
-                .blockFirst(PATIENCE);
+                .blockFirst(TIMEOUT);
         StepVerifier.create(add(n6, 10_000)).expectNext(10_101L).verifyComplete();
-        assertThat(Objects.requireNonNull(n6.admin().members().block(PATIENCE)).voters())
+        assertThat(Objects.requireNonNull(n6.admin().members().block(TIMEOUT)).voters())
                 .isEqualTo(three.voters());
         assertThat(problems).as("what lost members say of others").isEmpty();
     }
@@ -209,6 +209,6 @@ class LostMajorityTest {
                 .expectErrorSatisfies(refusal -> assertThat(refusal)
                         .isInstanceOf(RaftException.Rejected.class)
                         .hasMessageContaining("n6 cannot be added, because it has the data of a cluster without an id"))
-                .verify(PATIENCE);
+                .verify(TIMEOUT);
     }
 }

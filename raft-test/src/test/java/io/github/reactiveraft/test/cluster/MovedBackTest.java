@@ -1,6 +1,6 @@
 package io.github.reactiveraft.test.cluster;
 
-import static io.github.reactiveraft.test.cluster.RealCluster.PATIENCE;
+import static io.github.reactiveraft.test.cluster.RealCluster.TIMEOUT;
 
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
@@ -20,13 +20,13 @@ class MovedBackTest {
         try (RealCluster cluster = new RealCluster()) {
             String home = cluster.address("n3");
             RaftNode<Long, String, Long> first = cluster.start("n1");
-            cluster.start("n2").submit(1L).block(PATIENCE);
+            cluster.start("n2").submit(1L).block(TIMEOUT);
             cluster.move("n3");
-            cluster.start("n3").read("last").block(PATIENCE);
-            first.admin().changeMembers(cluster.members("n1", "n2", "n3")).blockLast(PATIENCE);
+            cluster.start("n3").read("last").block(TIMEOUT);
+            first.admin().changeMembers(cluster.members("n1", "n2", "n3")).blockLast(TIMEOUT);
             cluster.stop("n3");
             // The others forget that it has moved, and it cannot lead without this entry.
-            first.submit(2L).block(PATIENCE);
+            first.submit(2L).block(TIMEOUT);
             cluster.stop("n1");
             cluster.stop("n2");
 
@@ -43,7 +43,7 @@ class MovedBackTest {
                             seen.any(members -> home.equals(members.addresses().get(NodeId.of("n3")))))
                     .expectNext(true)
                     .expectComplete()
-                    .verify(PATIENCE);
+                    .verify(TIMEOUT);
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.github.reactiveraft.test.cluster;
 
-import static io.github.reactiveraft.test.cluster.RealCluster.PATIENCE;
+import static io.github.reactiveraft.test.cluster.RealCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.MemberStatus;
@@ -24,7 +24,7 @@ class NewMemberTest {
                 .flatMapIterable(members -> members)
                 .filter(member -> member.node().equals(node.id()))
                 .map(MemberStatus::address)
-                .blockFirst(PATIENCE));
+                .blockFirst(TIMEOUT));
     }
 
     @Test
@@ -37,9 +37,9 @@ class NewMemberTest {
                     cluster.startNewcomer("n4", RSocketRaftTransport.listening("127.0.0.1:0"));
             Members four = Members.of("n1", "n2", "n3", "n4");
 
-            n1.admin().changeMembers(four.at("n4", address(n4))).blockLast(PATIENCE);
+            n1.admin().changeMembers(four.at("n4", address(n4))).blockLast(TIMEOUT);
             cluster.stop("n4");
-            n1.submit(7L).block(PATIENCE);
+            n1.submit(7L).block(TIMEOUT);
             RaftNode<Long, String, Long> moved =
                     cluster.startNewcomer("n4", RSocketRaftTransport.listening("127.0.0.1:0"));
             String elsewhere = address(moved);
@@ -48,13 +48,13 @@ class NewMemberTest {
                     .members()
                     .repeat()
                     .takeUntil(now -> elsewhere.equals(now.addresses().get(NodeId.of("n4"))))
-                    .blockLast(PATIENCE);
+                    .blockLast(TIMEOUT);
             cluster.stop("n2");
 
             // Three of four are a majority only with n4.
             assertThat(moved.submit(8L)
                             .then(Mono.defer(() -> moved.read("last")))
-                            .block(PATIENCE))
+                            .block(TIMEOUT))
                     .isEqualTo(8L);
         }
     }
@@ -72,9 +72,9 @@ class NewMemberTest {
                     .expectErrorSatisfies(failure -> assertThat(failure)
                             .isInstanceOf(RaftException.Rejected.class)
                             .hasMessageContaining("'nowhere' has no port"))
-                    .verify(PATIENCE);
+                    .verify(TIMEOUT);
 
-            assertThat(n1.submit(7L).block(PATIENCE)).isEqualTo(7L);
+            assertThat(n1.submit(7L).block(TIMEOUT)).isEqualTo(7L);
         }
     }
 }

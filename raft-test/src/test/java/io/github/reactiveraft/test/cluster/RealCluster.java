@@ -29,7 +29,7 @@ import reactor.core.publisher.Sinks;
 /** Members n1 to n3 in this process, talking over loopback, with quick timers; their disks are in memory. */
 final class RealCluster implements AutoCloseable {
 
-    static final Duration PATIENCE = Duration.ofSeconds(20);
+    static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final SortedMap<String, String> addresses = new TreeMap<>();
     private final Map<String, MemoryStorage> disks = new TreeMap<>();
@@ -109,7 +109,7 @@ final class RealCluster implements AutoCloseable {
                 .observe(new Acquaintances(name))
                 .storage(disks.computeIfAbsent(name, created -> new MemoryStorage()))
                 .start()
-                .block(PATIENCE);
+                .block(TIMEOUT);
         if (node == null) {
             throw new AssertionError(name + " did not start");
         }
@@ -120,7 +120,7 @@ final class RealCluster implements AutoCloseable {
     void stop(String name) {
         RaftNode<Long, String, Long> node = running.remove(name);
         if (node != null) {
-            node.close().block(PATIENCE);
+            node.close().block(TIMEOUT);
         }
     }
 
@@ -135,7 +135,7 @@ final class RealCluster implements AutoCloseable {
 
     /** Waits until a member has met both others. */
     void awaitIntroductions(String name) {
-        Objects.requireNonNull(introduced.get(name)).asMono().block(PATIENCE);
+        Objects.requireNonNull(introduced.get(name)).asMono().block(TIMEOUT);
     }
 
     /** Replaces the disk of a member that is down by an empty one. */

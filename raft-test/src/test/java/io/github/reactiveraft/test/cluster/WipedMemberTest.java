@@ -30,11 +30,11 @@ class WipedMemberTest {
             RaftNode<Long, String, Long> wiped = cluster.start("n3");
             assertThat(wiped.statuses()
                             .filter(status -> status.problem().isPresent())
-                            .blockFirst(RealCluster.PATIENCE))
+                            .blockFirst(RealCluster.TIMEOUT))
                     .as("it says so itself")
                     .asString()
                     .contains("n3 does not count", "it lost its data");
-            assertThat(first.admin().memberStatuses().block(RealCluster.PATIENCE))
+            assertThat(first.admin().memberStatuses().block(RealCluster.TIMEOUT))
                     .filteredOn(member -> member.problem().isPresent())
                     .extracting(member -> member.node().value())
                     .containsExactly("n3");
@@ -45,13 +45,13 @@ class WipedMemberTest {
                             .next())
                     .expectNextCount(1)
                     .expectComplete()
-                    .verify(RealCluster.PATIENCE);
+                    .verify(RealCluster.TIMEOUT);
 
             StepVerifier.create(first.roles().mergeWith(wiped.roles()).filter(change -> change.role() == Role.LEADER))
                     .expectSubscription()
                     .expectNoEvent(Duration.ofSeconds(2))
                     .thenCancel()
-                    .verify(RealCluster.PATIENCE);
+                    .verify(RealCluster.TIMEOUT);
             assertThat(wiped.status().lastIndex()).isZero();
 
             cluster.start("n2");

@@ -96,7 +96,7 @@ final class DiagnosedCluster {
                 .storage(RaftStorage.on(disk)
                         .with(StorageSettings.defaults().withSegmentBytes(4096))
                         .log())
-                .lanes(process.loop(), process.io())
+                .schedulers(process.loop(), process.io())
                 .time(clock(process.time(), clockErrors.getOrDefault(name, Duration.ZERO)))
                 .random(process.random("node"))
                 .maxFeatureLevel(maxFeatureLevel)

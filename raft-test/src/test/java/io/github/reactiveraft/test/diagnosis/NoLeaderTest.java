@@ -161,7 +161,7 @@ class NoLeaderTest {
     }
 
     @Test
-    void diskThatStandsStill() {
+    void diskThatStalls() {
         DiagnosedCluster three = DiagnosedCluster.ofThree();
         String leader = three.awaitLeader();
         three.process(leader).stallFiles(true);

@@ -33,13 +33,13 @@ import reactor.core.scheduler.Schedulers;
 @ExtendWith(Quiet.class)
 class RealAddressesTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final List<RaftNode<Long, String, Long>> nodes = new ArrayList<>();
 
     @AfterEach
     void close() {
-        nodes.forEach(node -> node.close().block(PATIENCE));
+        nodes.forEach(node -> node.close().block(TIMEOUT));
     }
 
     private void start(String name, RSocketRaftTransport transport, String... members) {
@@ -51,7 +51,7 @@ class RealAddressesTest {
                 .transport(transport)
                 .storage(new MemoryStorage())
                 .start()
-                .block(PATIENCE)));
+                .block(TIMEOUT)));
     }
 
     /** Starts n1, which looks for n2 there, and waits until it names this cause with these words. */
@@ -62,7 +62,7 @@ class RealAddressesTest {
                 .map(tick -> node.diagnosis())
                 .filter(diagnosis ->
                         diagnosis.cause() == cause && diagnosis.sentence().contains(words))
-                .blockFirst(PATIENCE);
+                .blockFirst(TIMEOUT);
         assertThat(named).isNotNull();
         assertThat(named.members()).containsExactly(NodeId.of("n2"));
         assertThat(named.sentence()).startsWith("n1 has no leader, because n2 at " + addressOfN2);

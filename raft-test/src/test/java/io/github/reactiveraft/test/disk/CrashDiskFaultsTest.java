@@ -162,7 +162,7 @@ class CrashDiskFaultsTest {
     }
 
     @Test
-    void mendedDiskFailsNothing() throws IOException {
+    void repairedDiskFailsNothing() throws IOException {
         DiskFile file = durable(disk, "a", 3);
         disk.failRead();
         disk.full(true);
@@ -180,7 +180,7 @@ class CrashDiskFaultsTest {
     }
 
     @Test
-    void mendingBringsNobodyBackToLife() {
+    void repairingBringsNobodyBackToLife() {
         disk.stopAfter(disk.operationCount());
 
         disk.mend();

@@ -25,14 +25,14 @@ import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.api.spi.SnapshotReader;
 import io.github.reactiveraft.api.spi.SnapshotWriter;
 import io.github.reactiveraft.api.spi.StorageException;
-import io.github.reactiveraft.core.history.ForcedRecovery;
-import io.github.reactiveraft.core.history.NewHistory;
+import io.github.reactiveraft.core.internal.history.FirstSnapshotWriter;
+import io.github.reactiveraft.core.internal.history.ForcedRecovery;
 import io.github.reactiveraft.core.replicated.Replica;
-import io.github.reactiveraft.core.runtime.ClusterOptions;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.StepObserver;
-import io.github.reactiveraft.core.runtime.group.GroupContext;
-import io.github.reactiveraft.core.runtime.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.identity.ClusterOptions;
 import io.github.reactiveraft.core.storage.LostMajority;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.test.Sum;
@@ -150,7 +150,7 @@ class ForcedRecoveryTest {
         Recovered second = start(disk, NOW + 1);
 
         assertThat(identity.parent()).contains(OLD.id());
-        assertThat(first.lastIndex()).isEqualTo(NewHistory.indexAt(NOW));
+        assertThat(first.lastIndex()).isEqualTo(FirstSnapshotWriter.indexAt(NOW));
         assertThat(second)
                 .usingRecursiveComparison()
                 .ignoringFields("incarnation")

@@ -208,10 +208,10 @@ final class SnapshotRun {
     }
 
     /** Receives a snapshot, whose last entry the log may have or not. */
-    void receive(EntryId last, int pieceBytes) {
+    void receive(EntryId last, int chunkBytes) {
         SnapshotMeta meta = meta(last);
         Bytes image = SnapshotSteps.image(StorageModel.IDENTITY, meta, SnapshotStorageModel.stateOf(meta));
-        SnapshotSteps.receive(storage, meta, image, pieceBytes);
+        SnapshotSteps.receive(storage, meta, image, chunkBytes);
     }
 
     /** The write that brings a received snapshot into force, voids the log unless it leads up to it, and votes. */

@@ -143,7 +143,7 @@ class StagedSnapshotTest {
         assertThat(disk.names("")).doesNotContain(first);
     }
 
-    /** Pieces that are lost, come twice or in another order, and bytes that nobody ever wrote. */
+    /** Chunks that are lost, come twice or in another order, and bytes that nobody ever wrote. */
     @Test
     void whateverComesInIsEitherTheImageOrRefused() {
         Bytes image = image(StorageModel.IDENTITY, META, state(1, 150_000));
@@ -154,7 +154,7 @@ class StagedSnapshotTest {
             assertThat(receiver.offset()).isZero();
             try {
                 while (receiver.offset() < image.length()) {
-                    receiver.write(piece(random, image, receiver.offset()));
+                    receiver.write(chunk(random, image, receiver.offset()));
                 }
                 receiver.finish();
                 assertThat(storage().snapshots().receive(META, image.length())).isSameAs(receiver);
@@ -173,7 +173,7 @@ class StagedSnapshotTest {
         storage().write(List.of(adopt(META, META.lastIncluded(), false)));
     }
 
-    private static Bytes piece(SplittableRandom random, Bytes image, long offset) {
+    private static Bytes chunk(SplittableRandom random, Bytes image, long offset) {
         int length = (int) Math.min(1 + random.nextInt(60_000), image.length() - offset);
         return switch (random.nextInt(12)) {
             case 0 -> state(random.nextLong(), length);

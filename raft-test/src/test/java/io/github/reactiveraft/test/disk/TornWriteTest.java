@@ -73,7 +73,8 @@ class TornWriteTest {
     @Test
     void droppedTailIsReportedWithFileAndOffset() throws IOException {
         write();
-        Logger logger = (Logger) LoggerFactory.getLogger("io.github.reactiveraft.core.storage.recovery.RecoveryReport");
+        Logger logger = (Logger)
+                LoggerFactory.getLogger("io.github.reactiveraft.core.storage.internal.recovery.RecoveryReport");
         ListAppender<ILoggingEvent> events = new ListAppender<>();
         events.start();
         logger.addAppender(events);

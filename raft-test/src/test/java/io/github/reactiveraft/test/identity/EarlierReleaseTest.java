@@ -33,7 +33,7 @@ class EarlierReleaseTest {
 
     private int unknownCount;
 
-    private static boolean isUnknownToFirstRelease(RaftRequest request) {
+    private static boolean isUnknownToLegacy(RaftRequest request) {
         return request instanceof RaftRequest.Introduce
                 || (request instanceof RaftRequest.Forward forward
                         && forward.kind().name().contains("MEMBERS"))
@@ -47,7 +47,7 @@ class EarlierReleaseTest {
         n2.transport(transport -> new ForwardingTransport(transport) {
             @Override
             Mono<RaftResponse> handle(RequestHandler handler, Sender from, RaftRequest request) {
-                return isUnknownToFirstRelease(request)
+                return isUnknownToLegacy(request)
                         ? Mono.just(new Refused(Refused.Reason.MALFORMED, "Unknown type"))
                         : handler.handle(from, request);
             }
@@ -68,7 +68,7 @@ class EarlierReleaseTest {
                 .forEach(host -> host.transport(transport -> new ForwardingTransport(transport) {
                     @Override
                     Mono<PeerReply> call(RaftPeer peer, RaftRequest request) {
-                        if (isUnknownToFirstRelease(request)) {
+                        if (isUnknownToLegacy(request)) {
                             unknownCount++;
                             throw new IllegalArgumentException("No encoding for " + request);
                         }

@@ -96,7 +96,7 @@ final class Host {
         RaftServer<Long, String, Long> server = RaftServer.of(new Sum(), all)
                 .transport(transport.apply(hosts.network.transport(started, id)))
                 .storage(storage != null ? storage : onDisk())
-                .lanes(started.loop(), started.io())
+                .schedulers(started.loop(), started.io())
                 .time(started.time())
                 .random(started.random("node"))
                 .observe(new StepObserver() {

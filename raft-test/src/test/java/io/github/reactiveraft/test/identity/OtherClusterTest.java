@@ -12,7 +12,7 @@ import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
-import io.github.reactiveraft.core.backup.file.Restore;
+import io.github.reactiveraft.core.backup.internal.file.Restore;
 import io.github.reactiveraft.test.disk.CrashDisk;
 import io.github.reactiveraft.test.disk.Quiet;
 import java.io.IOException;

@@ -24,7 +24,7 @@ import reactor.core.publisher.Mono;
  * Carries out the commands of a script. The members are whole nodes in virtual time, not only their pure core: the
  * streams of each role decide what is sent when, and scripts show that, too.
  *
- * <p>Members with lower numbers stand for election first, and get messages first. So a script does not depend on the
+ * <p>Members with lower numbers start an election first, and get messages first. So a script does not depend on the
  * seed, nor on changes that only shift random numbers.
  */
 final class ScriptedCluster {
@@ -74,7 +74,7 @@ final class ScriptedCluster {
                         .settings(settings -> settings.timing(
                                         HEARTBEAT, ELECTION_TIMEOUT, ELECTION_TIMEOUT.multipliedBy(2))
                                 .readmitEmptyMembers()
-                                .sessions(SessionPolicy.unsafeNone().withPatience(ELECTION_TIMEOUT))));
+                                .sessions(SessionPolicy.unsafeNone().withRequestTimeout(ELECTION_TIMEOUT))));
         cluster.network().observe(transcript);
         cluster.observe(transcript);
         setLatencies();

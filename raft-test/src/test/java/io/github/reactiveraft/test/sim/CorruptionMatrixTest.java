@@ -35,7 +35,7 @@ class CorruptionMatrixTest {
     private static final int FRAME_HEAD = 48;
 
     @Test
-    void everyNineteenthCaseIsHealedOrStandsStill() throws IOException {
+    void everyNineteenthCaseIsHealedOrStalls() throws IOException {
         for (int damage = 5; damage < CASES; damage += 19) {
             require(damage);
         }
@@ -43,7 +43,7 @@ class CorruptionMatrixTest {
 
     @Test
     @Tag("sweep")
-    void everyCaseIsHealedOrStandsStill() throws IOException {
+    void everyCaseIsHealedOrStalls() throws IOException {
         for (int damage = 0; damage < CASES; damage++) {
             require(damage);
         }
@@ -74,7 +74,7 @@ class CorruptionMatrixTest {
         if (lostEverywhere == 0) {
             requireHealed(cluster, what);
         } else {
-            requireStandstill(cluster, what);
+            requireStall(cluster, what);
         }
     }
 
@@ -90,7 +90,7 @@ class CorruptionMatrixTest {
                 assertThat(cluster.applied(node)).as("%s, node %d", what, node).containsExactly(1L, 2L, 3L, 4L));
     }
 
-    private static void requireStandstill(SimCluster<Long, String, Long> cluster, String what) {
+    private static void requireStall(SimCluster<Long, String, Long> cluster, String what) {
         cluster.advance(Duration.ofSeconds(10));
         nodes().forEach(node -> {
             assertThat(cluster.isLeader(node)).as(what).isFalse();

@@ -19,7 +19,7 @@ import reactor.core.publisher.Flux;
 /** A client in another process watches a member that it still reaches, while that member gets no more entries. */
 class CutOffWatchTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration TWO_ELECTION_TIMEOUTS =
             RaftTiming.defaults().electionTimeoutMax().multipliedBy(2);
 
@@ -62,7 +62,7 @@ class CutOffWatchTest {
     void watchEndsWithinTwoElectionTimeouts(long seed) {
         SimCluster<Long, String, Long> cluster = started(seed);
         int watched = member(cluster, seed % 2 == 0);
-        watch(cluster, cluster.client("watches", PATIENCE, watched).watch());
+        watch(cluster, cluster.client("watches", TIMEOUT, watched).watch());
 
         cluster.disconnect(watched);
         cluster.advance(TWO_ELECTION_TIMEOUTS);
@@ -93,7 +93,7 @@ class CutOffWatchTest {
     void watchFromAnIndexMovesToAnotherMember(int cutOff) {
         SimCluster<Long, String, Long> cluster = started(1);
         add(cluster, cutOff);
-        watch(cluster, cluster.client("watches", PATIENCE).watch(1));
+        watch(cluster, cluster.client("watches", TIMEOUT).watch(1));
 
         cluster.disconnect(cutOff);
         cluster.advance(TWO_ELECTION_TIMEOUTS);
@@ -109,7 +109,7 @@ class CutOffWatchTest {
     void watchOfATopicEndsIfTheClientReachesNoOtherMember(boolean isDiskStalled) {
         SimCluster<Long, String, Long> cluster = started(1);
         int watched = member(cluster, false);
-        watch(cluster, cluster.client("watches", PATIENCE, watched).watch("quiet", 1));
+        watch(cluster, cluster.client("watches", TIMEOUT, watched).watch("quiet", 1));
 
         if (isDiskStalled) {
             cluster.stallFiles(watched, true);
@@ -117,13 +117,13 @@ class CutOffWatchTest {
             cluster.disconnect(watched);
         }
         add(cluster, member(cluster, true));
-        cluster.advance(PATIENCE.multipliedBy(2));
+        cluster.advance(TIMEOUT.multipliedBy(2));
         assertThat(ends).singleElement().isInstanceOf(RaftException.Unavailable.class);
 
         cluster.stallFiles(watched, false);
         cluster.connect(watched);
-        cluster.advance(PATIENCE);
-        watch(cluster, cluster.client("later", PATIENCE, watched).watch(1));
+        cluster.advance(TIMEOUT);
+        watch(cluster, cluster.client("later", TIMEOUT, watched).watch(1));
         assertThat(seen).containsExactly(1L);
     }
 
@@ -132,11 +132,11 @@ class CutOffWatchTest {
     void watchOfAFollowerOutlastsAnElection(long seed) {
         SimCluster<Long, String, Long> cluster = started(seed);
         int watched = member(cluster, false);
-        watch(cluster, cluster.client("watches", PATIENCE, watched).watch());
+        watch(cluster, cluster.client("watches", TIMEOUT, watched).watch());
 
         cluster.crash(member(cluster, true));
         add(cluster, watched);
-        cluster.advance(PATIENCE);
+        cluster.advance(TIMEOUT);
 
         assertThat(seen).containsExactly(1L);
         assertThat(ends).isEmpty();
@@ -149,12 +149,12 @@ class CutOffWatchTest {
         IntStream.range(0, 3).forEach(cluster::kill);
         cluster.boot(0);
         cluster.advance(Duration.ofSeconds(1));
-        watch(cluster, cluster.client("watches", PATIENCE, 0).watch());
+        watch(cluster, cluster.client("watches", TIMEOUT, 0).watch());
 
         cluster.advance(TWO_ELECTION_TIMEOUTS);
         cluster.boot(1);
         add(cluster, 0);
-        cluster.advance(PATIENCE);
+        cluster.advance(TIMEOUT);
 
         assertThat(seen).containsExactly(1L);
         assertThat(ends).isEmpty();

@@ -107,9 +107,9 @@ class HeldUpProcessTest {
         return process.time().nanos() - before;
     }
 
-    /** Followers whose clock runs faster stand for election before their leader's heartbeat is due. */
+    /** Followers whose clock runs faster start an election before their leader's heartbeat is due. */
     @Test
-    void clockRateDecidesWhenAFollowerRunsOutOfPatience() {
+    void clockRateDecidesWhenAFollowerRunsOutOfTimeout() {
         int leader = bench.leader();
         bench.advance(1_000);
         long term = cluster.term(leader);

@@ -10,24 +10,24 @@ import org.junit.jupiter.api.Test;
 
 class MessageContentTest {
 
-    private static SnapshotPiece piece(long offset, byte... bytes) {
+    private static SnapshotPiece chunk(long offset, byte... bytes) {
         return new SnapshotPiece(new EntryId(2, 9), offset, Bytes.of(bytes));
     }
 
     @Test
-    void pieceOfASnapshotCountsWithItsBytes() {
-        int none = MessageContent.byteCount(piece(0));
+    void chunkOfASnapshotCountsWithItsBytes() {
+        int none = MessageContent.byteCount(chunk(0));
 
         assertThat(none).isEqualTo(MessageContent.byteCount(new SnapshotWanted(1)));
-        assertThat(MessageContent.byteCount(piece(0, new byte[1_000]))).isEqualTo(none + 1_000);
+        assertThat(MessageContent.byteCount(chunk(0, new byte[1_000]))).isEqualTo(none + 1_000);
     }
 
     @Test
-    void piecesOfOtherContentHaveOtherFingerprints() {
-        long fingerprint = MessageContent.fingerprint(piece(0, (byte) 1, (byte) 2));
+    void chunksOfOtherContentHaveOtherFingerprints() {
+        long fingerprint = MessageContent.fingerprint(chunk(0, (byte) 1, (byte) 2));
 
-        assertThat(MessageContent.fingerprint(piece(0, (byte) 1, (byte) 2))).isEqualTo(fingerprint);
-        assertThat(MessageContent.fingerprint(piece(0, (byte) 1, (byte) 3))).isNotEqualTo(fingerprint);
-        assertThat(MessageContent.fingerprint(piece(1, (byte) 1, (byte) 2))).isNotEqualTo(fingerprint);
+        assertThat(MessageContent.fingerprint(chunk(0, (byte) 1, (byte) 2))).isEqualTo(fingerprint);
+        assertThat(MessageContent.fingerprint(chunk(0, (byte) 1, (byte) 3))).isNotEqualTo(fingerprint);
+        assertThat(MessageContent.fingerprint(chunk(1, (byte) 1, (byte) 2))).isNotEqualTo(fingerprint);
     }
 }

@@ -18,7 +18,7 @@ import reactor.core.publisher.Flux;
 
 class OutsideClientTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Disturbance ROUGH = Disturbance.NONE.withLoss(0.1).withDuplication(0.3, 0.5);
 
     private static SimCluster<Long, String, Long> started(NetworkModel network) {
@@ -42,7 +42,7 @@ class OutsideClientTest {
     void commandsAreExecutedOnceWhateverBecomesOfTheirMessages() {
         SimCluster<Long, String, Long> cluster =
                 started(NetworkModel.unreliable().withDisturbance(ROUGH));
-        RaftClient<Long, String, Long> client = cluster.client("c1", PATIENCE);
+        RaftClient<Long, String, Long> client = cluster.client("c1", TIMEOUT);
 
         List<Long> sums = run(cluster, Flux.range(1, 100).concatMap(number -> client.submit(1L)));
 
@@ -56,7 +56,7 @@ class OutsideClientTest {
     @Test
     void clientGoesToAnotherMemberWhenItsOwnIsKilledAndGoesOnThere() {
         SimCluster<Long, String, Long> cluster = started(NetworkModel.reliable());
-        RaftClient<Long, String, Long> client = cluster.client("c1", PATIENCE);
+        RaftClient<Long, String, Long> client = cluster.client("c1", TIMEOUT);
 
         List<Long> sums = run(cluster, Flux.range(0, 30).concatMap(number -> {
             if (number % 10 == 9) {
@@ -73,7 +73,7 @@ class OutsideClientTest {
     @Test
     void localReadsNeverGoBack() {
         SimCluster<Long, String, Long> cluster = started(NetworkModel.unreliable());
-        RaftClient<Long, String, Long> client = cluster.client("c1", PATIENCE);
+        RaftClient<Long, String, Long> client = cluster.client("c1", TIMEOUT);
         ReadToken token = ReadToken.start();
 
         List<Long> sums = run(
@@ -88,7 +88,7 @@ class OutsideClientTest {
     @Test
     void watchGoesOnWithAnotherMember() {
         SimCluster<Long, String, Long> cluster = started(NetworkModel.reliable());
-        RaftClient<Long, String, Long> client = cluster.client("c1", PATIENCE);
+        RaftClient<Long, String, Long> client = cluster.client("c1", TIMEOUT);
         List<Change<Long>> changes = new ArrayList<>();
         List<Throwable> ends = new ArrayList<>();
         client.watch(1).subscribe(changes::add, ends::add);
@@ -112,15 +112,15 @@ class OutsideClientTest {
     @Test
     void watchEndsWhenNobodyIsThereForTooLong() {
         SimCluster<Long, String, Long> cluster = started(NetworkModel.reliable());
-        RaftClient<Long, String, Long> client = cluster.client("c1", PATIENCE, 0);
+        RaftClient<Long, String, Long> client = cluster.client("c1", TIMEOUT, 0);
         List<Throwable> ends = new ArrayList<>();
         client.watch(1).subscribe(change -> {}, ends::add);
         cluster.advance(Duration.ofSeconds(1));
 
         cluster.crash(0);
-        cluster.advance(PATIENCE.dividedBy(2));
+        cluster.advance(TIMEOUT.dividedBy(2));
         assertThat(ends).isEmpty();
-        cluster.advance(PATIENCE);
+        cluster.advance(TIMEOUT);
         assertThat(ends).singleElement().isInstanceOf(RaftException.Unavailable.class);
     }
 

@@ -133,7 +133,7 @@ class PartitionsTest {
     }
 
     @Test
-    void cableAndPartitionBothHaveToBeMended() {
+    void cableAndPartitionBothHaveToBeRepaired() {
         partitions.isolate(node(1));
         network.link(node(1), node(2), true);
         assertThat(network.isLinked(node(1), node(2))).isFalse();

@@ -138,7 +138,7 @@ class SimConnectionTest {
     }
 
     @Test
-    void callOverACutLinkWaitsUntilItIsMended() {
+    void callOverACutLinkWaitsUntilItIsRepaired() {
         bench.call(1);
         bench.simulation.advance(SECOND);
         network.link(N1, N2, false);
@@ -198,7 +198,7 @@ class SimConnectionTest {
     }
 
     @Test
-    void deathBehindACutIsNoticedOnceTheLinkIsMended() {
+    void deathBehindACutIsNoticedOnceTheLinkIsRepaired() {
         silence();
         Calling handled = bench.call(1);
         bench.simulation.advance(SECOND);

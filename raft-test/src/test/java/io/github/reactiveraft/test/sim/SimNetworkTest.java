@@ -299,7 +299,7 @@ class SimNetworkTest {
     }
 
     @Test
-    void requestOfAnotherClusterIsRefusedAtTheDoor() {
+    void requestOfAnotherClusterIsRefusedAtTheServer() {
         startAnswering();
         NodeId stranger = N1;
         caller.kill();

@@ -76,7 +76,7 @@ class SimSchedulerTest {
     }
 
     @Test
-    void publishOnGoesOverToTheLane() {
+    void publishOnGoesOverToTheScheduler() {
         StepVerifier.create(Flux.range(1, 100).publishOn(loop).publishOn(io).publishOn(loop))
                 .then(() -> simulation.advance(SECOND))
                 .expectNextCount(100)

@@ -36,7 +36,7 @@ class SimulationTest {
     }
 
     @Test
-    void laneIsFirstInFirstOutAtOneInstant() {
+    void schedulerIsFirstInFirstOutAtOneInstant() {
         for (int i = 0; i < 50; i++) {
             String name = "task " + i;
             scheduler.schedule(() -> log.add(name));
@@ -56,19 +56,19 @@ class SimulationTest {
     }
 
     @Test
-    void seedDecidesWhichLaneGoesFirstAtOneInstant() {
-        List<Boolean> isFirstLaneFirst = LongStream.range(0, 40)
-                .mapToObj(SimulationTest::isFirstLaneFirst)
+    void seedDecidesWhichSchedulerGoesFirstAtOneInstant() {
+        List<Boolean> isFirstSchedulerFirst = LongStream.range(0, 40)
+                .mapToObj(SimulationTest::isFirstSchedulerFirst)
                 .toList();
 
-        assertThat(isFirstLaneFirst).contains(true, false);
-        assertThat(isFirstLaneFirst)
+        assertThat(isFirstSchedulerFirst).contains(true, false);
+        assertThat(isFirstSchedulerFirst)
                 .isEqualTo(LongStream.range(0, 40)
-                        .mapToObj(SimulationTest::isFirstLaneFirst)
+                        .mapToObj(SimulationTest::isFirstSchedulerFirst)
                         .toList());
     }
 
-    private static boolean isFirstLaneFirst(long seed) {
+    private static boolean isFirstSchedulerFirst(long seed) {
         Simulation run = Simulation.ofSeed(seed);
         List<Integer> order = new ArrayList<>();
         run.scheduler().schedule(() -> order.add(1), 1, TimeUnit.MILLISECONDS);
@@ -104,7 +104,7 @@ class SimulationTest {
     }
 
     @Test
-    void runThatStandsStillIsAFailure() {
+    void runThatStallsIsAFailure() {
         scheduler.schedule(this::scheduleAgain);
 
         assertThatThrownBy(() -> simulation.advance(SECOND)).hasMessageContaining("time stands still");

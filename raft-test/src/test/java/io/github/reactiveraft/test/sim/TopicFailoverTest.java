@@ -20,7 +20,7 @@ import reactor.test.StepVerifier;
 
 class TopicFailoverTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     private final List<Throwable> failures = new ArrayList<>();
@@ -57,7 +57,7 @@ class TopicFailoverTest {
 
     private List<Long> watch(SimCluster<Long, String, Long> cluster, String topic) {
         List<Long> seen = new ArrayList<>();
-        cluster.client(topic, PATIENCE).watch(topic, 1).map(Change::value).subscribe(seen::add, failures::add);
+        cluster.client(topic, TIMEOUT).watch(topic, 1).map(Change::value).subscribe(seen::add, failures::add);
         return seen;
     }
 
@@ -90,14 +90,14 @@ class TopicFailoverTest {
     @ValueSource(longs = {1, 2, 3})
     void faultsAmidCommandsLeaveNoGapOrRepetition(long seed) {
         SimCluster<Long, String, Long> cluster = started(seed, 1_000_000);
-        RaftClient<Long, String, Long> writer = cluster.client("writer", PATIENCE);
+        RaftClient<Long, String, Long> writer = cluster.client("writer", TIMEOUT);
         RandomGenerator random = cluster.simulation().random("faults of the test");
         List<Long> seen = watch(cluster, "even");
 
         for (int round = 0; round < 9; round++) {
             writer.submit(20L).subscribe(sum -> {}, failures::add);
             int amid = 10 * round + 1 + random.nextInt(8);
-            assertThat(cluster.runUntil(() -> seen.size() >= amid, PATIENCE)).isTrue();
+            assertThat(cluster.runUntil(() -> seen.size() >= amid, TIMEOUT)).isTrue();
             if (round % 2 == 0) {
                 restart(cluster, round % 3);
             } else {
@@ -106,7 +106,7 @@ class TopicFailoverTest {
                 cluster.connect(round % 3);
             }
         }
-        cluster.runUntil(() -> seen.contains(180L), PATIENCE);
+        cluster.runUntil(() -> seen.contains(180L), TIMEOUT);
 
         assertThat(failures).isEmpty();
         assertThat(seen)
@@ -119,7 +119,7 @@ class TopicFailoverTest {
     @Test
     void quietWatchGoesOnElsewhereThoughItsLastChangeIsLongGone() {
         SimCluster<Long, String, Long> cluster = started(4, 16_000);
-        RaftClient<Long, String, Long> writer = cluster.client("writer", PATIENCE);
+        RaftClient<Long, String, Long> writer = cluster.client("writer", TIMEOUT);
         List<Long> seen = watch(cluster, "rare");
         for (int i = 0; i < 50; i++) {
             writer.submit(10L).subscribe(sum -> {}, failures::add);
@@ -130,7 +130,7 @@ class TopicFailoverTest {
             restart(cluster, node);
         }
         writer.submit(1L).subscribe(sum -> {}, failures::add);
-        cluster.runUntil(() -> seen.size() == 2, PATIENCE);
+        cluster.runUntil(() -> seen.size() == 2, TIMEOUT);
 
         assertThat(failures).isEmpty();
         assertThat(seen).containsExactly(1L, 501L);

@@ -20,7 +20,7 @@ import reactor.core.publisher.BaseSubscriber;
 /** Each command has three changes here: the sum, ten times that and a hundred times. */
 class WatchGoesOnTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     private static final class Talkative extends Sum {
@@ -69,7 +69,7 @@ class WatchGoesOnTest {
     }
 
     private static void add(SimCluster<Long, String, Long> cluster, int count) {
-        RaftClient<Long, String, Long> client = cluster.client("adds", PATIENCE);
+        RaftClient<Long, String, Long> client = cluster.client("adds", TIMEOUT);
         for (int i = 0; i < count; i++) {
             client.submit(1L).subscribe();
             cluster.advance(SECOND);
@@ -89,7 +89,7 @@ class WatchGoesOnTest {
     void clientThatHasSeenAllThatIsGoneGoesOnWhenItsMemberIsLost() {
         SimCluster<Long, String, Long> cluster = started(1, 0);
         Slow watcher = new Slow();
-        cluster.client("watches", PATIENCE, 0).watch(1).subscribe(watcher);
+        cluster.client("watches", TIMEOUT, 0).watch(1).subscribe(watcher);
         watcher.request(3);
         add(cluster, 1);
 
@@ -118,7 +118,7 @@ class WatchGoesOnTest {
     }
 
     @Test
-    void clusterThatWasFoundedAnewSaysSo() {
+    void clusterThatWasBootstrappedAgainSaysSo() {
         SimCluster<Long, String, Long> before = started(3, 10_000);
         add(before, 9);
         List<Change<Long>> all = watch(before, 0, WatchPosition.behind(1)).seen;

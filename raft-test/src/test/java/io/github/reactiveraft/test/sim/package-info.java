@@ -1,4 +1,4 @@
-/** The simulator's own tests: time, lanes, network and clusters, each alone. */
+/** The simulator's own tests: time, schedulers, network and clusters, each alone. */
 @NullMarked
 package io.github.reactiveraft.test.sim;
 

@@ -10,7 +10,7 @@ import io.github.reactiveraft.transport.rsocket.internal.client.ClientSettings;
 import io.github.reactiveraft.transport.rsocket.internal.client.ClusterLinks;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import io.github.reactiveraft.transport.rsocket.internal.connection.EventLoops;
-import io.github.reactiveraft.transport.rsocket.internal.tls.Denials;
+import io.github.reactiveraft.transport.rsocket.internal.tls.DenialLog;
 import io.github.reactiveraft.transport.rsocket.internal.tls.TlsDialer;
 import io.github.reactiveraft.transport.rsocket.internal.tls.TlsWatch;
 import io.github.reactiveraft.transport.rsocket.internal.wire.BearerToken;
@@ -37,7 +37,7 @@ import reactor.netty.tcp.TcpClient;
  *
  * <p>The client finds the leader, and follows it when it changes. It learns of new members, so seeds may go. It has a
  * session, so each command is executed once. Calls that were definitely not done, because there is no leader or a queue
- * is full, are retried until their patience ends: after 10 ms at first, after up to a second later, and at once when
+ * is full, are retried until their timeout ends: after 10 ms at first, after up to a second later, and at once when
  * there is another leader. Any RSocket client can do the same, see {@code docs/reference/protocol.md}.
  *
  * @param <C> commands
@@ -130,8 +130,15 @@ public final class RSocketRaftClient<C, Q, R> {
      * How long a command or read is retried, or asked for again if its outcome was not seen, in total: 0 to 1 h,
      * default 10 s. An answer that is already on its way is awaited however long it takes.
      */
-    public RSocketRaftClient<C, Q, R> patience(Duration time) {
+    public RSocketRaftClient<C, Q, R> timeout(Duration time) {
         return with(settings.with(settings.bounds().withPatience(time)));
+    }
+
+    /** @deprecated Use {@link #timeout}. */
+    @Deprecated(since = "0.3")
+    @SuppressWarnings("InlineMeSuggester")
+    public RSocketRaftClient<C, Q, R> patience(Duration time) {
+        return timeout(time);
     }
 
     /**
@@ -180,7 +187,7 @@ public final class RSocketRaftClient<C, Q, R> {
         TlsWatch watch = new TlsWatch(files.source(), "client", any -> {});
         AtomicBoolean isCreated = new AtomicBoolean();
         return watch.start()
-                .thenReturn(new TlsDialer(watch, new Denials("client"), settings.cluster(), null, token))
+                .thenReturn(new TlsDialer(watch, new DenialLog("client"), settings.cluster(), null, token))
                 // The subscriber must not hold up the thread that watches the files.
                 .publishOn(EventLoops.shared().scheduler())
                 .map(this::create)
@@ -197,7 +204,7 @@ public final class RSocketRaftClient<C, Q, R> {
         return new GatewayClient<>(
                 codecs,
                 links.binding(),
-                tie -> new ClientCalls(links, links.requests(tie), settings),
+                pin -> new ClientCalls(links, links.requests(pin), settings),
                 settings.bounds(),
                 links.timers(),
                 links.close());

@@ -9,7 +9,7 @@ import io.github.reactiveraft.api.spi.RequestHandler;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import io.github.reactiveraft.transport.rsocket.internal.connection.EventLoops;
 import io.github.reactiveraft.transport.rsocket.internal.connection.ReconnectBackoff;
-import io.github.reactiveraft.transport.rsocket.internal.server.ClientRehearsal;
+import io.github.reactiveraft.transport.rsocket.internal.server.RequestWarmUp;
 import io.github.reactiveraft.transport.rsocket.internal.server.RunningTransport;
 import io.github.reactiveraft.transport.rsocket.internal.server.TransportSettings;
 import io.github.reactiveraft.transport.rsocket.internal.tls.SecuritySettings;
@@ -212,6 +212,11 @@ public final class RSocketRaftTransport implements RaftTransport {
     }
 
     @Override
+    public Mono<Void> warmUp() {
+        return RequestWarmUp.ONCE;
+    }
+
+    @Override
     public Mono<Void> start(LocalNode local, RequestHandler handler) {
         return Mono.defer(() -> {
             WireFormat.check(local);
@@ -224,7 +229,7 @@ public final class RSocketRaftTransport implements RaftTransport {
                     || !phase.compareAndSet(before, new Phase(false, loops, running))) {
                 return Mono.error(usedBefore());
             }
-            return ClientRehearsal.ONCE.then(running.open());
+            return running.open();
         });
     }
 

@@ -91,7 +91,7 @@ public final class RaftFrames {
     }
 
     /**
-     * Encodes an answer from this node as a whole frame. Does not check limits: no member reads a result, or a piece of
+     * Encodes an answer from this node as a whole frame. Does not check limits: no member reads a result, or a chunk of
      * a snapshot, of more than 16 MiB.
      */
     public byte[] encode(RaftResponse response) {

@@ -1,7 +1,7 @@
 package io.github.reactiveraft.transport.rsocket;
 
 import io.github.reactiveraft.api.RaftException.Denied.Reason;
-import io.github.reactiveraft.transport.rsocket.internal.tls.Gatekeeper;
+import io.github.reactiveraft.transport.rsocket.internal.tls.ConnectionAuthorizer;
 import io.github.reactiveraft.transport.rsocket.internal.tls.KeyMaterial;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -15,9 +15,9 @@ import java.util.function.Supplier;
  */
 public final class SecurityStatus {
 
-    private final Supplier<Optional<Gatekeeper>> gatekeeper;
+    private final Supplier<Optional<ConnectionAuthorizer>> gatekeeper;
 
-    SecurityStatus(Supplier<Optional<Gatekeeper>> gatekeeper) {
+    SecurityStatus(Supplier<Optional<ConnectionAuthorizer>> gatekeeper) {
         this.gatekeeper = gatekeeper;
     }
 
@@ -43,7 +43,7 @@ public final class SecurityStatus {
 
     /** The open connections that only {@link RSocketRaftTransport#unsafeAcceptPlain} has let in. */
     public int plainConnections() {
-        return gatekeeper.get().map(Gatekeeper::plainConnections).orElse(0);
+        return gatekeeper.get().map(ConnectionAuthorizer::plainConnections).orElse(0);
     }
 
     private Optional<KeyMaterial> material() {

@@ -93,7 +93,7 @@ class RSocketRaftClientTest {
         gateway.submitting((ticket, command) ->
                 text(command).equals("2") ? Mono.error(new OutcomeUnknown("who knows", null)) : Mono.just(command));
         RaftClient<String, String, String> client =
-                connect(describe(peers.start("n1", gateway)).patience(Duration.ZERO));
+                connect(describe(peers.start("n1", gateway)).timeout(Duration.ZERO));
 
         StepVerifier.create(client.submitAll(Flux.just("1", "2", "3")))
                 .expectNext("1")
@@ -139,10 +139,10 @@ class RSocketRaftClientTest {
     }
 
     @Test
-    void retriesEndWithThePatience() {
+    void retriesEndWithTheTimeout() {
         gateway.submitting((ticket, command) -> Mono.error(new Unavailable("nobody leads")));
         RaftClient<String, String, String> client =
-                connect(describe(peers.start("n1", gateway)).patience(Duration.ofMillis(200)));
+                connect(describe(peers.start("n1", gateway)).timeout(Duration.ofMillis(200)));
 
         StepVerifier.create(client.submit("a")).expectError(Unavailable.class).verify(Peers.SOON);
     }
@@ -207,20 +207,20 @@ class RSocketRaftClientTest {
                 RSocketRaftTransport.listening("127.0.0.1:0").peer("n2", two.address()),
                 Peers.node("n1"),
                 gateway.submitting((ticket, command) -> Mono.never()));
-        ScriptedGateway witness = new ScriptedGateway(11);
+        ScriptedGateway observer = new ScriptedGateway(11);
         RSocketRaftTransport three = peers.start(
                 RSocketRaftTransport.listening("127.0.0.1:0")
                         .peer("n1", one.address())
                         .peer("n2", two.address()),
                 Peers.node("n3"),
-                witness);
+                observer);
         RaftClient<String, String, String> client = connect(one, three);
         gateway.leads(1, "n1");
-        witness.leads(1, "n1");
+        observer.leads(1, "n1");
 
         StepVerifier.create(client.leaders().next().then(client.submit("a")))
-                .then(() -> awaitTicket(gateway, witness))
-                .then(() -> witness.leads(2, "n2"))
+                .then(() -> awaitTicket(gateway, observer))
+                .then(() -> observer.leads(2, "n2"))
                 .expectNext("a")
                 .expectComplete()
                 .verify(Peers.SOON);
@@ -356,7 +356,7 @@ class RSocketRaftClientTest {
     @Test
     void nodeWithoutAClientGatewayIsUnavailable() {
         RaftClient<String, String, String> client =
-                connect(describe(peers.start("n1", Peers::echo)).patience(Duration.ZERO));
+                connect(describe(peers.start("n1", Peers::echo)).timeout(Duration.ZERO));
 
         StepVerifier.create(client.submit("a")).expectError(Unavailable.class).verify(Peers.SOON);
     }

@@ -139,8 +139,8 @@ final class RSocketRaftTransportTest {
     @Test
     void nodeMayUseTheThreadThatReceivesRequests() {
         RSocketRaftTransport server = RSocketRaftTransport.listening("127.0.0.1:0");
-        Scheduler lane = server.lane(NodeId.of("lived"));
-        assertThat(server.lane(NodeId.of("lived"))).isSameAs(lane);
+        Scheduler executor = server.lane(NodeId.of("lived"));
+        assertThat(server.lane(NodeId.of("lived"))).isSameAs(executor);
         AtomicReference<Thread> heard = new AtomicReference<>();
         peers.start(server, Peers.node("lived"), (from, request) -> {
             heard.set(Thread.currentThread());
@@ -150,7 +150,7 @@ final class RSocketRaftTransportTest {
         Peers.call(peers.startCaller("caller", "lived", server), "lived", new GetStatus());
 
         assertThat(Mono.fromCallable(Thread::currentThread)
-                        .subscribeOn(Objects.requireNonNull(lane))
+                        .subscribeOn(Objects.requireNonNull(executor))
                         .block(Peers.SOON))
                 .isSameAs(heard.get());
         assertThatThrownBy(() -> server.lane(NodeId.of("lived")))
@@ -169,13 +169,13 @@ final class RSocketRaftTransportTest {
     @Test
     void offeredThreadEndsWithStopEvenWithoutStart() throws InterruptedException {
         RSocketRaftTransport transport = RSocketRaftTransport.listening("127.0.0.1:0");
-        Scheduler lane = Objects.requireNonNull(transport.lane(NodeId.of("never")));
-        lane.schedule(() -> {});
+        Scheduler executor = Objects.requireNonNull(transport.lane(NodeId.of("never")));
+        executor.schedule(() -> {});
 
         transport.stop().block(Peers.SOON);
 
         assertThreadsEnd("never");
-        assertThatThrownBy(() -> lane.schedule(() -> {})).isInstanceOf(RejectedExecutionException.class);
+        assertThatThrownBy(() -> executor.schedule(() -> {})).isInstanceOf(RejectedExecutionException.class);
     }
 
     private static List<Thread> threadsOf(String node) {

@@ -51,24 +51,24 @@ final class SnapshotTransferTest {
     }
 
     @Test
-    void imageArrivesInPiecesOfTheLargestSize() {
+    void imageArrivesInChunksOfTheLargestSize() {
         byte[] image = new byte[10 * Peers.BATCH_BYTES + 1];
         new SplittableRandom(1).nextBytes(image);
-        RSocketRaftTransport server = peers.start("n1", (from, request) -> piece(image, (FetchSnapshot) request));
+        RSocketRaftTransport server = peers.start("n1", (from, request) -> chunk(image, (FetchSnapshot) request));
         RaftPeer peer = peers.startCaller("n2", "n1", server).peer(N1);
 
-        Flux<SnapshotPiece> pieces = Flux.range(0, 12)
+        Flux<SnapshotPiece> chunks = Flux.range(0, 12)
                 .concatMap(i -> peer.call(new FetchSnapshot(LAST, (long) i * Peers.BATCH_BYTES, Peers.BATCH_BYTES)))
                 .map(reply -> (SnapshotPiece) reply.response())
-                .takeUntil(piece -> piece.bytes().length() < Peers.BATCH_BYTES);
+                .takeUntil(chunk -> chunk.bytes().length() < Peers.BATCH_BYTES);
         byte[] received = new byte[image.length];
-        pieces.doOnNext(piece -> piece.bytes().copyTo(received, (int) piece.offset()))
+        chunks.doOnNext(chunk -> chunk.bytes().copyTo(received, (int) chunk.offset()))
                 .blockLast(Peers.SOON);
 
         assertThat(received).isEqualTo(image);
     }
 
-    private static Mono<RaftResponse> piece(byte[] image, FetchSnapshot fetch) {
+    private static Mono<RaftResponse> chunk(byte[] image, FetchSnapshot fetch) {
         int offset = (int) fetch.offset();
         byte[] bytes = new byte[Math.min(fetch.maxBytes(), image.length - offset)];
         System.arraycopy(image, offset, bytes, 0, bytes.length);
@@ -138,7 +138,7 @@ final class SnapshotTransferTest {
     }
 
     @Test
-    void pieceBeyondTheSendersLimitIsNotSent() {
+    void chunkBeyondTheSendersLimitIsNotSent() {
         SnapshotPiece longer = new SnapshotPiece(LAST, 0, Bytes.of(new byte[Peers.BATCH_BYTES + 1]));
         RSocketRaftTransport server = peers.start("n1", (from, request) -> Mono.just(longer));
         LocalNode generous =
@@ -153,7 +153,7 @@ final class SnapshotTransferTest {
     }
 
     @Test
-    void pieceLongerThanRequestedIsNotSent() {
+    void chunkLongerThanRequestedIsNotSent() {
         RSocketRaftTransport server =
                 peers.start("n1", (from, request) -> Mono.just(new SnapshotPiece(LAST, 0, Bytes.of(new byte[101]))));
         RSocketRaftTransport client = peers.startCaller("n2", "n1", server);

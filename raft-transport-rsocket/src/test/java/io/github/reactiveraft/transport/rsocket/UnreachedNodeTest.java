@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.transport.rsocket.internal.client.ClientSettings;
 import io.github.reactiveraft.transport.rsocket.internal.client.ClusterLinks;
-import io.github.reactiveraft.transport.rsocket.internal.client.TiedRequests;
+import io.github.reactiveraft.transport.rsocket.internal.client.PinnedRequests;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
@@ -51,8 +51,8 @@ class UnreachedNodeTest {
 
     @Test
     void aNodeThatWasTooSlowForTheSurveyIsNotBlamedForItsClusterId() {
-        TiedRequests requests =
-                new TiedRequests(links.binding(), links.binding().tie(), ClientRequest.prefix("orders", "main"));
+        PinnedRequests requests =
+                new PinnedRequests(links.binding(), links.binding().pin(), ClientRequest.prefix("orders", "main"));
 
         RaftException told = requests.failure(node, new RaftException.Unavailable(ClientErrors.OTHER_CLUSTER + "n1"));
 

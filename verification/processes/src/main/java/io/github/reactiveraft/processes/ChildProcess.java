@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 /** A program in another process, which is killed when this process ends. */
 public final class ChildProcess implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Duration EXIT_POLL = Duration.ofMillis(1);
     private static final Duration OUTPUT_POLL = Duration.ofMillis(20);
 
@@ -108,7 +108,7 @@ public final class ChildProcess implements AutoCloseable {
     public String awaitLine(String start) {
         long begunAt = System.nanoTime();
         while (true) {
-            boolean isOver = !isAlive() || System.nanoTime() - begunAt > PATIENCE.toNanos();
+            boolean isOver = !isAlive() || System.nanoTime() - begunAt > TIMEOUT.toNanos();
             for (String line : outLines()) {
                 if (line.startsWith(start)) {
                     return line;
@@ -127,7 +127,7 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Waits for its end. */
     public int exitCode() {
-        return exitCode(PATIENCE);
+        return exitCode(TIMEOUT);
     }
 
     /** Waits for the end of a program that may take long. */
@@ -163,7 +163,7 @@ public final class ChildProcess implements AutoCloseable {
         for (ProcessHandle each : all) {
             // Not onExit, which is hundreds of milliseconds late for a process that is not a direct child.
             while (LinuxMetrics.isAlive(each.pid())) {
-                if (System.nanoTime() - endedAt > PATIENCE.toNanos()) {
+                if (System.nanoTime() - endedAt > TIMEOUT.toNanos()) {
                     throw new IllegalStateException("Process " + each.pid() + " did not end after kill -9");
                 }
                 Pause.of(EXIT_POLL);

@@ -47,13 +47,40 @@ class ConsumerIT {
                 .anyMatch(jar -> jar.matches(".*native-epoll.*linux-x86_64.jar"))
                 .anyMatch(jar -> jar.matches(".*native-epoll.*linux-aarch_64.jar"));
         runsOnTheModulePath(consumer);
+        testKitReachesTheModulesFromTheClassPath(consumer);
+    }
+
+    /** Maven runs the tests of a module like this. */
+    private void testKitReachesTheModulesFromTheClassPath(ConsumerProject consumer) throws IOException {
+        String classPath = consumer.path(
+                consumer.jars().stream().filter(ConsumerIT::isForTests).toList());
+        try (ChildProcess test = consumer.java(
+                "kit",
+                "-p",
+                modules(consumer),
+                "--add-modules",
+                "io.github.reactiveraft.core",
+                "-cp",
+                classPath,
+                "src/test/resources/SimulatedTally.java")) {
+            assertThat(test.exitCode()).as("%s", test.errLines()).isZero();
+            assertThat(test.outLines()).contains("total 5");
+        }
+    }
+
+    private static String modules(ConsumerProject consumer) throws IOException {
+        return consumer.jars().stream()
+                .filter(jar -> !isForTests(jar))
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private static boolean isForTests(Path jar) {
+        return jar.getFileName().toString().matches("(junit-|raft-test-|reactor-test-|opentest4j-|apiguardian-).*");
     }
 
     private void runsOnTheModulePath(ConsumerProject consumer) throws IOException {
-        String modules = consumer.jars().stream()
-                .map(Path::toString)
-                .filter(jar -> !jar.matches(".*/(junit-|raft-test-|reactor-test-|opentest4j-|apiguardian-)[^/]*"))
-                .collect(Collectors.joining(File.pathSeparator));
+        String modules = modules(consumer);
         String classes = project.resolve("module").toString();
         String sources = "src/test/resources/module-consumer/";
         Release.run(
@@ -68,8 +95,6 @@ class ConsumerIT {
 
         try (ChildProcess node = consumer.java(
                 "node",
-                "--add-modules",
-                "ALL-MODULE-PATH",
                 "-p",
                 classes + File.pathSeparator + modules,
                 "-m",

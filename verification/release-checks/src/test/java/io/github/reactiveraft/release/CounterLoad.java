@@ -24,6 +24,7 @@ import reactor.core.scheduler.Schedulers;
  * A client in a process of its own, which uses nothing that release 0.1 lacks. It adds 1 to the counter, four commands
  * at a time, until its input ends. Then it prints how many were acknowledged, and every failure.
  */
+@SuppressWarnings("deprecation") // It runs with the classes of earlier releases.
 public final class CounterLoad {
 
     private CounterLoad() {}

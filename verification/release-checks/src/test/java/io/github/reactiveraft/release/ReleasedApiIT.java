@@ -45,7 +45,7 @@ class ReleasedApiIT {
 
     @Test
     @Tag("sweep")
-    void apiOfTheFirstReleaseHasNoChangesButTheKnownOnes() throws IOException {
+    void apiOfRelease01HasNoChangesButTheKnownOnes() throws IOException {
 
         assertThat(ApiChanges.between(List.of(Release.V0_1.build(directory)), Release.presentJars()))
                 .as("Add, never remove or change; see " + KNOWN)

@@ -105,7 +105,7 @@ class UpgradeIT {
     }
 
     @Test
-    void membersOfTheFirstReleaseAreUpgradedOneByOneUnderLoad() throws IOException {
+    void membersOfRelease01AreUpgradedOneByOneUnderLoad() throws IOException {
         try (CounterProcesses nodes = new CounterProcesses(directory)) {
             nodes.startAll(first);
             ChildProcess load = load("0.1", first, nodes);
@@ -174,7 +174,7 @@ class UpgradeIT {
         Mono<RaftClient<Long, CounterQuery, CounterResult>> client = RSocketRaftClient.of(
                         new CounterStateMachine(), "counter")
                 .seeds(nodes.seeds())
-                .patience(SOON)
+                .timeout(SOON)
                 .connect();
         return Objects.requireNonNull(
                 Mono.usingWhen(client, question, RaftClient::close).block(SOON));

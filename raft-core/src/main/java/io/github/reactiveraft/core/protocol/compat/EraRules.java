@@ -21,7 +21,7 @@ final class EraRules {
      *
      * @param hasEntries whether the sender has any entries
      */
-    static @Nullable Refused refusal(OwnState state, NodeId from, long term, boolean hasEntries) {
+    static @Nullable Refused refusal(LocalState state, NodeId from, long term, boolean hasEntries) {
         Era own = Era.of(state.term());
         Era other = Era.of(term);
         boolean isNewcomer = term > state.term()

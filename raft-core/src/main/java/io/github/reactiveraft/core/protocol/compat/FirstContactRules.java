@@ -28,7 +28,7 @@ public final class FirstContactRules {
      * Why a candidate's request is refused, or null if it is not. One that was re-added must have got the log that far:
      * before, it counts its own vote in place of the one that it has lost.
      */
-    public @Nullable Refused candidateRefusal(OwnState own, Sender from, long term, EntryId lastEntry) {
+    public @Nullable Refused candidateRefusal(LocalState own, Sender from, long term, EntryId lastEntry) {
         boolean isKnown = hasMissedAdmission(own, from) && lastEntry.compareTo(toldAt) >= 0;
         return refusal(own, from, isKnown, term, !lastEntry.equals(EntryId.NONE));
     }
@@ -37,12 +37,12 @@ public final class FirstContactRules {
      * Why a leader's request is refused, or null if it is not. A member that is just getting the log comes across old
      * memberships, which name data that the leader has lost since. So the data with which it was met count, too.
      */
-    public @Nullable Refused leaderRefusal(OwnState own, Sender from, long term) {
+    public @Nullable Refused leaderRefusal(LocalState own, Sender from, long term) {
         return refusal(own, from, wasMet(own, from) || hasMissedAdmission(own, from), term, true);
     }
 
     private @Nullable Refused refusal(
-            OwnState own, Sender from, boolean mayHaveOtherData, long term, boolean hasEntries) {
+            LocalState own, Sender from, boolean mayHaveOtherData, long term, boolean hasEntries) {
         Refused refused = refusal(own, from);
         if (refused != null && refused.reason() == Reason.INCARNATION && mayHaveOtherData) {
             refused = null;
@@ -55,7 +55,7 @@ public final class FirstContactRules {
     }
 
     /** Why a sender is no member, or not the one that was known under its name; null if it can be. */
-    public @Nullable Refused refusal(OwnState own, Sender from) {
+    public @Nullable Refused refusal(LocalState own, Sender from) {
         NodeId node = from.node();
         Membership membership = own.membership();
         // A node that waits to be added, or whose members have changed before, may not have heard of all members yet.
@@ -92,7 +92,7 @@ public final class FirstContactRules {
     }
 
     /** Only members whose data are known are believed: nodes that have lost theirs may have bootstrapped again. */
-    public void onMembershipTold(OwnState own, Sender from, EntryId committed, Membership membership) {
+    public void onMembershipTold(LocalState own, Sender from, EntryId committed, Membership membership) {
         boolean isBelieved = own.membership().hasMember(from.node()) && refusal(own, from) == null && wasMet(own, from);
         if (isBelieved && committed.compareTo(toldAt) > 0) {
             told = membership;
@@ -104,12 +104,12 @@ public final class FirstContactRules {
      * Whether an entry that is not committed here yet has admitted the sender with its present data. Such a sender may
      * lead this node. Its answers do not count until the log here names it.
      */
-    private boolean hasMissedAdmission(OwnState own, Sender from) {
+    private boolean hasMissedAdmission(LocalState own, Sender from) {
         return toldAt.index() > own.committed()
                 && told.dataOf(from.node()) == from.incarnation().drawn();
     }
 
-    private static boolean wasMet(OwnState own, Sender from) {
+    private static boolean wasMet(LocalState own, Sender from) {
         Incarnation met = own.met().get(from.node());
         return met != null && from.incarnation().continues(met);
     }

@@ -99,7 +99,7 @@ public final class CounterDoor {
     private static BiConsumer<HttpServerRoutes, Requests> routesOf(
             RaftNode<Long, CounterQuery, CounterResult> node, boolean changesMembers) {
         return (routes, requests) -> {
-            ClusterMembers members = new ClusterMembers(() -> Optional.of(node), requests.lane());
+            ClusterMembers members = new ClusterMembers(() -> Optional.of(node), requests.scheduler());
             // The diagnosis comes last: the members' answers are a part of what the node concludes from.
             Mono<ClusterJson.Cluster> cluster = Mono.zip(
                     node.admin().memberStatuses(),
@@ -118,7 +118,7 @@ public final class CounterDoor {
      */
     public Mono<Open> open(RaftClient<Long, CounterQuery, CounterResult> client, NodeSwitches switches) {
         return open(client, (routes, requests) -> {
-            ClusterMembers members = new ClusterMembers(switches::node, requests.lane());
+            ClusterMembers members = new ClusterMembers(switches::node, requests.scheduler());
             new SwitchRoutes(switches, members, requests).addTo(routes);
             new MemberRoutes(members, true, requests).addTo(routes);
         });
@@ -128,9 +128,9 @@ public final class CounterDoor {
             RaftClient<Long, CounterQuery, CounterResult> client, BiConsumer<HttpServerRoutes, Requests> cluster) {
         return Mono.defer(() -> {
             LoopResources loops = LoopResources.create("http", 1, true);
-            Scheduler lane = Schedulers.fromExecutorService(loops.onServer(LoopResources.DEFAULT_NATIVE));
+            Scheduler executor = Schedulers.fromExecutorService(loops.onServer(LoopResources.DEFAULT_NATIVE));
             Sinks.Empty<Void> closing = Sinks.empty();
-            Requests requests = new Requests(limits, lane, closing.asMono());
+            Requests requests = new Requests(limits, executor, closing.asMono());
             HttpConnections connections = new HttpConnections(limits);
             return HttpServer.create()
                     .runOn(loops)
@@ -146,7 +146,7 @@ public final class CounterDoor {
                     }))
                     .bind()
                     .map(server ->
-                            new Open(server, loops, closing, requests.idle().timeout(LAST_ANSWERS, lane)))
+                            new Open(server, loops, closing, requests.idle().timeout(LAST_ANSWERS, executor)))
                     .onErrorResume(failure -> ended(loops).then(Mono.error(failure)));
         });
     }

@@ -53,8 +53,8 @@ final class CounterRoutes {
         Mono<CounterResult> late = Mono.error(() -> new RaftException.OutcomeUnknown(
                 "No answer within " + requests.limits().answer() + ": read the value before adding again", null));
         return client.submit(delta)
-                .timeout(requests.limits().answer(), late, requests.lane())
-                .publishOn(requests.lane())
+                .timeout(requests.limits().answer(), late, requests.scheduler())
+                .publishOn(requests.scheduler())
                 .map(result -> result instanceof CounterResult.Value value
                         ? WholeAnswer.ok(new Counted(value.value(), value.index()))
                         : outOfRange(delta, result));

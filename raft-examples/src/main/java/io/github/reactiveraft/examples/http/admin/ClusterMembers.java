@@ -21,19 +21,19 @@ import reactor.core.scheduler.Scheduler;
 public final class ClusterMembers {
 
     /** Short, because a list of nodes without their votes is better than none. */
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final Supplier<Optional<RaftNode<?, ?, ?>>> nodes;
-    private final Scheduler lane;
+    private final Scheduler executor;
     private final AtomicReference<@Nullable Members> known = new AtomicReference<>();
 
     /**
      * @param nodes a node that runs, if there is one
-     * @param lane the server's thread
+     * @param executor the server's thread
      */
-    public ClusterMembers(Supplier<Optional<RaftNode<?, ?, ?>>> nodes, Scheduler lane) {
+    public ClusterMembers(Supplier<Optional<RaftNode<?, ?, ?>>> nodes, Scheduler executor) {
         this.nodes = nodes;
-        this.lane = lane;
+        this.executor = executor;
     }
 
     /** Who votes; without a leader, as it was known last. */
@@ -41,7 +41,7 @@ public final class ClusterMembers {
         return Mono.justOrEmpty(nodes.get())
                 .filter(node -> node.status().leader().isPresent())
                 .flatMap(node -> node.admin().members().doOnNext(known::set).then(node.targetMembers()))
-                .timeout(PATIENCE, lane)
+                .timeout(TIMEOUT, executor)
                 .onErrorComplete()
                 .map(target -> new Votes(known.get(), target))
                 .switchIfEmpty(Mono.fromSupplier(() -> new Votes(known.get(), null)));

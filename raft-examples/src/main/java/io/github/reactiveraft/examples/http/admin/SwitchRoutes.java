@@ -44,7 +44,7 @@ public final class SwitchRoutes {
 
     private Mono<Answer> cluster() {
         return members.votes()
-                .publishOn(requests.lane())
+                .publishOn(requests.scheduler())
                 .map(votes -> WholeAnswer.ok(ClusterJson.SwitchedCluster.of(switches, votes)));
     }
 

@@ -22,7 +22,7 @@ import picocli.CommandLine;
 
 class CounterAppTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     @TempDir
     private Path directory = Path.of("given by JUnit");
@@ -33,7 +33,7 @@ class CounterAppTest {
 
     @AfterEach
     void close() {
-        running.forEach(service -> service.close().block(PATIENCE));
+        running.forEach(service -> service.close().block(TIMEOUT));
     }
 
     private int execute(String... arguments) {
@@ -62,7 +62,7 @@ class CounterAppTest {
     private CounterService start(String... arguments) {
         CommandLine.ParseResult parsed = CounterApp.commandLine().parseArgs(arguments);
         NodeCommand command = (NodeCommand) parsed.subcommand().commandSpec().userObject();
-        CounterService service = Objects.requireNonNull(command.start().block(PATIENCE));
+        CounterService service = Objects.requireNonNull(command.start().block(TIMEOUT));
         running.add(service);
         return service;
     }
@@ -155,7 +155,7 @@ class CounterAppTest {
 
     @Test
     void directoryOfAnotherNodeIsOneLine() {
-        start(node("n1", freePort(), 0)).close().block(PATIENCE);
+        start(node("n1", freePort(), 0)).close().block(TIMEOUT);
 
         assertThat(execute(node("n2", freePort(), 0))).isEqualTo(2);
 
@@ -167,7 +167,7 @@ class CounterAppTest {
         String[] arguments = node("n1", freePort(), 0);
         CommandLine.ParseResult parsed = CounterApp.commandLine().parseArgs(arguments);
         NodeCommand command = (NodeCommand) parsed.subcommand().commandSpec().userObject();
-        CounterService service = Objects.requireNonNull(command.start().block(PATIENCE));
+        CounterService service = Objects.requireNonNull(command.start().block(TIMEOUT));
         running.add(service);
 
         command.announce(service, new PrintWriter(out));

@@ -34,12 +34,12 @@ import reactor.test.StepVerifier;
 
 class CounterServiceTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final HttpClient client = HttpClient.newHttpClient();
 
     private static CounterService demo(Path data) {
-        return Objects.requireNonNull(parsed(data).start().block(PATIENCE));
+        return Objects.requireNonNull(parsed(data).start().block(TIMEOUT));
     }
 
     private static DemoCommand parsed(Path data) {
@@ -52,7 +52,7 @@ class CounterServiceTest {
         return service.client()
                 .read(CounterQuery.VALUE)
                 .map(result -> ((CounterResult.Value) result).value())
-                .blockOptional(PATIENCE)
+                .blockOptional(TIMEOUT)
                 .orElseThrow();
     }
 
@@ -68,12 +68,12 @@ class CounterServiceTest {
         CounterService first = demo(data);
         assertThat(value(first)).isZero();
         assertThat(add(first, 5).body()).startsWith("{\"value\":5,\"index\":");
-        first.close().block(PATIENCE);
+        first.close().block(TIMEOUT);
 
         CounterService second = demo(data);
 
         assertThat(value(second)).isEqualTo(5);
-        second.close().block(PATIENCE);
+        second.close().block(TIMEOUT);
     }
 
     @Test
@@ -85,7 +85,7 @@ class CounterServiceTest {
                 client.send(HttpRequest.newBuilder(watch).build(), BodyHandlers.ofLines());
 
         LocalCluster<?, ?, ?> cluster = (LocalCluster<?, ?, ?>) service.nodes();
-        cluster.stop(leader(cluster)).block(PATIENCE);
+        cluster.stop(leader(cluster)).block(TIMEOUT);
         HttpResponse<String> added = add(service, 5);
 
         assertThat(added.statusCode()).isEqualTo(200);
@@ -93,7 +93,7 @@ class CounterServiceTest {
             assertThat(lines.filter(line -> line.startsWith("data:")).findFirst())
                     .hasValueSatisfying(event -> assertThat(event).contains("{\"value\":5,"));
         }
-        service.close().block(PATIENCE);
+        service.close().block(TIMEOUT);
     }
 
     private static NodeId leader(LocalCluster<?, ?, ?> cluster) {
@@ -112,34 +112,34 @@ class CounterServiceTest {
                 .expectErrorSatisfies(failure -> assertThat(failure)
                         .isInstanceOf(RaftException.Fatal.class)
                         .hasMessageContaining(data.toString()))
-                .verify(PATIENCE);
+                .verify(TIMEOUT);
 
-        first.close().block(PATIENCE);
-        demo(data).close().block(PATIENCE);
+        first.close().block(TIMEOUT);
+        demo(data).close().block(TIMEOUT);
     }
 
     @Test
     void closedServiceHasTerminated(@TempDir Path data) {
         CounterService service = demo(data);
 
-        service.close().block(PATIENCE);
+        service.close().block(TIMEOUT);
 
-        StepVerifier.create(service.terminated()).expectComplete().verify(PATIENCE);
+        StepVerifier.create(service.terminated()).expectComplete().verify(TIMEOUT);
     }
 
     @Test
     void nodeThatStopsByItselfEndsTheProcessWithThreeAndClosesTheOthers() {
         FakeNode broken = new FakeNode();
         FakeNode healthy = new FakeNode();
-        CounterDoor.Open door = Objects.requireNonNull(CounterDoor.listening("127.0.0.1", 0)
+        CounterDoor.Open server = Objects.requireNonNull(CounterDoor.listening("127.0.0.1", 0)
                 .open(healthy, healthy.cluster())
-                .block(PATIENCE));
-        CounterService service = new CounterService(new Nodes<>(List.of(healthy, broken)), healthy, door);
+                .block(TIMEOUT));
+        CounterService service = new CounterService(new Nodes<>(List.of(healthy, broken)), healthy, server);
         Mono<Integer> exitCode = Mono.fromCallable(() -> RunCommand.await(service));
 
         broken.fail("n1 stopped: the disk is full; restart it once that is fixed");
 
-        assertThat(exitCode.block(PATIENCE)).isEqualTo(RunCommand.NODE_FAILED);
-        StepVerifier.create(healthy.terminated()).expectComplete().verify(PATIENCE);
+        assertThat(exitCode.block(TIMEOUT)).isEqualTo(RunCommand.NODE_FAILED);
+        StepVerifier.create(healthy.terminated()).expectComplete().verify(TIMEOUT);
     }
 }

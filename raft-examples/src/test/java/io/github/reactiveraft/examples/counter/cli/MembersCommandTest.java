@@ -23,22 +23,22 @@ import reactor.core.publisher.Flux;
 /** What the command prints, and how it exits. */
 class MembersCommandTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Flux<MemberStep> PROMOTED = Flux.just(new MemberStep(NodeId.of("n3"), Kind.PROMOTED, 100));
 
     private final FakeNode node = new FakeNode();
-    private final CounterDoor.Open door = Objects.requireNonNull(
-            CounterDoor.listening("127.0.0.1", 0).open(node).block(PATIENCE));
+    private final CounterDoor.Open server = Objects.requireNonNull(
+            CounterDoor.listening("127.0.0.1", 0).open(node).block(TIMEOUT));
 
     @AfterEach
     void close() {
-        door.close().block(PATIENCE);
-        node.close().block(PATIENCE);
+        server.close().block(TIMEOUT);
+        node.close().block(TIMEOUT);
     }
 
     private CommandRun members(String... options) {
         List<String> arguments = new ArrayList<>(
-                List.of("members", "--http", "127.0.0.1:" + door.address().getPort()));
+                List.of("members", "--http", "127.0.0.1:" + server.address().getPort()));
         arguments.addAll(List.of(options));
         return CommandRun.of(arguments);
     }
@@ -90,7 +90,7 @@ class MembersCommandTest {
     void endThatIsNotSeenIsNoRefusal() {
         node.stepWith(PROMOTED.concatWith(Flux.error(new RaftException.Unavailable("no leader"))));
         CommandRun failed = members("--set", "n1,n2,n3");
-        node.stepWith(PROMOTED.concatWith(door.stopAccepting().thenMany(Flux.never())));
+        node.stepWith(PROMOTED.concatWith(server.stopAccepting().thenMany(Flux.never())));
         CommandRun lost = members("--set", "n1,n2,n3");
         CommandRun silent = members();
 

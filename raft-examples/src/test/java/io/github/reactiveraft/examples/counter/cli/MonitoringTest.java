@@ -41,7 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** The counter's probes and meters, and the files in deploy/monitoring. */
 class MonitoringTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Path FILES = Path.of("..", "deploy", "monitoring");
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -49,7 +49,7 @@ class MonitoringTest {
 
     @AfterEach
     void close() {
-        Flux.fromIterable(services).flatMap(CounterService::close).blockLast(PATIENCE);
+        Flux.fromIterable(services).flatMap(CounterService::close).blockLast(TIMEOUT);
     }
 
     private static List<Member> members(String cluster, int count, Path data) {
@@ -74,7 +74,7 @@ class MonitoringTest {
                         member.cluster(),
                         new Address("127.0.0.1", 0),
                         Optional::empty)
-                .blockOptional(PATIENCE)
+                .blockOptional(TIMEOUT)
                 .orElseThrow();
         services.add(service);
         return service;
@@ -104,11 +104,11 @@ class MonitoringTest {
         RaftNode<?, ?, ?> node = (RaftNode<?, ?, ?>) first.client();
         Flux.interval(Duration.ofMillis(20))
                 .filter(tick -> node.health().isReady())
-                .blockFirst(PATIENCE);
+                .blockFirst(TIMEOUT);
         assertThat(get(first, "/health/ready")).startsWith("200 {\"readiness\":\"ready\"");
         assertThat(get(first, "/metrics")).contains("raft_leader{node=\"n1\",raft_cluster=\"probed\"}");
 
-        node.close().block(PATIENCE);
+        node.close().block(TIMEOUT);
         assertThat(get(first, "/health/live")).startsWith("503 {\"readiness\":\"stopped\"");
         assertThat(get(first, "/metrics")).isEqualTo("200 ");
     }

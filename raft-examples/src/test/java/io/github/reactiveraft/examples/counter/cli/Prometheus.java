@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** The installed Prometheus, on the loopback interface. */
 final class Prometheus implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final String address = "127.0.0.1:" + FreePorts.find(1).get(0);
@@ -51,7 +51,7 @@ final class Prometheus implements AutoCloseable {
     /** Waits until it has started, and has scraped enough to answer this query. */
     void await(String query) throws IOException {
         Boolean isAnswered = Flux.interval(Duration.ofMillis(100))
-                .take(PATIENCE)
+                .take(TIMEOUT)
                 .takeWhile(tick -> process.isAlive())
                 .onBackpressureDrop()
                 .concatMap(tick -> ask(query).onErrorComplete(ConnectException.class))
@@ -65,7 +65,7 @@ final class Prometheus implements AutoCloseable {
 
     /** The present value of each series. */
     List<Double> query(String query) {
-        return values(ask(query).blockOptional(PATIENCE).orElseThrow());
+        return values(ask(query).blockOptional(TIMEOUT).orElseThrow());
     }
 
     private Mono<HttpResponse<String>> ask(String query) {

@@ -33,29 +33,29 @@ import reactor.test.StepVerifier;
 
 class CounterDoorTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final HttpLimits IMPATIENT =
-            new HttpLimits(256, 64, 8192, PATIENCE, Duration.ofMillis(50), Duration.ofSeconds(15));
+            new HttpLimits(256, 64, 8192, TIMEOUT, Duration.ofMillis(50), Duration.ofSeconds(15));
 
     private final FakeNode node = new FakeNode();
     private final HttpClient client = HttpClient.newHttpClient();
-    private CounterDoor.Open door = open(HttpLimits.defaults());
+    private CounterDoor.Open server = open(HttpLimits.defaults());
 
     @AfterEach
     void close() {
-        door.close().block(PATIENCE);
-        node.close().block(PATIENCE);
+        server.close().block(TIMEOUT);
+        node.close().block(TIMEOUT);
     }
 
     private CounterDoor.Open open(HttpLimits limits) {
         return Objects.requireNonNull(new CounterDoor("127.0.0.1", 0, limits)
                 .open(node, node.cluster())
-                .block(PATIENCE));
+                .block(TIMEOUT));
     }
 
     private void reopen(HttpLimits limits) {
-        door.close().block(PATIENCE);
-        door = open(limits);
+        server.close().block(TIMEOUT);
+        server = open(limits);
     }
 
     private HttpResponse<String> ask(String method, String target) throws IOException, InterruptedException {
@@ -64,8 +64,8 @@ class CounterDoorTest {
 
     private HttpResponse<String> ask(HttpRequest.Builder request, String target)
             throws IOException, InterruptedException {
-        URI uri = URI.create("http://127.0.0.1:" + door.address().getPort() + target);
-        return client.send(request.uri(uri).timeout(PATIENCE).build(), BodyHandlers.ofString());
+        URI uri = URI.create("http://127.0.0.1:" + server.address().getPort() + target);
+        return client.send(request.uri(uri).timeout(TIMEOUT).build(), BodyHandlers.ofString());
     }
 
     private static Optional<String> header(HttpResponse<String> response, String name) {
@@ -159,7 +159,7 @@ class CounterDoorTest {
 
     @Test
     void badPercentEncodingIsRefused() throws Exception {
-        try (RawClient raw = RawClient.to(door.address())) {
+        try (RawClient raw = RawClient.to(server.address())) {
             raw.send("POST /counter/add?delta=%zz HTTP/1.1\r\nHost: test\r\n\r\n");
 
             assertThat(raw.lineStartingWith("HTTP/")).isEqualTo("HTTP/1.1 400 Bad Request");
@@ -215,7 +215,7 @@ class CounterDoorTest {
 
     @Test
     void bodyTooLargeIsRefusedAndTheConnectionCloses() throws Exception {
-        try (RawClient raw = RawClient.to(door.address())) {
+        try (RawClient raw = RawClient.to(server.address())) {
             raw.send("POST /counter/add?delta=5 HTTP/1.1\r\nHost: test\r\nContent-Length: 99999\r\n\r\n"
                     + "x".repeat(8193));
 
@@ -227,7 +227,7 @@ class CounterDoorTest {
 
     @Test
     void bodyThatTurnsOutTooLargeIsRefused() throws Exception {
-        try (RawClient raw = RawClient.to(door.address())) {
+        try (RawClient raw = RawClient.to(server.address())) {
             String chunk = "1000\r\n" + "x".repeat(0x1000) + "\r\n";
             raw.send("POST /counter/add?delta=5 HTTP/1.1\r\nHost: test\r\nTransfer-Encoding: chunked\r\n\r\n" + chunk
                     + chunk + chunk);
@@ -316,10 +316,10 @@ class CounterDoorTest {
     }
 
     @Test
-    void doorOfANodeSaysWhatTheNodeThinksIsWrong() throws Exception {
-        door.close().block(PATIENCE);
-        door = Objects.requireNonNull(
-                CounterDoor.listening("127.0.0.1", 0).open(node).block(PATIENCE));
+    void serverOfANodeSaysWhatTheNodeThinksIsWrong() throws Exception {
+        server.close().block(TIMEOUT);
+        server = Objects.requireNonNull(
+                CounterDoor.listening("127.0.0.1", 0).open(node).block(TIMEOUT));
 
         assertThat(ask("GET", "/cluster").body())
                 .isEqualTo("{\"nodes\":[],\"diagnosis\":{\"cause\":\"HEALTHY\",\"members\":[],"
@@ -337,29 +337,29 @@ class CounterDoorTest {
 
     @Test
     void oneConnectionTooManyIsClosedAndTheOthersStay() throws Exception {
-        reopen(new HttpLimits(1, 1, 8192, PATIENCE, PATIENCE, Duration.ofSeconds(15)));
+        reopen(new HttpLimits(1, 1, 8192, TIMEOUT, TIMEOUT, Duration.ofSeconds(15)));
 
-        try (RawClient first = RawClient.watching(door.address());
-                RawClient second = RawClient.to(door.address())) {
+        try (RawClient first = RawClient.watching(server.address());
+                RawClient second = RawClient.to(server.address())) {
             assertThat(second.isEnded()).isTrue();
-            node.submit(1L).block(PATIENCE);
+            node.submit(1L).block(TIMEOUT);
             assertThat(first.lineStartingWith("data:")).isEqualTo("data: {\"value\":1,\"index\":1}");
         }
     }
 
     @Test
-    void answersUnderWayAreStillSentWhenTheDoorCloses() throws Exception {
+    void answersUnderWayAreStillSentWhenTheServerCloses() throws Exception {
         Sinks.One<CounterResult> answer = Sinks.one();
         node.answerWith(answer::asMono);
-        try (RawClient raw = RawClient.to(door.address())) {
+        try (RawClient raw = RawClient.to(server.address())) {
             raw.send("POST /counter/add?delta=5 HTTP/1.1\r\nHost: test\r\n\r\n");
             Flux.interval(Duration.ofMillis(5))
                     .filter(tick -> node.submitCount() == 1)
-                    .blockFirst(PATIENCE);
+                    .blockFirst(TIMEOUT);
 
-            door.stopAccepting().block(PATIENCE);
+            server.stopAccepting().block(TIMEOUT);
             answer.tryEmitValue(new CounterResult.Value(5, 1));
-            door.close().block(PATIENCE);
+            server.close().block(TIMEOUT);
 
             assertThat(raw.lineStartingWith("{")).isEqualTo("{\"value\":5,\"index\":1}");
             assertThat(raw.lineStartingWith("never")).isNull();
@@ -368,9 +368,9 @@ class CounterDoorTest {
 
     @Test
     void busyPortFailsTheOpeningAndNothingElse() {
-        StepVerifier.create(new CounterDoor("127.0.0.1", door.address().getPort(), HttpLimits.defaults())
+        StepVerifier.create(new CounterDoor("127.0.0.1", server.address().getPort(), HttpLimits.defaults())
                         .open(node, node.cluster()))
                 .expectErrorSatisfies(failure -> assertThat(failure).hasStackTraceContaining("in use"))
-                .verify(PATIENCE);
+                .verify(TIMEOUT);
     }
 }

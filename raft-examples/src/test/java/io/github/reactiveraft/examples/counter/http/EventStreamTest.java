@@ -15,34 +15,34 @@ import reactor.core.publisher.Flux;
 
 class EventStreamTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final HttpLimits LIMITS =
-            new HttpLimits(256, 2, 8192, PATIENCE, Duration.ofSeconds(5), Duration.ofMillis(500));
+            new HttpLimits(256, 2, 8192, TIMEOUT, Duration.ofSeconds(5), Duration.ofMillis(500));
 
     private final FakeNode node = new FakeNode();
-    private final CounterDoor.Open door = Objects.requireNonNull(
-            new CounterDoor("127.0.0.1", 0, LIMITS).open(node, node.cluster()).block(PATIENCE));
+    private final CounterDoor.Open server = Objects.requireNonNull(
+            new CounterDoor("127.0.0.1", 0, LIMITS).open(node, node.cluster()).block(TIMEOUT));
 
     @AfterEach
     void close() {
-        door.close().block(PATIENCE);
-        node.close().block(PATIENCE);
+        server.close().block(TIMEOUT);
+        node.close().block(TIMEOUT);
     }
 
     private void add(long delta) {
-        node.submit(delta).block(PATIENCE);
+        node.submit(delta).block(TIMEOUT);
     }
 
     private static void eventually(BooleanSupplier condition) {
         Flux.interval(Duration.ofMillis(5))
                 .filter(count -> condition.getAsBoolean())
-                .blockFirst(PATIENCE);
+                .blockFirst(TIMEOUT);
     }
 
     @Test
     void everyChangeIsOneEventInOrder() throws Exception {
         add(100);
-        try (RawClient watcher = RawClient.watching(door.address())) {
+        try (RawClient watcher = RawClient.watching(server.address())) {
             for (int i = 0; i < 500; i++) {
                 add(1);
                 assertThat(watcher.lineStartingWith("data:"))
@@ -56,8 +56,8 @@ class EventStreamTest {
         for (int i = 0; i < 5; i++) {
             add(1);
         }
-        try (RawClient first = RawClient.to(door.address());
-                RawClient second = RawClient.to(door.address())) {
+        try (RawClient first = RawClient.to(server.address());
+                RawClient second = RawClient.to(server.address())) {
             first.send("GET /counter/watch?from=3 HTTP/1.1\r\nHost: test\r\n\r\n");
             assertThat(first.lineStartingWith("id:")).isEqualTo("id: 3.1.1.0.0");
             assertThat(first.lineStartingWith("data:")).isEqualTo("data: {\"value\":3,\"index\":3}");
@@ -75,7 +75,7 @@ class EventStreamTest {
         for (int i = 0; i < 5; i++) {
             add(1);
         }
-        try (RawClient watcher = RawClient.to(door.address())) {
+        try (RawClient watcher = RawClient.to(server.address())) {
             watcher.send("GET /counter/watch HTTP/1.1\r\nHost: test\r\nLast-Event-ID: 4\r\n\r\n");
 
             assertThat(watcher.lineStartingWith("data:")).isEqualTo("data: {\"value\":5,\"index\":5}");
@@ -84,7 +84,7 @@ class EventStreamTest {
 
     @Test
     void idOfAnotherClusterIsToldAndForgotten() throws Exception {
-        try (RawClient watcher = RawClient.to(door.address())) {
+        try (RawClient watcher = RawClient.to(server.address())) {
             watcher.send("GET /counter/watch HTTP/1.1\r\nHost: test\r\nLast-Event-ID: 9.1.1.3.5\r\n\r\n");
 
             assertThat(watcher.lineStartingWith("event:")).isEqualTo("event: foreign");
@@ -96,7 +96,7 @@ class EventStreamTest {
 
     @Test
     void idThatIsNoneIsRefused() throws Exception {
-        try (RawClient watcher = RawClient.to(door.address())) {
+        try (RawClient watcher = RawClient.to(server.address())) {
             watcher.send("GET /counter/watch HTTP/1.1\r\nHost: test\r\nLast-Event-ID: 9.1\r\n\r\n");
 
             assertThat(watcher.lineStartingWith("HTTP/")).isEqualTo("HTTP/1.1 400 Bad Request");
@@ -106,7 +106,7 @@ class EventStreamTest {
     @Test
     void whatIsGoneIsAnEventOfItsOwnAndTheEnd() throws Exception {
         node.forgetChangesBefore(7);
-        try (RawClient watcher = RawClient.to(door.address())) {
+        try (RawClient watcher = RawClient.to(server.address())) {
             watcher.send("GET /counter/watch HTTP/1.1\r\nHost: test\r\nLast-Event-ID: 2\r\n\r\n");
 
             assertThat(watcher.lineStartingWith("event:")).isEqualTo("event: compacted");
@@ -118,7 +118,7 @@ class EventStreamTest {
 
     @Test
     void commentsKeepAnIdleWatchAlive() throws Exception {
-        try (RawClient watcher = RawClient.watching(door.address())) {
+        try (RawClient watcher = RawClient.watching(server.address())) {
             assertThat(watcher.lineStartingWith(":")).isEqualTo(":");
             assertThat(watcher.lineStartingWith(":")).isEqualTo(":");
         }
@@ -126,7 +126,7 @@ class EventStreamTest {
 
     @Test
     void watchEndsWhenTheClientGoes() throws Exception {
-        RawClient watcher = RawClient.watching(door.address());
+        RawClient watcher = RawClient.watching(server.address());
         assertThat(node.watcherCount()).isEqualTo(1);
 
         watcher.close();
@@ -136,9 +136,9 @@ class EventStreamTest {
 
     @Test
     void oneWatcherTooManyIsTurnedAwayUntilAnotherGoes() throws Exception {
-        RawClient first = RawClient.watching(door.address());
-        try (RawClient second = RawClient.watching(door.address());
-                RawClient third = RawClient.to(door.address())) {
+        RawClient first = RawClient.watching(server.address());
+        try (RawClient second = RawClient.watching(server.address());
+                RawClient third = RawClient.to(server.address())) {
             third.send("GET /counter/watch HTTP/1.1\r\nHost: test\r\n\r\n");
             assertThat(third.lineStartingWith("HTTP/")).isEqualTo("HTTP/1.1 503 Service Unavailable");
             assertThat(third.lineStartingWith("retry-after")).isEqualTo("retry-after: 1");
@@ -146,7 +146,7 @@ class EventStreamTest {
             first.close();
             eventually(() -> node.watcherCount() == 1);
 
-            RawClient.watching(door.address()).close();
+            RawClient.watching(server.address()).close();
             add(1);
             assertThat(second.lineStartingWith("data:")).isEqualTo("data: {\"value\":1,\"index\":1}");
         }
@@ -154,8 +154,8 @@ class EventStreamTest {
 
     @Test
     void watcherThatDoesNotReadIsEndedAndDisturbsNobody() throws Exception {
-        try (RawClient lazy = RawClient.watching(door.address());
-                RawClient reader = RawClient.watching(door.address())) {
+        try (RawClient lazy = RawClient.watching(server.address());
+                RawClient reader = RawClient.watching(server.address())) {
             long added = 0;
             while (node.watcherCount() == 2) {
                 add(1);
@@ -181,17 +181,17 @@ class EventStreamTest {
 
     @Test
     void watchEndsWithTheNode() throws Exception {
-        try (RawClient watcher = RawClient.watching(door.address())) {
-            node.close().block(PATIENCE);
+        try (RawClient watcher = RawClient.watching(server.address())) {
+            node.close().block(TIMEOUT);
 
             assertThat(watcher.lineStartingWith("data:")).isNull();
         }
     }
 
     @Test
-    void watchEndsWithTheDoorThoughTheNodeLivesOn() throws Exception {
-        try (RawClient watcher = RawClient.watching(door.address())) {
-            door.stopAccepting().block(PATIENCE);
+    void watchEndsWithTheServerThoughTheNodeLivesOn() throws Exception {
+        try (RawClient watcher = RawClient.watching(server.address())) {
+            server.stopAccepting().block(TIMEOUT);
 
             assertThat(watcher.lineStartingWith("data:")).isNull();
             eventually(() -> node.watcherCount() == 0);

@@ -22,13 +22,13 @@ import org.slf4j.LoggerFactory;
 /** What clients do wrong is answered where it can be, and none of it fills the log of the counter service. */
 class HttpConnectionsLogTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
     private final FakeNode node = new FakeNode();
-    private final CounterDoor.Open door = Objects.requireNonNull(
-            CounterDoor.listening("127.0.0.1", 0).open(node, node.cluster()).block(PATIENCE));
+    private final CounterDoor.Open server = Objects.requireNonNull(
+            CounterDoor.listening("127.0.0.1", 0).open(node, node.cluster()).block(TIMEOUT));
 
     @BeforeEach
     void logLikeTheService() throws Exception {
@@ -39,8 +39,8 @@ class HttpConnectionsLogTest {
 
     @AfterEach
     void close() throws Exception {
-        door.close().block(PATIENCE);
-        node.close().block(PATIENCE);
+        server.close().block(TIMEOUT);
+        node.close().block(TIMEOUT);
         configure(
                 Path.of(System.getProperty("logback.configurationFile")).toUri().toURL());
     }
@@ -63,7 +63,7 @@ class HttpConnectionsLogTest {
         "'POST /counter/add?delta=1 HTTP/1.1\r\ncontent-length: many', 400 Bad Request"
     })
     void whatIsNoRequestIsToldSo(String head, String status) throws Exception {
-        try (RawClient client = RawClient.to(door.address())) {
+        try (RawClient client = RawClient.to(server.address())) {
             client.send(head.replace("LONG", "x".repeat(9_000)) + "\r\n\r\n");
 
             assertThat(client.lineStartingWith("HTTP/")).isEqualTo("HTTP/1.1 " + status);
@@ -75,14 +75,14 @@ class HttpConnectionsLogTest {
     void whoeverGoesAwayIsNotMissed() throws Exception {
         String add = "POST /counter/add?delta=1 HTTP/1.1\r\nHost: test\r\n";
         for (String sent : new String[] {"GET /", add + "Content-Length: 9\r\n\r\nabc", add + "\r\n", ""}) {
-            RawClient.to(door.address()).sendAndClose(sent);
-            RawClient.to(door.address()).sendAndReset(sent);
+            RawClient.to(server.address()).sendAndClose(sent);
+            RawClient.to(server.address()).sendAndReset(sent);
         }
-        RawClient.watching(door.address()).close();
-        RawClient.watching(door.address()).sendAndReset("");
-        RawClient.to(door.address()).sendAndReset("GET / HTTP/1.1\r\nHost: test\r\n\r\n".repeat(50));
+        RawClient.watching(server.address()).close();
+        RawClient.watching(server.address()).sendAndReset("");
+        RawClient.to(server.address()).sendAndReset("GET / HTTP/1.1\r\nHost: test\r\n\r\n".repeat(50));
 
-        try (RawClient last = RawClient.to(door.address())) {
+        try (RawClient last = RawClient.to(server.address())) {
             last.send("GET /counter HTTP/1.1\r\nHost: test\r\n\r\n");
             assertThat(last.lineStartingWith("HTTP/")).isEqualTo("HTTP/1.1 200 OK");
         }

@@ -23,7 +23,7 @@ import reactor.core.publisher.Sinks;
 /** Who has to leave when the door is full, and who waits too long with the rest of a request. */
 class HttpConnectionsTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration IMPATIENCE = Duration.ofMillis(50);
 
     /** Answered without a body, so that the next answer begins with a line. */
@@ -32,24 +32,24 @@ class HttpConnectionsTest {
     private static final String ADD = "POST /counter/add?delta=5 HTTP/1.1\r\nHost: test\r\n";
 
     private final FakeNode node = new FakeNode();
-    private CounterDoor.Open door = open(3, PATIENCE);
+    private CounterDoor.Open server = open(3, TIMEOUT);
 
     private CounterDoor.Open open(int connectionCount, Duration request) {
-        HttpLimits limits = new HttpLimits(connectionCount, 64, 8192, request, PATIENCE, Duration.ofSeconds(15));
+        HttpLimits limits = new HttpLimits(connectionCount, 64, 8192, request, TIMEOUT, Duration.ofSeconds(15));
         return Objects.requireNonNull(new CounterDoor("127.0.0.1", 0, limits)
                 .open(node, node.cluster())
-                .block(PATIENCE));
+                .block(TIMEOUT));
     }
 
     private void reopen(int connectionCount, Duration request) {
-        door.close().block(PATIENCE);
-        door = open(connectionCount, request);
+        server.close().block(TIMEOUT);
+        server = open(connectionCount, request);
     }
 
     @AfterEach
     void close() {
-        door.close().block(PATIENCE);
-        node.close().block(PATIENCE);
+        server.close().block(TIMEOUT);
+        node.close().block(TIMEOUT);
     }
 
     private static void assertAnswered(RawClient client) throws IOException {
@@ -59,11 +59,11 @@ class HttpConnectionsTest {
 
     @Test
     void whoeverHasBeenIdleLongestGivesWay() throws Exception {
-        try (RawClient first = RawClient.to(door.address());
-                RawClient second = RawClient.to(door.address());
-                RawClient third = RawClient.to(door.address())) {
+        try (RawClient first = RawClient.to(server.address());
+                RawClient second = RawClient.to(server.address());
+                RawClient third = RawClient.to(server.address())) {
             assertAnswered(first);
-            try (RawClient fourth = RawClient.to(door.address())) {
+            try (RawClient fourth = RawClient.to(server.address())) {
                 assertAnswered(fourth);
                 assertThat(second.isEnded()).isTrue();
                 assertAnswered(third);
@@ -75,11 +75,11 @@ class HttpConnectionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "GET /coun", ADD, ADD + "Content-Length: 10\r\n\r\nabc"})
     void nobodyKeepsThePlaceWithLessThanARequest(String part) throws Exception {
-        reopen(1, PATIENCE);
-        try (RawClient slow = RawClient.to(door.address())) {
+        reopen(1, TIMEOUT);
+        try (RawClient slow = RawClient.to(server.address())) {
             slow.send(part);
 
-            try (RawClient next = RawClient.to(door.address())) {
+            try (RawClient next = RawClient.to(server.address())) {
                 assertAnswered(next);
                 assertThat(slow.isEnded()).isTrue();
             }
@@ -89,8 +89,8 @@ class HttpConnectionsTest {
 
     @Test
     void requestWithABrokenEndIsNotDone() throws Exception {
-        try (RawClient client = RawClient.to(door.address());
-                RawClient next = RawClient.to(door.address())) {
+        try (RawClient client = RawClient.to(server.address());
+                RawClient next = RawClient.to(server.address())) {
             client.send(ADD + "Transfer-Encoding: chunked\r\n\r\nno length\r\n");
 
             assertThat(client.lineStartingWith("HTTP/")).isEqualTo("HTTP/1.1 400 Bad Request");
@@ -105,13 +105,13 @@ class HttpConnectionsTest {
         reopen(1, IMPATIENCE);
         Sinks.One<CounterResult> answer = Sinks.one();
         node.answerWith(answer::asMono);
-        try (RawClient adding = RawClient.to(door.address())) {
+        try (RawClient adding = RawClient.to(server.address())) {
             adding.send(ADD + "Connection: close\r\n\r\n");
             Flux.interval(Duration.ofMillis(5))
                     .filter(tick -> node.submitCount() == 1)
-                    .blockFirst(PATIENCE);
+                    .blockFirst(TIMEOUT);
 
-            try (RawClient next = RawClient.to(door.address())) {
+            try (RawClient next = RawClient.to(server.address())) {
                 assertThat(next.isEnded()).isTrue();
             }
             Mono.delay(IMPATIENCE.multipliedBy(2)).block();
@@ -123,21 +123,21 @@ class HttpConnectionsTest {
 
     @Test
     void probeFindsRoomAmongWaitingAndRefusedCallers() throws Exception {
-        door.close().block(PATIENCE);
-        HttpLimits limits = new HttpLimits(8, 64, 8192, PATIENCE, PATIENCE, Duration.ofSeconds(15));
-        door = Objects.requireNonNull(new CounterDoor("127.0.0.1", 0, limits)
+        server.close().block(TIMEOUT);
+        HttpLimits limits = new HttpLimits(8, 64, 8192, TIMEOUT, TIMEOUT, Duration.ofSeconds(15));
+        server = Objects.requireNonNull(new CounterDoor("127.0.0.1", 0, limits)
                 .openMonitored(node, new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), true)
-                .block(PATIENCE));
+                .block(TIMEOUT));
         Sinks.One<CounterResult> answer = Sinks.one();
         node.answerWith(answer::asMono);
         List<RawClient> callers = new ArrayList<>();
-        try (RawClient probe = RawClient.to(door.address())) {
+        try (RawClient probe = RawClient.to(server.address())) {
             for (int i = 0; i < limits.busyCount(); i++) {
                 callers.add(adding());
             }
             Flux.interval(Duration.ofMillis(5))
                     .filter(tick -> node.submitCount() == 6)
-                    .blockFirst(PATIENCE);
+                    .blockFirst(TIMEOUT);
             for (int i = 0; i < 3; i++) {
                 RawClient refused = adding();
                 callers.add(refused);
@@ -157,7 +157,7 @@ class HttpConnectionsTest {
     }
 
     private RawClient adding() throws Exception {
-        RawClient caller = RawClient.to(door.address());
+        RawClient caller = RawClient.to(server.address());
         caller.send(ADD + "\r\n");
         return caller;
     }
@@ -166,7 +166,7 @@ class HttpConnectionsTest {
     @ValueSource(strings = {"G", "GET /counter HTTP/1.1\r\nHost", ADD + "Content-Length: 10\r\n\r\nabc"})
     void requestThatDoesNotEndIsTooLate(String part) throws Exception {
         reopen(3, IMPATIENCE);
-        try (RawClient slow = RawClient.to(door.address())) {
+        try (RawClient slow = RawClient.to(server.address())) {
             assertAnswered(slow);
 
             slow.send(part);

@@ -41,7 +41,7 @@ class MemberRoutesTest extends RoutesFixture {
         node.stepWith(steps.asFlux());
         node.members(member("n1", 80), member("n3", 80), member("n4", 20));
         steps.tryEmitNext(new MemberStep(N4, Kind.ADDED, 0));
-        try (RawClient raw = RawClient.to(door.address())) {
+        try (RawClient raw = RawClient.to(server.address())) {
             raw.send("PUT " + REPLACE + " HTTP/1.1\r\nHost: test\r\n\r\n");
             assertThat(raw.lineStartingWith("data:"))
                     .isEqualTo("data: {\"member\":\"n4\",\"kind\":\"ADDED\",\"percent\":0,"

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** A client that says what it likes, reads when it likes and leaves when it likes. */
 final class RawClient implements AutoCloseable {
 
-    private static final int PATIENCE_IN_MILLIS = 10_000;
+    private static final int TIMEOUT_IN_MILLIS = 10_000;
 
     private final Socket socket;
     private final BufferedReader lines;
@@ -26,7 +26,7 @@ final class RawClient implements AutoCloseable {
         Socket socket = new Socket();
         // Before connecting, or it has no effect: little fits between a server and a client that does not read.
         socket.setReceiveBufferSize(4096);
-        socket.setSoTimeout(PATIENCE_IN_MILLIS);
+        socket.setSoTimeout(TIMEOUT_IN_MILLIS);
         socket.connect(address);
         return new RawClient(socket);
     }

@@ -16,30 +16,30 @@ import reactor.core.publisher.Mono;
 /** An HTTP server in front of a fake node. */
 abstract class RoutesFixture {
 
-    static final Duration PATIENCE = Duration.ofSeconds(10);
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     final FakeNode node = new FakeNode();
     final HttpClient client = HttpClient.newHttpClient();
-    CounterDoor.Open door;
+    CounterDoor.Open server;
 
     abstract Mono<CounterDoor.Open> open(CounterDoor closed);
 
     @BeforeEach
     void start() {
-        door = Objects.requireNonNull(
-                open(CounterDoor.listening("127.0.0.1", 0)).block(PATIENCE));
+        server = Objects.requireNonNull(
+                open(CounterDoor.listening("127.0.0.1", 0)).block(TIMEOUT));
     }
 
     @AfterEach
     void close() {
-        door.close().block(PATIENCE);
-        node.close().block(PATIENCE);
+        server.close().block(TIMEOUT);
+        node.close().block(TIMEOUT);
     }
 
     HttpResponse<String> ask(String method, String target, String... headers) throws Exception {
-        URI uri = URI.create("http://127.0.0.1:" + door.address().getPort() + target);
+        URI uri = URI.create("http://127.0.0.1:" + server.address().getPort() + target);
         HttpRequest.Builder request =
-                HttpRequest.newBuilder(uri).timeout(PATIENCE).method(method, BodyPublishers.noBody());
+                HttpRequest.newBuilder(uri).timeout(TIMEOUT).method(method, BodyPublishers.noBody());
         if (headers.length > 0) {
             request.headers(headers);
         }

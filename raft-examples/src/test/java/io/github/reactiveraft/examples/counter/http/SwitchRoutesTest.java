@@ -91,7 +91,7 @@ class SwitchRoutesTest extends RoutesFixture {
 
     @Test
     void ownPageIsNotRefused() throws Exception {
-        String origin = "http://127.0.0.1:" + door.address().getPort();
+        String origin = "http://127.0.0.1:" + server.address().getPort();
 
         assertThat(ask("POST", "/cluster/n1/stop", "Origin", origin).statusCode())
                 .isEqualTo(200);
@@ -106,15 +106,15 @@ class SwitchRoutesTest extends RoutesFixture {
     }
 
     @Test
-    void doorOfANodeHasNoSwitches() throws Exception {
+    void serverOfANodeHasNoSwitches() throws Exception {
         CounterDoor.Open plain = Objects.requireNonNull(
-                CounterDoor.listening("127.0.0.1", 0).open(node, node.cluster()).block(PATIENCE));
+                CounterDoor.listening("127.0.0.1", 0).open(node, node.cluster()).block(TIMEOUT));
         URI uri = URI.create("http://127.0.0.1:" + plain.address().getPort() + "/cluster/n1/stop");
         HttpRequest request =
                 HttpRequest.newBuilder(uri).POST(BodyPublishers.noBody()).build();
 
         assertThat(client.send(request, BodyHandlers.ofString()).statusCode()).isEqualTo(404);
-        plain.close().block(PATIENCE);
+        plain.close().block(TIMEOUT);
     }
 
     /** One switch, without a node behind it. */

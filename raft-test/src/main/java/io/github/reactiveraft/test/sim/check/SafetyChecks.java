@@ -143,7 +143,7 @@ public final class SafetyChecks {
         disk(node).onDamaged();
     }
 
-    /** A member that was in doubt is about to withdraw its claim to more than its log holds. */
+    /** A member that was recovering is about to withdraw its claim to more than its log holds. */
     public void onSettled(NodeId node) {
         disk(node).onSettled();
         onDisks();

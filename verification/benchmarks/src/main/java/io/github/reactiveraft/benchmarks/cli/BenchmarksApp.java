@@ -23,8 +23,7 @@ import picocli.CommandLine.ScopeType;
             MicroCommand.class,
             RestartCommand.class,
             SnapshotCommand.class,
-            SoakCommand.class,
-            TailCommand.class
+            SoakCommand.class
         })
 public final class BenchmarksApp {
 

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +26,7 @@ import picocli.CommandLine.Spec;
         name = "compare",
         sortOptions = false,
         description = {
-            "Measures the systems in turns, and writes docs/reference/benchmarks.md with plots.",
+            "Measures the systems in turns, and writes docs/reference/benchmarks.md .",
             "Keeps all samples: a system that was measured completely is not measured again."
         })
 final class CompareCommand implements Callable<Integer> {
@@ -69,8 +68,12 @@ final class CompareCommand implements Callable<Integer> {
     @Option(names = "--report-only", description = "Measure nothing; only write the report.")
     private boolean isReportOnly;
 
-    @Mixin
-    private PageOption docs = new PageOption();
+    @Option(
+            names = "--page",
+            defaultValue = "docs/reference/benchmarks.md",
+            paramLabel = "FILE",
+            description = "The page that gets the results (default: ${DEFAULT-VALUE}).")
+    private Path page = Path.of("");
 
     @Mixin
     private MeasuringOptions measuring = new MeasuringOptions();
@@ -138,12 +141,9 @@ final class CompareCommand implements Callable<Integer> {
             return;
         }
         Report report = new Report(samples, origins);
-        Path page = docs.page();
+
         Files.writeString(page, report.into(Files.exists(page) ? Files.readString(page) : "# Benchmarks\n"));
-        for (Map.Entry<String, String> chart : report.charts().entrySet()) {
-            docs.writeChart(chart.getKey(), chart.getValue());
-        }
-        progress.note("Written: " + page + " and " + report.charts().keySet() + " beside it");
+        progress.note("Written: " + page);
     }
 
     private List<Sample> samples(String system) {

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 /** Disturbs a cluster under a steady load, and measures the commands that are due meanwhile. */
 final class Disturbances {
 
-    static final String TITLE = "Latency at %,d commands of 256 B in a second, and its ratio to calm";
     static final String CERTIFICATE = "certificate";
     /**
      * In the order in which they run. The first catch-up and the first transfer also measure how their code is
@@ -35,7 +34,7 @@ final class Disturbances {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
     private static final Duration SCRAPE_INTERVAL = Duration.ofMillis(100);
     private static final Duration REST = Duration.ofSeconds(3);
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final long MIB = 1024 * 1024;
     private static final double MICRO = 1e3;
     private static final double SECOND = 1e9;
@@ -190,8 +189,8 @@ final class Disturbances {
     private Disturbance during(String name, Runnable action) {
         progress.now(name + ": measuring");
         // The last member is never suspended.
-        int witness = cluster.memberCount() - 1;
-        long term = cluster.operate(witness, Operation.TERM);
+        int observer = cluster.memberCount() - 1;
+        long term = cluster.operate(observer, Operation.TERM);
         Duration compiled = cluster.compilerTime();
         Words window = cluster.during(action);
         double share = (double) cluster.compilerTime().minus(compiled).toNanos() / window.number("nanos");
@@ -205,7 +204,7 @@ final class Disturbances {
                 Statistics.rounded(window.number("nanos") / SECOND),
                 window.number("done"),
                 window.number("failed"),
-                cluster.operate(witness, Operation.TERM) - term,
+                cluster.operate(observer, Operation.TERM) - term,
                 Statistics.rounded(window.number("p50") / MICRO),
                 Statistics.rounded(window.number("p99") / MICRO),
                 Statistics.rounded(window.number("max") / MICRO),
@@ -216,7 +215,7 @@ final class Disturbances {
     private static void await(String failure, BooleanSupplier isDone) {
         long begunAt = System.nanoTime();
         while (!isDone.getAsBoolean()) {
-            check(System.nanoTime() - begunAt < PATIENCE.toNanos(), failure + " after " + PATIENCE);
+            check(System.nanoTime() - begunAt < TIMEOUT.toNanos(), failure + " after " + TIMEOUT);
             Pause.of(POLL_INTERVAL);
         }
     }

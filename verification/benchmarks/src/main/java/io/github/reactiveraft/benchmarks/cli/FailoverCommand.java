@@ -27,7 +27,7 @@ final class FailoverCommand implements Callable<Integer> {
     private static final int IN_FLIGHT = 10;
     private static final int PAYLOAD = 16;
     private static final Duration RETRY_PAUSE = Duration.ofMillis(1);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     /** Time for a restarted member to catch up, and for elections to end. */
     private static final Duration REST = Duration.ofSeconds(3);
 
@@ -137,7 +137,7 @@ final class FailoverCommand implements Callable<Integer> {
         } else {
             cluster.kill(leader);
         }
-        long doneAt = cluster.doneAt(System.nanoTime(), PATIENCE);
+        long doneAt = cluster.doneAt(System.nanoTime(), TIMEOUT);
         if (isResumed) {
             cluster.resume(leader);
         } else {

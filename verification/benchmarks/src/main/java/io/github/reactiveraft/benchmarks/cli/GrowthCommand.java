@@ -2,16 +2,10 @@ package io.github.reactiveraft.benchmarks.cli;
 
 import io.github.reactiveraft.benchmarks.cluster.Cluster;
 import io.github.reactiveraft.benchmarks.cluster.ClusterSpec;
-import io.github.reactiveraft.benchmarks.results.Disturbance;
-import io.github.reactiveraft.benchmarks.results.Growth;
-import io.github.reactiveraft.benchmarks.results.LineChart;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,13 +16,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "growth",
         sortOptions = false,
-        description = {
-            "Measures how our throughput changes as the log, the members or something else grows.",
-            "Writes a plot for each series into a directory beside docs/reference/benchmarks.md."
-        })
+        description = "Measures how our throughput changes as the log, the members or something else grows.")
 final class GrowthCommand implements Callable<Integer> {
 
-    private static final double THOUSAND = 1_000;
     private static final String DISTURBANCES = "disturbances";
 
     @Spec
@@ -82,9 +72,6 @@ final class GrowthCommand implements Callable<Integer> {
     private WarmUpOptions warming = new WarmUpOptions();
 
     @Mixin
-    private PageOption docs = new PageOption();
-
-    @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
     @Override
@@ -93,15 +80,14 @@ final class GrowthCommand implements Callable<Integer> {
         warming.check(spec);
         Output.require(
                 spec,
-                series.stream().allMatch(name -> name.equals(DISTURBANCES) || GrowthSeries.TITLES.containsKey(name)),
-                "--series takes " + GrowthSeries.TITLES.keySet() + " and " + DISTURBANCES);
+                series.stream().allMatch(name -> name.equals(DISTURBANCES) || GrowthSeries.NAMES.contains(name)),
+                "--series takes " + GrowthSeries.NAMES + " and " + DISTURBANCES);
         Progress progress = new Progress(spec.commandLine().getErr());
         if (series.contains(DISTURBANCES)) {
             disturb(progress);
         }
-        for (String name :
-                series.stream().filter(GrowthSeries.TITLES::containsKey).toList()) {
-            List<Growth> points = new ArrayList<>();
+        for (String name : series.stream().filter(GrowthSeries.NAMES::contains).toList()) {
+
             new GrowthSeries(
                             cluster.spec("ours", true, Grid.MOST_IN_FLIGHT, Duration.ZERO),
                             warming.warmUp(),
@@ -110,10 +96,8 @@ final class GrowthCommand implements Callable<Integer> {
                             point -> {
                                 progress.clear();
                                 Output.print(spec, point);
-                                points.add(point);
                             })
                     .measure(name, entries);
-            docs.writeChart("growth-" + name + ".svg", chart(name, points));
         }
         return 0;
     }
@@ -134,56 +118,31 @@ final class GrowthCommand implements Callable<Integer> {
                 "Make the certificates of docs/operate/security.md with cluster=tally in DIR,"
                         + " and later ones for the members in DIR/renewed;"
                         + " then add --java-option=-Dbenchmark.tls=DIR. Or leave certificate out of --disturbances");
-        List<Disturbance> results = new ArrayList<>();
+
         if (!plain.isEmpty()) {
             try (Cluster running = Cluster.start(disturbed("ours"))) {
-                Disturbances warm = calm("calm", running, progress, results);
+                Disturbances warm = calm("calm", running, progress);
                 plain.forEach(name -> warm.measure(name, mib));
             }
         }
         if (hasTls) {
             try (Certificates certificates = new Certificates(secured);
                     Cluster running = Cluster.start(certificates.spec())) {
-                calm("calm-tls", running, progress, results).certificate(certificates);
+                calm("calm-tls", running, progress).certificate(certificates);
             }
         }
-        docs.writeChart(
-                "growth-disturbances.svg",
-                Disturbance.chart(String.format(Locale.ROOT, Disturbances.TITLE, rate), results));
     }
 
     private ClusterSpec disturbed(String system) {
         return cluster.spec(system, true, Grid.MOST_IN_FLIGHT, Duration.ZERO).withSnapshots(Long.MAX_VALUE, mib);
     }
 
-    private Disturbances calm(String name, Cluster running, Progress progress, List<Disturbance> results) {
+    private Disturbances calm(String name, Cluster running, Progress progress) {
         Disturbances measured = new Disturbances(running, Duration.ofSeconds(3L * seconds), progress, result -> {
             progress.clear();
             Output.print(spec, result);
-            results.add(result);
         });
         measured.calm(name, rate, warming.warmUp());
         return measured;
-    }
-
-    private static String chart(String series, List<Growth> points) {
-        Map<Integer, List<Double>> lines = new LinkedHashMap<>();
-        points.forEach(point -> lines.computeIfAbsent(point.sample().concurrency(), any -> new ArrayList<>())
-                .add(point.sample().opsPerSecond() / THOUSAND));
-        List<String> places = points.stream()
-                .map(Growth::size)
-                .distinct()
-                .map(GrowthCommand::place)
-                .toList();
-        LineChart chart = new LineChart(GrowthSeries.TITLES.getOrDefault(series, series), places);
-        lines.forEach((inFlight, values) ->
-                chart.line("×" + inFlight, values, value -> String.format(Locale.ROOT, "%.0fk", value)));
-        return chart.svg();
-    }
-
-    private static String place(long size) {
-        return size < 100 * THOUSAND
-                ? Long.toString(size)
-                : String.format(Locale.ROOT, "%.2f M", size / THOUSAND / THOUSAND);
     }
 }

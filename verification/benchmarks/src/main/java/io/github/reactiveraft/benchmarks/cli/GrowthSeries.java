@@ -4,15 +4,13 @@ import io.github.reactiveraft.benchmarks.cluster.ClusterSpec;
 import io.github.reactiveraft.benchmarks.results.Growth;
 import io.github.reactiveraft.benchmarks.results.Sample;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /** Measures a series of points at which one thing grows, such as the log or the number of members. */
 final class GrowthSeries {
 
-    static final Map<String, String> TITLES = titles();
+    static final List<String> NAMES = List.of("log", "members", "payload", "watchers", "sessions");
 
     private static final String EMIT_CHANGES = "-Dbenchmark.changes=true";
     private static final int SMALL = 16;
@@ -33,17 +31,6 @@ final class GrowthSeries {
         this.time = time;
         this.progress = progress;
         this.results = results;
-    }
-
-    private static Map<String, String> titles() {
-        Map<String, String> titles = new LinkedHashMap<>();
-        titles.put("log", "Commands of 16 B in a second, by entries in the log (no snapshots)");
-        titles.put("members", "Commands of 256 B in a second, by members");
-        titles.put("payload", "Commands in a second, by their length in bytes");
-        titles.put("watchers", "Commands of 256 B in a second, by watchers in the same client that are told of each");
-        titles.put(
-                "sessions", "Commands of 256 B in a second, by other clients that are connected, each with a session");
-        return titles;
     }
 
     /** @param entries the final length of the log */

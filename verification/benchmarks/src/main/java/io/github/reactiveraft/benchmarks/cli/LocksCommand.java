@@ -36,7 +36,7 @@ final class LocksCommand implements Callable<Integer> {
     /** Without a time to hold, a second holder would hardly be seen. */
     private static final Duration HOLD = Duration.ofMillis(1);
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -133,12 +133,12 @@ final class LocksCommand implements Callable<Integer> {
             progress.now(system + ": warming up");
             long begunAt = System.nanoTime();
             while (System.nanoTime() - begunAt < TimeUnit.SECONDS.toNanos(warmUp)) {
-                all.forEach(series -> cluster.locks(series.load, PATIENCE));
+                all.forEach(series -> cluster.locks(series.load, TIMEOUT));
             }
             for (int round = 1; round <= roundCount; round++) {
                 for (Series series : all) {
                     progress.now("%s: round %d of %d, %s".formatted(system, round, roundCount, series.name));
-                    series.rounds.add(cluster.locks(series.load, PATIENCE));
+                    series.rounds.add(cluster.locks(series.load, TIMEOUT));
                 }
             }
         } finally {

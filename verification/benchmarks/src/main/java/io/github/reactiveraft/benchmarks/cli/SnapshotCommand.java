@@ -33,7 +33,7 @@ final class SnapshotCommand implements Callable<Integer> {
     private static final Duration REST = Duration.ofSeconds(5);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final double MILLI = 1e6;
     private static final long MIB = 1024 * 1024;
 
@@ -105,8 +105,8 @@ final class SnapshotCommand implements Callable<Integer> {
         long begunAt = System.nanoTime();
         cluster.restart(follower);
         while (cluster.applied(follower) < wanted) {
-            if (System.nanoTime() - begunAt > PATIENCE.toNanos()) {
-                throw new IllegalStateException("The follower has not caught up within " + PATIENCE);
+            if (System.nanoTime() - begunAt > TIMEOUT.toNanos()) {
+                throw new IllegalStateException("The follower has not caught up within " + TIMEOUT);
             }
             Pause.of(POLL_INTERVAL);
         }

@@ -191,9 +191,9 @@ public final class Cluster implements AutoCloseable {
     public record MeasuredLocks(Words result, Reading cost) {}
 
     /** Takes locks and gives them back; throws if a call fails or two clients hold the same lock. */
-    public MeasuredLocks locks(LockLoad load, Duration patience) {
+    public MeasuredLocks locks(LockLoad load, Duration timeout) {
         Reading before = reading(false);
-        Words result = client.ask(load.words(), "result", patience);
+        Words result = client.ask(load.words(), "result", timeout);
         return new MeasuredLocks(result, reading(false).since(before));
     }
 
@@ -289,9 +289,9 @@ public final class Cluster implements AutoCloseable {
      * The time at which the first call of the background load was done that began after a given time; both by
      * {@link System#nanoTime}.
      */
-    public long doneAt(long after, Duration patience) {
-        Words question = Words.of("done?").with("after", after).with("patience", patience.toMillis());
-        return client.ask(question, "done", patience.plus(ANSWER_TIMEOUT)).number("at");
+    public long doneAt(long after, Duration timeout) {
+        Words question = Words.of("done?").with("after", after).with("patience", timeout.toMillis());
+        return client.ask(question, "done", timeout.plus(ANSWER_TIMEOUT)).number("at");
     }
 
     /** Kills a member, like {@code kill -9}, and waits until it has ended. */

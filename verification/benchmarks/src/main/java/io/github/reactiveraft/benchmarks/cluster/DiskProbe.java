@@ -24,14 +24,14 @@ public final class DiskProbe {
         try {
             Path file = Files.createTempFile(directory, "probe", "");
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-                ByteBuffer piece = ByteBuffer.allocateDirect(BYTES);
+                ByteBuffer chunk = ByteBuffer.allocateDirect(BYTES);
                 for (int i = 0; i < COUNT; i++) {
-                    channel.write(piece.clear(), (long) i * BYTES);
+                    channel.write(chunk.clear(), (long) i * BYTES);
                 }
                 channel.force(true);
                 for (int i = 0; i < COUNT; i++) {
                     long begunAt = System.nanoTime();
-                    channel.write(piece.clear(), (long) i * BYTES);
+                    channel.write(chunk.clear(), (long) i * BYTES);
                     channel.force(false);
                     micros[i] = (System.nanoTime() - begunAt) / MICRO;
                 }

@@ -65,17 +65,17 @@ final class MeasuredProcess implements AutoCloseable {
     }
 
     /** Sends a question and waits for the answer, which begins with this word. */
-    Words ask(Words question, String first, Duration patience) {
+    Words ask(Words question, String first, Duration timeout) {
         send(question.line());
-        return await(first, patience);
+        return await(first, timeout);
     }
 
     /** Waits for a line that begins with this word. */
-    Words await(String first, Duration patience) {
+    Words await(String first, Duration timeout) {
         try {
-            String line = answers.poll(patience.toNanos(), TimeUnit.NANOSECONDS);
+            String line = answers.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
             if (line == null) {
-                throw failed("did not answer '" + first + "' within " + patience);
+                throw failed("did not answer '" + first + "' within " + timeout);
             }
             if (line.equals(END)) {
                 answers.add(END);

@@ -17,11 +17,11 @@ final class DiskWriter {
 
     private static final int FILE_BYTES = 64 * 1024 * 1024;
     private static final int FILL_BYTES = 4 * 1024;
-    private static final int PIECE_BYTES = 1024 * 1024;
+    private static final int CHUNK_BYTES = 1024 * 1024;
 
     private final FileChannel file;
     private final Executor loop;
-    private final ByteBuffer piece = ByteBuffer.allocateDirect(PIECE_BYTES);
+    private final ByteBuffer chunk = ByteBuffer.allocateDirect(CHUNK_BYTES);
     private final Object lock = new Object();
     private List<Write> waiting = new ArrayList<>();
     private long position;
@@ -97,18 +97,18 @@ final class DiskWriter {
     }
 
     private void write(List<Write> writes) throws IOException {
-        piece.clear();
+        chunk.clear();
         for (Write write : writes) {
             ByteBuf bytes = write.bytes();
             while (bytes.isReadable()) {
-                if (!piece.hasRemaining()) {
+                if (!chunk.hasRemaining()) {
                     flush();
                 }
-                ByteBuffer room = piece.duplicate();
+                ByteBuffer room = chunk.duplicate();
                 room.limit(Math.min(room.limit(), room.position() + bytes.readableBytes()));
                 int count = room.remaining();
                 bytes.readBytes(room);
-                piece.position(piece.position() + count);
+                chunk.position(chunk.position() + count);
             }
             bytes.release();
         }
@@ -116,13 +116,13 @@ final class DiskWriter {
     }
 
     private void flush() throws IOException {
-        piece.flip();
-        if (position + piece.remaining() > FILE_BYTES) {
+        chunk.flip();
+        if (position + chunk.remaining() > FILE_BYTES) {
             position = 0;
         }
-        while (piece.hasRemaining()) {
-            position += file.write(piece, position);
+        while (chunk.hasRemaining()) {
+            position += file.write(chunk, position);
         }
-        piece.clear();
+        chunk.clear();
     }
 }

@@ -10,10 +10,6 @@ import io.github.reactiveraft.benchmarks.system.ClientSpec;
 import io.github.reactiveraft.benchmarks.system.MeasuredSystem;
 import io.github.reactiveraft.benchmarks.system.MemberSpec;
 import io.github.reactiveraft.benchmarks.system.RunningMember;
-import io.github.reactiveraft.benchmarks.trace.Trace;
-import io.github.reactiveraft.benchmarks.trace.TracedCaller;
-import io.github.reactiveraft.benchmarks.trace.TracedSteps;
-import io.github.reactiveraft.benchmarks.trace.TracedStorage;
 import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.MemoryStorage;
@@ -21,7 +17,6 @@ import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import io.github.reactiveraft.transport.rsocket.Tls;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,6 +30,8 @@ public class Ours implements MeasuredSystem {
     static final String CLUSTER = "tally";
 
     /** The system property that makes commands emit changes. */
+    private static final String NO_WARM_UP = "benchmark.noWarmUp";
+
     private static final String CHANGES = "benchmark.changes";
 
     /** The system property that makes a node wait to be added. */
@@ -58,25 +55,18 @@ public class Ours implements MeasuredSystem {
                 tls(name(member.number())).map(plain::tls).orElse(plain);
         BallastCounter machine = new BallastCounter(Boolean.getBoolean(CHANGES), member.ballast());
         RaftServer<byte[], Long, Long> server =
-                RaftServer.of(machine, settings(member)).transport(transport);
+                RaftServer.of(machine, settings(member)).transport(transport).warmUp(!Boolean.getBoolean(NO_WARM_UP));
         Disk disk = new CountingDisk(Disk.in(member.directory()), forces);
-        RaftNode<byte[], Long, Long> node = Objects.requireNonNull(trace(name(member.number()))
-                .map(trace -> server.storage(new TracedStorage(disk, trace)).observe(new TracedSteps(trace)))
-                .orElseGet(() ->
-                        server.storage(member.isDurable() ? RaftStorage.on(disk).log() : new MemoryStorage()))
-                .start()
-                .block());
+        RaftNode<byte[], Long, Long> node = Objects.requireNonNull(
+                server.storage(member.isDurable() ? RaftStorage.on(disk).log() : new MemoryStorage())
+                        .start()
+                        .block());
         return new OursMember(node, machine, transport, forces);
     }
 
     /** The files of a member or client, if connections are secured. */
     Optional<Tls> tls(String owner) {
         return Optional.empty();
-    }
-
-    private static Optional<Trace> trace(String owner) {
-        return Optional.ofNullable(System.getProperty(Trace.DIRECTORY))
-                .map(directory -> new Trace(Path.of(directory, owner)));
     }
 
     static RaftSettings settings(MemberSpec member) {
@@ -125,10 +115,7 @@ public class Ours implements MeasuredSystem {
                 .pending(Math.max(client.inFlight(), usual.pendingCount()), usual.pendingBytes());
         RSocketRaftClient<byte[], Long, Long> described =
                 tls("admin").map(plain::tls).orElse(plain);
-        Caller caller = new ReactiveCaller(connect(described), () -> connect(described.readsFromFollowers()));
-        return trace("client")
-                .<Caller>map(trace -> new TracedCaller(caller, trace))
-                .orElse(caller);
+        return new ReactiveCaller(connect(described), () -> connect(described.readsFromFollowers()));
     }
 
     private static RaftClient<byte[], Long, Long> connect(RSocketRaftClient<byte[], Long, Long> described) {

@@ -1,9 +1,5 @@
 package io.github.reactiveraft.benchmarks.results;
 
-import java.util.List;
-import java.util.Locale;
-import java.util.function.ToDoubleFunction;
-
 /**
  * The latencies of the commands that were due during a disturbance, or a calm time.
  *
@@ -28,24 +24,4 @@ public record Disturbance(
         double p99Micros,
         double maxMicros,
         double p50ToCalm,
-        double p99ToCalm) {
-
-    /** An SVG file with a bar for each. */
-    public static String chart(String title, List<Disturbance> all) {
-        return new BarChart(title)
-                .panel("99th percentile", bars(all, Disturbance::p99Micros, Disturbance::p99ToCalm))
-                .panel("Median", bars(all, Disturbance::p50Micros, Disturbance::p50ToCalm))
-                .svg();
-    }
-
-    private static List<BarChart.Bar> bars(
-            List<Disturbance> all, ToDoubleFunction<Disturbance> micros, ToDoubleFunction<Disturbance> ratio) {
-        return all.stream()
-                .map(each -> {
-                    double millis = micros.applyAsDouble(each) / 1_000;
-                    String label = String.format(Locale.ROOT, "%.1f ms, ×%.1f", millis, ratio.applyAsDouble(each));
-                    return new BarChart.Bar(each.name(), millis, label);
-                })
-                .toList();
-    }
-}
+        double p99ToCalm) {}

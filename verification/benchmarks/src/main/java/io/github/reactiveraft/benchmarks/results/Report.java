@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The report of a comparison: a table, which replaces the part of a page between two marks, and charts. */
+/** The report of a comparison: tables and a chart, which replace the part of a page between two marks. */
 public final class Report {
 
     /** The start of the replaced part. */
@@ -27,6 +27,7 @@ public final class Report {
     /** Systems without a protocol, or without a real client. */
     private static final List<String> BARE = List.of("limit", "limit-batched", "jgroups-pipe");
 
+    private static final String CHARTED = "256 B ×64";
     private static final String NOTHING = "–";
     private static final double THOUSAND = 1_000;
 
@@ -62,14 +63,10 @@ public final class Report {
                 "\n",
                 "Thousands of operations per second (p50 / p99 of latency in ms). `*`: calls failed, stalled or were lost, or the machine had other work.\n",
                 table(),
-                images(),
+                "Processor time of all members for one operation, in µs:\n",
+                processorTime(),
+                chart(),
                 measured());
-    }
-
-    private String images() {
-        return charts().keySet().stream()
-                .map(file -> "![" + file.substring(0, file.indexOf('.')) + "](benchmarks/" + file + ")\n")
-                .collect(Collectors.joining("\n"));
     }
 
     /** Each machine and Java version once, with the systems measured there. */
@@ -133,37 +130,45 @@ public final class Report {
         return row;
     }
 
-    /** The charts' files, by name. */
-    public Map<String, String> charts() {
-        Map<String, String> charts = new LinkedHashMap<>();
-        charts.put("throughput.svg", chart("Operations in a second", Sample::opsPerSecond, Report::thousandsWithUnit));
-        charts.put(
-                "latency.svg",
-                chart("99th percentile of latency", Sample::p99Micros, micros -> millis(micros) + " ms"));
-        charts.put(
-                "cpu.svg",
-                chart(
-                        "Processor time of the members for one operation",
-                        Sample::serverCpuMicros,
-                        micros -> number(micros) + " µs"));
-        return charts;
-    }
-
-    private String chart(String title, ToDoubleFunction<Sample> of, Function<Double, String> label) {
-        BarChart chart = new BarChart(title);
-        for (Place place : summary.places()) {
-            List<BarChart.Bar> bars = new ArrayList<>();
-            for (String system : summary.systems()) {
-                summary.median(system, place, of)
-                        .ifPresent(value -> bars.add(new BarChart.Bar(system, value, label.apply(value))));
-            }
-            chart.panel(place.label(), bars);
+    private String processorTime() {
+        Table table =
+                new Table(Stream.concat(Stream.of(""), summary.places().stream().map(Place::label))
+                        .toList());
+        for (String system : summary.systems()) {
+            Stream<String> cells = summary.places().stream()
+                    .map(place -> summary.median(system, place, Sample::serverCpuMicros)
+                            .map(Report::number)
+                            .orElse(NOTHING));
+            table.row(Stream.concat(Stream.of(system), cells).toList());
         }
-        return chart.svg();
+        return table.toString();
     }
 
-    private static String thousandsWithUnit(double ops) {
-        return thousands(ops) + "k/s";
+    /** A bar for each system at the usual size of commands, in Mermaid's syntax. */
+    private String chart() {
+        return summary.places().stream()
+                .filter(place -> place.label().equals(CHARTED))
+                .map(this::chart)
+                .collect(Collectors.joining());
+    }
+
+    private String chart(Place place) {
+        StringJoiner names = new StringJoiner("\", \"", "[\"", "\"]");
+        StringJoiner values = new StringJoiner(", ", "[", "]");
+        for (String system : summary.systems()) {
+            summary.throughput(system, place).ifPresent(ops -> {
+                names.add(system);
+                values.add(thousands(ops));
+            });
+        }
+        return String.join(
+                "\n",
+                "```mermaid",
+                "xychart-beta horizontal",
+                "    title \"Thousands of commands per second, " + CHARTED + "\"",
+                "    x-axis " + names,
+                "    bar " + values,
+                "```\n");
     }
 
     private static String thousands(double ops) {

@@ -4,18 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.within;
 
-import io.github.reactiveraft.benchmarks.results.BarChart.Bar;
 import io.github.reactiveraft.benchmarks.results.Summary.Place;
-import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.w3c.dom.Document;
-import org.w3c.dom.Node;
-import org.xml.sax.InputSource;
 
 class ResultsTest {
 
@@ -117,56 +111,12 @@ class ResultsTest {
                 .contains("| ours / best of the others | 2.00 (fast) | – |")
                 .contains("| ours / limit | 0.75 | – |")
                 .contains("| ours / released | 1.20 |", "| ours-metrics / ours | 0.95 |", "| ours-tls / ours | 0.80 |")
-                .contains("](benchmarks/throughput.svg)", "](benchmarks/latency.svg)", "](benchmarks/cpu.svg)")
+                .contains("x-axis [\"ours\", \"limit\", \"slow\",", "bar [60.0, 80.0, 10.0,")
                 .contains(
                         "\nMeasured on two cores; 17: ours 1.0, fast 2.1.\n",
                         "\nMeasured on four cores; 17: slow 3.2.\n");
         assertThat(report.into(page)).isEqualTo(page);
         assertThat(report.into("# B\n")).startsWith("# B\n\n" + Report.BEGIN);
-        assertThat(report.charts()).containsOnlyKeys("throughput.svg", "latency.svg", "cpu.svg");
-    }
-
-    @Test
-    void chartsAreWellFormedAndTrueToScale() throws Exception {
-        String svg = new BarChart("A < B & C")
-                .panel("first", List.of(new Bar("ours", 20, "20"), new Bar("other", 10, "10")))
-                .panel("second", List.of(new Bar("other", 0, "0")))
-                .svg();
-
-        Document parsed =
-                DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(new InputSource(new StringReader(svg)));
-
-        var bars = parsed.getElementsByTagName("rect");
-        assertThat(bars.getLength()).isEqualTo(4);
-        double ours = width(bars.item(1));
-        assertThat(width(bars.item(2))).isEqualTo(ours / 2);
-        assertThat(bars.item(2).getAttributes().getNamedItem("fill").getNodeValue())
-                .isEqualTo(bars.item(3).getAttributes().getNamedItem("fill").getNodeValue());
-    }
-
-    @Test
-    void linesGoThroughTheirPoints() throws Exception {
-        String svg = new LineChart("Growth", List.of("1", "10", "100"))
-                .line("×64", List.of(50.0, 100.0, 0.0), Object::toString)
-                .svg();
-
-        Document parsed =
-                DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(new InputSource(new StringReader(svg)));
-
-        String[] points = parsed.getElementsByTagName("polyline")
-                .item(0)
-                .getAttributes()
-                .getNamedItem("points")
-                .getNodeValue()
-                .split("[ ,]");
-        assertThat(points).hasSize(6);
-        assertThat(Double.parseDouble(points[1]))
-                .isEqualTo((Double.parseDouble(points[3]) + Double.parseDouble(points[5])) / 2);
-        assertThat(svg).contains(">×64<", ">100.0<");
-    }
-
-    private static double width(Node bar) {
-        return Double.parseDouble(bar.getAttributes().getNamedItem("width").getNodeValue());
     }
 
     @Test

@@ -17,15 +17,15 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
 /**
- * One client: thinks, then reads or writes, one operation at a time; through the door of some member, or from outside
- * of the cluster, where the way to members is as bad as that between them. After a definite refusal it may try again;
- * after an unknown outcome it never does, for nothing here would keep that from being executed twice.
+ * One client: thinks, then reads or writes, one operation at a time; through the gateway of some member, or from
+ * outside of the cluster, where the way to members is as bad as that between them. After a definite refusal it may try
+ * again; after an unknown outcome it never does, for nothing here would keep that from being executed twice.
  */
 final class ChaosClient {
 
     private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
     /** For how long a client outside tries by itself. */
-    private static final Duration OUTSIDE_PATIENCE = Duration.ofSeconds(2);
+    private static final Duration OUTSIDE_TIMEOUT = Duration.ofSeconds(2);
 
     private final ChaosPlan plan;
     private final int number;
@@ -60,7 +60,7 @@ final class ChaosClient {
 
     /** This client, in a process outside of the cluster: it finds its way to members by itself. */
     ChaosClient outside() {
-        outside = cluster.client("c" + number, OUTSIDE_PATIENCE);
+        outside = cluster.client("c" + number, OUTSIDE_TIMEOUT);
         return this;
     }
 
@@ -116,10 +116,10 @@ final class ChaosClient {
     /** One read of whatever state a member has; answers whether it was answered. */
     private Mono<Boolean> local(int key) {
         int member = random.nextInt(cluster.size());
-        return Mono.justOrEmpty(door(member))
+        return Mono.justOrEmpty(server(member))
                 .flatMap(node -> travel().then(Mono.defer(() -> node.read(key, ReadMode.local(token)))))
                 .publishOn(world)
-                .timeout(patience(), world)
+                .timeout(timeout(), world)
                 .doOnNext(answer -> clientChecks.localRead(number, key, answer))
                 .hasElement()
                 .onErrorResume(failure -> !(failure instanceof AssertionError), failure -> Mono.just(false));
@@ -128,7 +128,7 @@ final class ChaosClient {
     /** One read; answers whether it was answered. */
     private Mono<Boolean> read(int key) {
         int handle = clientChecks.readBegins(number, key);
-        Optional<RaftClient<RegisterWrite, Integer, RegisterAnswer>> node = door(favourite);
+        Optional<RaftClient<RegisterWrite, Integer, RegisterAnswer>> node = server(favourite);
         if (node.isEmpty()) {
             clientChecks.readFailed(handle);
             favourite = random.nextInt(cluster.size());
@@ -136,7 +136,7 @@ final class ChaosClient {
         }
         return travel().then(Mono.defer(() -> node.get().read(key)))
                 .publishOn(world)
-                .timeout(patience(), world)
+                .timeout(timeout(), world)
                 .switchIfEmpty(nothing("a read"))
                 .doOnNext(answer -> {
                     seen[key] = answer.value();
@@ -159,7 +159,7 @@ final class ChaosClient {
     }
 
     private Mono<Boolean> attempt(RegisterWrite write, int retryCount) {
-        Optional<RaftClient<RegisterWrite, Integer, RegisterAnswer>> node = door(favourite);
+        Optional<RaftClient<RegisterWrite, Integer, RegisterAnswer>> node = server(favourite);
         if (node.isEmpty()) {
             return refused(write, retryCount);
         }
@@ -170,7 +170,7 @@ final class ChaosClient {
         }
         return travel().then(isDoubled ? twice(submitted) : submitted)
                 .publishOn(world)
-                .timeout(patience(), world)
+                .timeout(timeout(), world)
                 .switchIfEmpty(nothing(write))
                 .doOnNext(answer -> clientChecks.writeEnds(write, answer))
                 .thenReturn(true)
@@ -181,7 +181,7 @@ final class ChaosClient {
                                 : Mono.just(false));
     }
 
-    private Optional<RaftClient<RegisterWrite, Integer, RegisterAnswer>> door(int member) {
+    private Optional<RaftClient<RegisterWrite, Integer, RegisterAnswer>> server(int member) {
         if (outside != null) {
             return Optional.of(outside);
         }
@@ -218,7 +218,7 @@ final class ChaosClient {
     }
 
     /** How long until the client takes its request back, which it does early now and then. */
-    private Duration patience() {
+    private Duration timeout() {
         if (plan.has(Fault.CLIENT_CANCEL) && random.nextInt(25) == 0) {
             cluster.faults().onFault(Fault.CLIENT_CANCEL, "c" + number);
             return Duration.ofNanos(random.nextLong(TimeUnit.MILLISECONDS.toNanos(20)));

@@ -52,7 +52,7 @@ public record ChaosPlan(
     private static final int KIB = 1_024;
     private static final int LONG_RUN_EVERY = 10;
     private static final int CHANGING_MEMBERS_EVERY = 3;
-    private static final int MOST_FOUNDERS = 7;
+    private static final int MOST_INITIAL_MEMBERS = 7;
 
     /** For some 14 changes, so that a watcher that is slow is too slow before long. */
     private static final int FEW_CHANGES_BYTES = KIB;
@@ -119,7 +119,7 @@ public record ChaosPlan(
         int fixedCount = random.nextInt(4) == 0 ? 5 : 3;
         int nodeCount = Collections.disjoint(faults, CHANGES_OF_MEMBERS)
                 ? fixedCount
-                : 1 + randomOfMembers(seed).split().nextInt(MOST_FOUNDERS);
+                : 1 + randomOfMembers(seed).split().nextInt(MOST_INITIAL_MEMBERS);
         Duration faultInterval = Duration.ofMillis(random.nextInt(400, 2_000));
         NetworkModel network = network(random, faults);
         int segmentBytes = (4 * KIB) << random.nextInt(4);
@@ -142,7 +142,8 @@ public record ChaosPlan(
 
     /** In one run of three so short that many end. The last draw: everything else is as it would be without. */
     private static SessionPolicy sessions(SplittableRandom random) {
-        SessionPolicy policy = SessionPolicy.defaults().withPatience(Duration.ofMillis(random.nextInt(500, 10_000)));
+        SessionPolicy policy =
+                SessionPolicy.defaults().withRequestTimeout(Duration.ofMillis(random.nextInt(500, 10_000)));
         return random.nextInt(3) == 0 ? policy.withTimeout(Duration.ofMillis(random.nextInt(1_000, 4_000))) : policy;
     }
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientChecks {
 
-    private final Witness witness;
+    private final Witness observer;
     private final History<RegisterInput<Long>, RegisterOutput<Long>> history = new History<>();
     /** Writes by their value. */
     private final SortedMap<Long, Entry> writes = new TreeMap<>();
@@ -61,8 +61,8 @@ final class ClientChecks {
         List<RegisterWrite> applied();
     }
 
-    ClientChecks(Witness witness) {
-        this.witness = witness;
+    ClientChecks(Witness observer) {
+        this.observer = observer;
     }
 
     /** Judges the clients of a simulated cluster. */
@@ -84,7 +84,7 @@ final class ClientChecks {
     }
 
     private long now() {
-        return witness.elapsed().toNanos();
+        return observer.elapsed().toNanos();
     }
 
     /** How many operations were answered, or refused with certainty, or are in the log all the same. */
@@ -180,7 +180,7 @@ final class ClientChecks {
 
     /** The place of a value in the committed log, from 1; null if no member has applied it. */
     private @Nullable Integer place(long value) {
-        List<RegisterWrite> log = witness.applied();
+        List<RegisterWrite> log = observer.applied();
         for (int at = places.size(); at < log.size(); at++) {
             RegisterWrite write = log.get(at);
             Integer twice = places.put(write.value(), at + 1);
@@ -214,7 +214,7 @@ final class ClientChecks {
     private void replay() {
         RegisterMachine machine = new RegisterMachine();
         long latestCall = Long.MIN_VALUE;
-        for (RegisterWrite write : witness.applied()) {
+        for (RegisterWrite write : observer.applied()) {
             Entry entry = writes.get(write.value());
             Finding.unless(entry != null && entry.write.equals(write), () -> "Nobody sent " + write);
             RegisterAnswer answer = machine.apply(write);

@@ -9,8 +9,9 @@ import java.util.random.RandomGenerator;
 
 /**
  * Strikes at disks. What it rots is chosen so that it is known beforehand what has to follow: one copy of term and vote
- * has to be survived; an entry in front of the last segment, the head of a segment or anything in a snapshot, rotten or
- * only read wrong, has to be noticed, and only the data of members that the cluster can do without is rotten like that.
+ * has to be survived; an entry in front of the last segment, the header of a segment or anything in a snapshot, rotten
+ * or only read wrong, has to be noticed, and only the data of members that the cluster can do without is rotten like
+ * that.
  */
 final class DiskNemesis {
 
@@ -19,7 +20,7 @@ final class DiskNemesis {
     private static final int STATE_SLOT_COUNT = 4;
     /** The part of a slot that says something; the rest is padding. */
     private static final int STATE_BYTES = 40;
-    /** The part of a segment's head that says something, whatever the length of names. */
+    /** The part of a segment's header that says something, whatever the length of names. */
     private static final int HEADER_BYTES = 24;
     /** More than it takes to make two files of the log, or to stage a snapshot. */
     private static final int MOST_GROWTH_COUNT = 8;

@@ -22,10 +22,10 @@ final class ForeignNode {
     static Optional<StorageException.Reason> refusal(SimCluster<?, ?, ?> cluster, int node) {
         SortedSet<NodeId> members = new TreeSet<>();
         IntStream.range(0, cluster.size()).forEach(each -> members.add(cluster.id(each)));
-        Membership founders = new Membership(members);
+        Membership initialMembers = new Membership(members);
         LogStorage storage = cluster.disk(node).storage();
         try {
-            storage.open(new StorageIdentity("another", "main", cluster.id(node), founders, 1, ENTRY_BYTES));
+            storage.open(new StorageIdentity("another", "main", cluster.id(node), initialMembers, 1, ENTRY_BYTES));
             return Optional.empty();
         } catch (StorageException refused) {
             return Optional.of(refused.reason());

@@ -30,7 +30,7 @@ final class InjectedDiskFaults {
     /** Those that may find out later that what they read is damaged: a snapshot, or an entry for somebody who lags. */
     private final SortedSet<Integer> deceived = new TreeSet<>();
     /** Those whose disk fails no more, though their node may not have told yet that it did. */
-    private final SortedSet<Integer> mended = new TreeSet<>();
+    private final SortedSet<Integer> repaired = new TreeSet<>();
 
     /** What was done to a member's disk; null for nothing. */
     @Nullable
@@ -44,7 +44,7 @@ final class InjectedDiskFaults {
 
     void put(int node, Fault fault) {
         faults.put(node, fault);
-        mended.remove(node);
+        repaired.remove(node);
         if (fault == Fault.ROT_SNAPSHOT || fault == Fault.STALE_READ || fault == Fault.MISDIRECTED_READ) {
             deceived.add(node);
         }
@@ -52,7 +52,7 @@ final class InjectedDiskFaults {
 
     /** Whether there was nothing before, or nothing that lasts. */
     boolean putIfAbsent(int node, Fault fault) {
-        if (faults.containsKey(node) && !mended.contains(node)) {
+        if (faults.containsKey(node) && !repaired.contains(node)) {
             return false;
         }
         put(node, fault);
@@ -60,21 +60,21 @@ final class InjectedDiskFaults {
     }
 
     /** The disk has room again and its syncs succeed; what failed before may still be what its process stops for. */
-    void mend(int node) {
+    void repair(int node) {
         if (has(node, Fault.DISK_FULL) || has(node, Fault.SYNC_ERROR)) {
-            mended.add(node);
+            repaired.add(node);
         }
     }
 
     /** With its process goes what it might have stopped for; a disk that is full stays full. */
     void endProcess(int node) {
-        if (mended.remove(node) || has(node, Fault.SYNC_ERROR)) {
+        if (repaired.remove(node) || has(node, Fault.SYNC_ERROR)) {
             faults.remove(node);
         }
     }
 
     boolean isFull(int node) {
-        return has(node, Fault.DISK_FULL) && !mended.contains(node);
+        return has(node, Fault.DISK_FULL) && !repaired.contains(node);
     }
 
     void remove(int node, Fault fault) {
@@ -85,7 +85,7 @@ final class InjectedDiskFaults {
     void forget(int node) {
         faults.remove(node);
         deceived.remove(node);
-        mended.remove(node);
+        repaired.remove(node);
     }
 
     /** It runs, and so has survived what was done to it before its start. */

@@ -28,7 +28,7 @@ import reactor.core.scheduler.Scheduler;
 final class Machines {
 
     private final SimCluster<RegisterWrite, Integer, RegisterAnswer> cluster;
-    private final int founderCount;
+    private final int initialMemberCount;
     private final Recognition recognition;
     private final RandomGenerator random;
     private final Scheduler world;
@@ -51,13 +51,13 @@ final class Machines {
 
     Machines(ChaosPlan plan, SimCluster<RegisterWrite, Integer, RegisterAnswer> cluster) {
         this.cluster = cluster;
-        this.founderCount = plan.nodeCount();
+        this.initialMemberCount = plan.nodeCount();
         this.recognition = new Recognition(cluster, this, plan);
         this.random = cluster.simulation().random("members");
         this.world = cluster.simulation().scheduler();
-        int victimCount = (founderCount - 1) / 2;
+        int victimCount = (initialMemberCount - 1) / 2;
         while (victims.size() < victimCount) {
-            victims.add(random.nextInt(founderCount));
+            victims.add(random.nextInt(initialMemberCount));
         }
         if (isChanging()) {
             victims.add(cluster.size() - 1);
@@ -105,7 +105,7 @@ final class Machines {
 
     /** Whether members come and go. */
     boolean isChanging() {
-        return cluster.size() > founderCount;
+        return cluster.size() > initialMemberCount;
     }
 
     /** Those that have to have the same state in the end. */
@@ -307,7 +307,7 @@ final class Machines {
     /** A member's disk has room again. */
     void free(int node) {
         cluster.disk(node).disk().full(false);
-        diskFaults.mend(node);
+        diskFaults.repair(node);
     }
 
     /** Whether a member's data was lost, so that what it does proves nothing any more. */
@@ -379,7 +379,7 @@ final class Machines {
         for (int node = 0; node < size(); node++) {
             cluster.process(node).ifPresent(Machines::heal);
             cluster.disk(node).disk().mend();
-            diskFaults.mend(node);
+            diskFaults.repair(node);
             if (leaving.contains(node)) {
                 kill(node, false);
             }

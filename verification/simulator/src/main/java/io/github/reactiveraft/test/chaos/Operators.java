@@ -72,13 +72,13 @@ final class Operators {
 
     /** Orders a change once, and listens for a while. It goes on if nobody listens. */
     private void order(Fault fault, UnaryOperator<Members> change) {
-        Duration patience = Duration.ofMillis(random.nextLong(100, 8_000));
-        door().ifPresent(node -> orders.add(node.admin()
+        Duration timeout = Duration.ofMillis(random.nextLong(100, 8_000));
+        server().ifPresent(node -> orders.add(node.admin()
                 .members()
                 .map(change)
                 .filter(this::isSafe)
                 .flatMapMany(node.admin()::changeMembers)
-                .take(patience, world)
+                .take(timeout, world)
                 .take(1)
                 .subscribe(step -> cluster.faults().onFault(fault, step), this::refused)));
     }
@@ -93,7 +93,7 @@ final class Operators {
     private void cancel() {
         long pause = random.nextLong(1_500);
         boolean isDeadly = random.nextBoolean();
-        door().ifPresent(node -> orders.add(node.admin()
+        server().ifPresent(node -> orders.add(node.admin()
                 .members()
                 .subscribe(
                         former -> {
@@ -144,7 +144,7 @@ final class Operators {
 
     /** Orders a change through one member after the other until it is done. */
     Mono<Void> untilDone(UnaryOperator<Members> change) {
-        return Mono.defer(() -> Mono.justOrEmpty(door()))
+        return Mono.defer(() -> Mono.justOrEmpty(server()))
                 .switchIfEmpty(Mono.error(() -> new RaftException.Unavailable("Nobody is up")))
                 .flatMap(node -> node.admin()
                         .members()
@@ -164,7 +164,7 @@ final class Operators {
     }
 
     /** Any member that is up. */
-    private Optional<RaftNode<RegisterWrite, Integer, RegisterAnswer>> door() {
+    private Optional<RaftNode<RegisterWrite, Integer, RegisterAnswer>> server() {
         List<RaftNode<RegisterWrite, Integer, RegisterAnswer>> members = IntStream.range(0, cluster.size())
                 .filter(node -> !cluster.checks().isOutside(cluster.id(node)))
                 .mapToObj(cluster::node)

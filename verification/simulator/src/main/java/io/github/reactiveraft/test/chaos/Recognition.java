@@ -12,13 +12,13 @@ final class Recognition {
 
     private final SimCluster<RegisterWrite, Integer, RegisterAnswer> cluster;
     private final Machines machines;
-    private final int founderCount;
+    private final int initialMemberCount;
     private final boolean isReadmitting;
 
     Recognition(SimCluster<RegisterWrite, Integer, RegisterAnswer> cluster, Machines machines, ChaosPlan plan) {
         this.cluster = cluster;
         this.machines = machines;
-        this.founderCount = plan.nodeCount();
+        this.initialMemberCount = plan.nodeCount();
         this.isReadmitting = plan.has(Fault.READMIT_MEMBER);
     }
 
@@ -29,7 +29,7 @@ final class Recognition {
      */
     boolean isMetByAll(int node) {
         return machines.trusted().stream()
-                .filter(other -> other != node && node < founderCount && other < founderCount)
+                .filter(other -> other != node && node < initialMemberCount && other < initialMemberCount)
                 .filter(other -> !machines.isChanging() || !machines.mayBeSpoiled(other))
                 .map(other ->
                         cluster.checks().disk(cluster.id(other)).hardState().incarnations())

@@ -33,7 +33,7 @@ final class Watcher {
     /** The mean number of looks before it goes elsewhere for no reason. */
     private static final int STAY_LOOK_COUNT = 30;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final SimCluster<RegisterWrite, Integer, RegisterAnswer> cluster;
     private final boolean isSlow;
@@ -160,7 +160,7 @@ final class Watcher {
         int key = random.nextInt(2);
         node.read(key, ReadMode.local(token))
                 .publishOn(world)
-                .timeout(PATIENCE, world)
+                .timeout(TIMEOUT, world)
                 .doFinally(end -> isReading = false)
                 .subscribe(answer -> goOn(token.index(), key, answer), this::readFailed);
     }

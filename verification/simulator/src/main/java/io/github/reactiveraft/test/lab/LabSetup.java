@@ -39,7 +39,7 @@ record LabSetup(int size, boolean isReliable, SnapshotPolicy snapshots, boolean 
         if (isStore) {
             settings.sessions(SessionPolicy.defaults().withTimeout(SESSION_TIMEOUT));
         } else {
-            settings.forwarding(false).sessions(SessionPolicy.unsafeNone().withPatience(Duration.ZERO));
+            settings.forwarding(false).sessions(SessionPolicy.unsafeNone().withRequestTimeout(Duration.ZERO));
         }
     }
 }

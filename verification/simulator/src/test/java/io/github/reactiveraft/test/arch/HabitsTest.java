@@ -68,7 +68,7 @@ class HabitsTest {
             .allowEmptyShould(true);
 
     @ArchTest
-    static final ArchRule onlyTheLoopAndTheDoorSubscribe = noClasses()
+    static final ArchRule onlyTheLoopAndTheServerSubscribe = noClasses()
             .that()
             .resideInAPackage(PackagesTest.PROJECT + ".core..")
             .and(DescribedPredicate.describe(

@@ -14,10 +14,10 @@ class InjectedDiskFaultsTest {
     private final InjectedDiskFaults diskFaults = new InjectedDiskFaults();
 
     @Test
-    void mendedDiskExplainsAFailureThatIsToldLateAndNoneOfTheNextProcess() {
+    void repairedDiskExplainsAFailureThatIsToldLateAndNoneOfTheNextProcess() {
         diskFaults.put(1, Fault.DISK_FULL);
 
-        diskFaults.mend(1);
+        diskFaults.repair(1);
         assertThat(diskFaults.explains(1, true, failure)).isTrue();
         assertThat(diskFaults.isFull(1)).isFalse();
 
@@ -53,11 +53,11 @@ class InjectedDiskFaultsTest {
     }
 
     @Test
-    void mendedDiskMayFailAgainInAnotherWay() {
+    void repairedDiskMayFailAgainInAnotherWay() {
         diskFaults.put(1, Fault.DISK_FULL);
         assertThat(diskFaults.putIfAbsent(1, Fault.SYNC_ERROR)).isFalse();
 
-        diskFaults.mend(1);
+        diskFaults.repair(1);
 
         assertThat(diskFaults.putIfAbsent(1, Fault.SYNC_ERROR)).isTrue();
         diskFaults.endProcess(1);

@@ -55,7 +55,7 @@ class NemesisTest {
                 .isEqualTo(bench.plan.network().withDisturbance(Disturbance.NONE));
     }
 
-    private static void assertDiskIsMended(CrashDisk disk) {
+    private static void assertDiskIsRepaired(CrashDisk disk) {
         try (DiskFile file = disk.copy().open("probe", true)) {
             assertThat(file.size()).isZero();
         } catch (IOException full) {
@@ -73,7 +73,7 @@ class NemesisTest {
         bench.cluster.advance(Duration.ofSeconds(1));
         for (int node = 0; node < bench.cluster.size(); node++) {
             assertThat(bench.cluster.process(node).filter(SimProcess::isPaused)).isEmpty();
-            assertDiskIsMended(bench.cluster.disk(node).disk());
+            assertDiskIsRepaired(bench.cluster.disk(node).disk());
         }
         // A write that failed before the end, on a disk that was slow as well, may be what a node tells of a little
         // later.

@@ -9,9 +9,9 @@ import java.util.List;
  *
  * @param seedCount how many seeds to try, 0 for none
  * @param pointEvery of how many crash points one is tried
- * @param patience how long that may take
+ * @param timeout how long that may take
  */
-record ChaosFinder(int seedCount, int pointEvery, Duration patience) implements Finder {
+record ChaosFinder(int seedCount, int pointEvery, Duration timeout) implements Finder {
 
     /** Its only tie to the simulator, whose package is closed to others. */
     private static final String MAIN_CLASS = "io.github.reactiveraft.test.chaos.ChaosSearch";

@@ -30,9 +30,9 @@ final class ChildJvm {
                     .redirectOutput(output.toFile())
                     .start();
             try {
-                if (!child.waitFor(finder.patience().toMillis(), TimeUnit.MILLISECONDS)) {
+                if (!child.waitFor(finder.timeout().toMillis(), TimeUnit.MILLISECONDS)) {
                     throw new IllegalStateException(
-                            command + " on " + overlay.name() + " is not done after " + finder.patience());
+                            command + " on " + overlay.name() + " is not done after " + finder.timeout());
                 }
             } finally {
                 child.destroyForcibly();

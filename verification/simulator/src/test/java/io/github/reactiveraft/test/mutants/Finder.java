@@ -16,5 +16,5 @@ interface Finder {
     List<String> command(Mutant mutant);
 
     /** How long it may take. Whoever takes longer fails: a slow machine looks no different from a bug that hangs. */
-    Duration patience();
+    Duration timeout();
 }

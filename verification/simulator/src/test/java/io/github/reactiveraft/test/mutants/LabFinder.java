@@ -7,9 +7,9 @@ import java.util.List;
  * Runs the scenarios of the lab, all with one seed, then all with the next.
  *
  * @param seedCount how many seeds to try
- * @param patience how long that may take
+ * @param timeout how long that may take
  */
-record LabFinder(long seedCount, Duration patience) implements Finder {
+record LabFinder(long seedCount, Duration timeout) implements Finder {
 
     /** Its only tie to the lab, whose package is closed to others. */
     private static final String MAIN_CLASS = "io.github.reactiveraft.test.lab.LabSearch";

@@ -25,15 +25,15 @@ import org.junit.jupiter.api.Test;
 class MutantSweepTest {
 
     private static final Path WORK_DIRECTORY = Path.of("target", "mutants").toAbsolutePath();
-    private static final Duration PATIENCE = Duration.ofMinutes(20);
+    private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
     /** The one that knows least of what it looks for goes first. */
     private static List<Finder> finders() {
         return List.of(
                 new ChaosFinder(
-                        Integer.getInteger("mutants.seeds", 400), Integer.getInteger("mutants.points", 5), PATIENCE),
-                new LabFinder(Long.getLong("mutants.lab", 5), PATIENCE),
-                new TestFinder(PATIENCE));
+                        Integer.getInteger("mutants.seeds", 400), Integer.getInteger("mutants.points", 5), TIMEOUT),
+                new LabFinder(Long.getLong("mutants.lab", 5), TIMEOUT),
+                new TestFinder(TIMEOUT));
     }
 
     private static List<Mutant> mutants() {

@@ -7,9 +7,9 @@ import java.util.List;
 /**
  * Runs the test classes that a mutant names.
  *
- * @param patience how long that may take
+ * @param timeout how long that may take
  */
-record TestFinder(Duration patience) implements Finder {
+record TestFinder(Duration timeout) implements Finder {
 
     @Override
     public String name() {

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeoutException;
 /** Adds 1, waits for what comes of it, enters it in the books, adds 1 again; goes to the next node when one fails. */
 final class AddingClient implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration BREATH = Duration.ofMillis(10);
 
     private record Awaited(long sentAfter, long ackCount, CompletableFuture<Long> ackedAt) {}
@@ -72,7 +72,7 @@ final class AddingClient implements AutoCloseable {
     private long await(Awaited what) {
         awaited = what;
         try {
-            CompletableFuture.anyOf(what.ackedAt(), ended).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            CompletableFuture.anyOf(what.ackedAt(), ended).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             return what.ackedAt().getNow(0L);
         } catch (InterruptedException | ExecutionException | TimeoutException failure) {
             throw new IllegalStateException("No add was acknowledged: " + books, failure);
@@ -84,7 +84,7 @@ final class AddingClient implements AutoCloseable {
     public void close() {
         stop.countDown();
         try {
-            ended.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            ended.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException | ExecutionException | TimeoutException failure) {
             throw new IllegalStateException("The client did not end well: " + books, failure);
         }

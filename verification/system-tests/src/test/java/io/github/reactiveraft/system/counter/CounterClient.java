@@ -11,10 +11,10 @@ final class CounterClient {
 
     private static final JsonMapper JSON = new JsonMapper();
 
-    private final Door door;
+    private final Door server;
 
     CounterClient(int port) {
-        this.door = new Door(port);
+        this.server = new Door(port);
     }
 
     /** What an add came to. */
@@ -29,7 +29,7 @@ final class CounterClient {
     }
 
     Mono<Added> add(long delta) {
-        return door.post("/counter/add?delta=" + delta).map(CounterClient::added);
+        return server.post("/counter/add?delta=" + delta).map(CounterClient::added);
     }
 
     private static Added added(Sent sent) {
@@ -55,6 +55,6 @@ final class CounterClient {
     }
 
     private Mono<JsonNode> get(String path) {
-        return door.get(path).map(JSON::readTree);
+        return server.get(path).map(JSON::readTree);
     }
 }

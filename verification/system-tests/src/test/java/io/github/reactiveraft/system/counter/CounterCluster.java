@@ -22,7 +22,7 @@ final class CounterCluster implements AutoCloseable {
     /** So few that a member that was killed needs a snapshot when it comes back, and starts from one. */
     private static final long SNAPSHOT_ENTRIES = 100;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration PAUSE = Duration.ofMillis(20);
 
     private final Path directory;
@@ -109,7 +109,7 @@ final class CounterCluster implements AutoCloseable {
     private static int await(String what, Flux<Integer> answers) {
         Integer answer = answers.next()
                 .repeatWhenEmpty(rounds -> rounds.delayElements(PAUSE))
-                .block(PATIENCE);
+                .block(TIMEOUT);
         return Objects.requireNonNull(answer, what);
     }
 

@@ -24,7 +24,7 @@ import reactor.core.publisher.Flux;
 /** The counter's page in a browser without a window: what is to be seen on it, and what can be clicked. */
 final class CounterPage implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final ChromeDriverService driver;
     private final RemoteWebDriver browser;
@@ -142,7 +142,7 @@ final class CounterPage implements AutoCloseable {
         // As a stream, since the thread that looks has to wait for the browser.
         boolean isShown = Flux.interval(Duration.ofMillis(50))
                 .onBackpressureDrop()
-                .take(PATIENCE)
+                .take(TIMEOUT)
                 .toStream(1)
                 .anyMatch(tick -> shown.test(this));
         assertThat(isShown).as("%s; there is %s of %s", what, value(), cards()).isTrue();

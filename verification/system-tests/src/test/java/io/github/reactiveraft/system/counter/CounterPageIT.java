@@ -71,16 +71,16 @@ class CounterPageIT {
         node.members(new MemberStatus(node.id(), "h1:7001", Optional.of(node.status())));
         node.stepWith(steps.asMono().flux());
         node.members(Members.of("n1", "n3")).subscribe();
-        CounterDoor.Open door = Objects.requireNonNull(
+        CounterDoor.Open server = Objects.requireNonNull(
                 CounterDoor.listening("127.0.0.1", 0).open(node).block());
-        try (CounterPage page = CounterPage.open(door.address().getPort())) {
+        try (CounterPage page = CounterPage.open(server.address().getPort())) {
             page.await("the change", shown -> shown.change().endsWith("changed to n1, n3: 0 % copied"));
 
             steps.emitEmpty(Sinks.EmitFailureHandler.FAIL_FAST);
 
             page.await("its end", shown -> shown.change().isEmpty());
         } finally {
-            door.close().then(node.close()).block();
+            server.close().then(node.close()).block();
         }
     }
 }

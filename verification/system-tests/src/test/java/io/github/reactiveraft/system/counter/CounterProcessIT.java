@@ -21,7 +21,7 @@ import reactor.core.publisher.Mono;
 @Tag("process")
 class CounterProcessIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     @TempDir
     private Path directory = Path.of("given by JUnit");
@@ -99,7 +99,7 @@ class CounterProcessIT {
                     .filter(added -> !(added instanceof Added.NotDone))
                     .repeatWhenEmpty(rounds -> rounds.delayElements(Duration.ofMillis(50)));
 
-            assertThat(firstDone.block(PATIENCE)).isInstanceOf(Added.Acknowledged.class);
+            assertThat(firstDone.block(TIMEOUT)).isInstanceOf(Added.Acknowledged.class);
             assertThat(client.value().block()).isEqualTo(1);
             assertThat(client.cluster().block()).hasSize(3);
             demo.process().terminate();

@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("process")
 class ForeignClientIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final JsonMapper JSON = new JsonMapper();
 
     @TempDir
@@ -47,7 +47,7 @@ class ForeignClientIT {
     private static void await(String what, BooleanSupplier condition) {
         boolean isSo = Flux.interval(Duration.ofMillis(20))
                 .onBackpressureDrop()
-                .take(PATIENCE)
+                .take(TIMEOUT)
                 .toStream(1)
                 .anyMatch(tick -> condition.getAsBoolean());
         assertThat(isSo).as(what).isTrue();
@@ -92,11 +92,11 @@ class ForeignClientIT {
                 cluster.kill(killed);
                 long before = survivor.value()
                         .repeatWhenEmpty(rounds -> rounds.delayElements(Duration.ofMillis(50)))
-                        .blockOptional(PATIENCE)
+                        .blockOptional(TIMEOUT)
                         .orElseThrow();
                 await(
                         "adds without the leader",
-                        () -> survivor.value().blockOptional(PATIENCE).orElse(0L) > before);
+                        () -> survivor.value().blockOptional(TIMEOUT).orElse(0L) > before);
                 script.input().close();
 
                 JsonNode report = report(script);
@@ -105,7 +105,7 @@ class ForeignClientIT {
                 assertThat(values)
                         .isEqualTo(
                                 LongStream.rangeClosed(1, values.size()).boxed().toList());
-                assertThat(survivor.value().block(PATIENCE)).isEqualTo(values.size());
+                assertThat(survivor.value().block(TIMEOUT)).isEqualTo(values.size());
                 assertThat(report.get("repeatCount").asLong()).isPositive();
             }
         }

@@ -16,7 +16,7 @@ final class KillRun {
     static final Duration LONGEST_GAP = Duration.ofSeconds(3);
 
     private static final int ADDS_BETWEEN = 100;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Path directory;
     private final Consumer<String> progress;
@@ -128,7 +128,7 @@ final class KillRun {
                 .concatMap(node -> cluster.client(node).value())
                 .next()
                 .repeatWhenEmpty(rounds -> rounds.delayElements(Duration.ofMillis(50)))
-                .block(PATIENCE);
+                .block(TIMEOUT);
         return Objects.requireNonNull(value, "value");
     }
 

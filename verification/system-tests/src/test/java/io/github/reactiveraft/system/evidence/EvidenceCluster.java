@@ -29,7 +29,7 @@ final class EvidenceCluster implements AutoCloseable {
 
     static final int NODE_COUNT = 3;
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration PAUSE = Duration.ofMillis(20);
     private static final int LAST_LINES = 5;
 
@@ -240,18 +240,18 @@ final class EvidenceCluster implements AutoCloseable {
 
     /** Waits for something that will be there some time, unless a process stops by itself. */
     <T> T await(String what, Mono<T> answer) {
-        return await(what, PATIENCE, answer);
+        return await(what, TIMEOUT, answer);
     }
 
-    <T> T await(String what, Duration patience, Mono<T> answer) {
+    <T> T await(String what, Duration timeout, Mono<T> answer) {
         return Objects.requireNonNull(
                 answer.doOnSubscribe(asked -> requireAlive())
                         .repeatWhenEmpty(Integer.MAX_VALUE, rounds -> rounds.delayElements(PAUSE))
-                        .timeout(patience)
+                        .timeout(timeout)
                         .onErrorMap(
                                 TimeoutException.class,
                                 late -> new IllegalStateException(
-                                        what + " did not come within " + patience.toSeconds() + " s", late))
+                                        what + " did not come within " + timeout.toSeconds() + " s", late))
                         .block(),
                 what);
     }

@@ -25,11 +25,11 @@ final class KvClients implements AutoCloseable {
     }
 
     /** A client that goes on trying for so long. */
-    RaftClient<KvCommand, KvQuery, KvOutput> connect(Duration patience) {
+    RaftClient<KvCommand, KvQuery, KvOutput> connect(Duration timeout) {
         RaftClient<KvCommand, KvQuery, KvOutput> client =
                 Objects.requireNonNull(RSocketRaftClient.of(new KvStateMachine(), "evidence")
                         .seeds(cluster.addresses())
-                        .patience(patience)
+                        .timeout(timeout)
                         .connect()
                         .block(LIMIT));
         all.add(client);

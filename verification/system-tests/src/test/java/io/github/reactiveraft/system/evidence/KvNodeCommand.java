@@ -29,7 +29,7 @@ final class KvNodeCommand implements Callable<Integer> {
                 node -> HttpServer.create()
                         .host("127.0.0.1")
                         .port(options.httpPort())
-                        .route(routes -> NodeDoor.tellOf(node, () -> 0, routes))
+                        .route(routes -> NodeHttpServer.tellOf(node, () -> 0, routes))
                         .bind()
                         .block(),
                 spec.commandLine().getErr());

@@ -13,7 +13,7 @@ import reactor.core.publisher.Mono;
 
 /**
  * Two of three members take a large snapshot of their state and forget their log; the third, which is empty, needs it.
- * A client sends commands all the time, and nobody may stand for election meanwhile.
+ * A client sends commands all the time, and nobody may start an election meanwhile.
  */
 final class LargeSnapshotRun {
 
@@ -165,7 +165,7 @@ final class LargeSnapshotRun {
         long began = System.nanoTime();
         NodeView view = cluster.await(
                 "The snapshot in the empty member",
-                patience(),
+                timeout(),
                 cluster.client(EMPTY).view().filter(seen -> seen.lastApplied() > 0));
         sent = Duration.ofNanos(System.nanoTime() - began);
         progress.accept("The third has fetched and restored it in " + sent.toMillis() + " ms: " + sending.summary());
@@ -176,7 +176,7 @@ final class LargeSnapshotRun {
     }
 
     /** Enough for a disk that writes four MiB a second. */
-    private Duration patience() {
+    private Duration timeout() {
         return Duration.ofSeconds(120 + mib / 4);
     }
 
@@ -185,7 +185,7 @@ final class LargeSnapshotRun {
         Path data = cluster.directory(node).resolve("data");
         cluster.await(
                 "A file of " + EvidenceCluster.name(node),
-                patience(),
+                timeout(),
                 Mono.fromSupplier(() ->
                                 names(data).anyMatch(name -> Stream.of(suffixes).anyMatch(name::endsWith)))
                         .filter(isThere -> isThere));

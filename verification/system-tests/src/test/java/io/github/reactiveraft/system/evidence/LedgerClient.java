@@ -10,15 +10,15 @@ final class LedgerClient {
 
     private static final JsonMapper JSON = new JsonMapper();
 
-    private final Door door;
+    private final Door server;
 
     LedgerClient(int port) {
-        this.door = new Door(port);
+        this.server = new Door(port);
     }
 
     /** Sends one command, once. */
     Mono<Fate> enter(long id) {
-        return door.post("/enter/" + id).map(Fate::of);
+        return server.post("/enter/" + id).map(Fate::of);
     }
 
     /** The whole state, page by page; empty if it cannot be had now. */
@@ -33,16 +33,16 @@ final class LedgerClient {
     }
 
     private Mono<List<Entry>> page(long fromId) {
-        return door.get("/entries/" + fromId).map(Entry::parse);
+        return server.get("/entries/" + fromId).map(Entry::parse);
     }
 
     /** How many bytes of the node's heap are in use; empty if it does not answer. */
     Mono<Long> liveBytes() {
-        return door.get("/memory").map(Long::valueOf);
+        return server.get("/memory").map(Long::valueOf);
     }
 
     /** How the node is; empty if it does not answer. */
     Mono<NodeView> view() {
-        return door.get("/status").map(text -> JSON.readValue(text, NodeView.class));
+        return server.get("/status").map(text -> JSON.readValue(text, NodeView.class));
     }
 }

@@ -12,7 +12,7 @@ import reactor.core.publisher.Sinks;
  */
 final class Load implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration BREATH = Duration.ofMillis(20);
 
     private final EvidenceCluster cluster;
@@ -72,7 +72,7 @@ final class Load implements AutoCloseable {
     public void close() {
         isOver = true;
         try {
-            ended.asMono().block(PATIENCE);
+            ended.asMono().block(TIMEOUT);
         } finally {
             clients.dispose();
         }

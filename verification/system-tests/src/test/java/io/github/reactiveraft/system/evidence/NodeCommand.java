@@ -28,7 +28,9 @@ final class NodeCommand implements Callable<Integer> {
         LedgerMachine machine = new LedgerMachine(ballastMib << 20, commandVersion);
         return options.run(
                 machine,
-                node -> new NodeDoor(node, machine).open(options.httpPort()).block(),
+                node -> new NodeHttpServer(node, machine)
+                        .open(options.httpPort())
+                        .block(),
                 spec.commandLine().getErr());
     }
 }

@@ -47,7 +47,7 @@ final class NodeOptions {
     private int segmentBytes;
 
     @Option(names = "--founder", description = "Founds the cluster alone; all others wait to be added.")
-    private String founder = "";
+    private String initialMember = "";
 
     @Option(names = "--readmit-empty-members")
     private boolean readmitsEmptyMembers;
@@ -66,7 +66,7 @@ final class NodeOptions {
     }
 
     /** Runs a node until it stops; answers with the exit code of its process. */
-    <C, Q, R> int run(StateMachine<C, Q, R> machine, Consumer<RaftNode<C, Q, R>> openDoor, PrintWriter err)
+    <C, Q, R> int run(StateMachine<C, Q, R> machine, Consumer<RaftNode<C, Q, R>> openServer, PrintWriter err)
             throws IOException {
         try {
             RaftNode<C, Q, R> node = Objects.requireNonNull(RaftServer.of(machine, settings())
@@ -75,7 +75,7 @@ final class NodeOptions {
                     .start()
                     .block());
             Runtime.getRuntime().addShutdownHook(new Thread(() -> node.close().block()));
-            openDoor.accept(node);
+            openServer.accept(node);
             node.terminated().block();
             return 0;
         } catch (RaftException.Fatal failure) {
@@ -89,9 +89,9 @@ final class NodeOptions {
                 new SnapshotPolicy(snapshotEntries, SnapshotPolicy.defaults().byteCount(), 0);
         return RaftSettings.of(s -> {
             s.cluster("evidence").node(id).snapshots(snapshots).digests(DIGEST_ENTRIES);
-            if (founder.isEmpty()) {
+            if (initialMember.isEmpty()) {
                 s.members(peers.keySet().toArray(String[]::new));
-            } else if (founder.equals(id)) {
+            } else if (initialMember.equals(id)) {
                 s.members(id);
             } else {
                 s.joining();

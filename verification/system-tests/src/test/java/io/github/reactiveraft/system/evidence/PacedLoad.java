@@ -11,7 +11,7 @@ import reactor.core.publisher.Sinks;
  */
 final class PacedLoad implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final LedgerClient client;
     private final Oracle oracle;
@@ -52,6 +52,6 @@ final class PacedLoad implements AutoCloseable {
     @Override
     public void close() {
         stop.tryEmitEmpty();
-        ended.asMono().block(PATIENCE);
+        ended.asMono().block(TIMEOUT);
     }
 }

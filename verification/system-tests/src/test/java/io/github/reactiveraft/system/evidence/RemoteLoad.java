@@ -15,7 +15,7 @@ import reactor.core.publisher.Sinks;
  */
 final class RemoteLoad implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final int COMMANDS_BETWEEN = 50;
 
@@ -82,7 +82,7 @@ final class RemoteLoad implements AutoCloseable {
     public void close() {
         isOver = true;
         try {
-            ended.asMono().block(PATIENCE);
+            ended.asMono().block(TIMEOUT);
         } finally {
             callers.dispose();
         }

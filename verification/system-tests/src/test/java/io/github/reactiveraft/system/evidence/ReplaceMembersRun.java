@@ -48,9 +48,12 @@ final class ReplaceMembersRun {
     Result run() {
         try (EvidenceCluster cluster = new EvidenceCluster(NODE_COUNT, directory, OPTIONS)) {
             start(0, cluster);
-            String[] founder = {cluster.addresses()[0]};
+            String[] initialMember = {cluster.addresses()[0]};
             List<String> violations = run.run(
-                    cluster, founder, CALLER_COUNT, load -> STEPS.forEach(members -> change(members, cluster, load)));
+                    cluster,
+                    initialMember,
+                    CALLER_COUNT,
+                    load -> STEPS.forEach(members -> change(members, cluster, load)));
             return new Result(
                     Outcome.verdict(violations), run.acknowledged(), run.failed(), run.longestGapMillis(), violations);
         }

@@ -31,7 +31,7 @@ final class SlowDiskRun {
 
     private static final int CALLER_COUNT = 20_000;
     private static final int KEY_COUNT = 500;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration END = Duration.ofMinutes(2);
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final String PADDING = "x".repeat(VALUE_BYTES - 20);
@@ -99,11 +99,11 @@ final class SlowDiskRun {
                 KvClients clients = new KvClients(cluster)) {
             IntStream.range(0, EvidenceCluster.NODE_COUNT).forEach(cluster::start);
             cluster.awaitWhole();
-            Disposable watching = clients.connect(PATIENCE)
+            Disposable watching = clients.connect(TIMEOUT)
                     .watch(1)
                     .subscribe(
                             change -> watched.add(change.index()), failure -> violate("The watch ended: " + failure));
-            RaftClient<KvCommand, KvQuery, KvOutput> client = clients.connect(PATIENCE);
+            RaftClient<KvCommand, KvQuery, KvOutput> client = clients.connect(TIMEOUT);
             long startedAt = System.nanoTime();
             Mono<Void> load = Flux.range(0, CALLER_COUNT)
                     .flatMap(caller -> calls(client, startedAt + duration.toNanos()), CALLER_COUNT)

@@ -30,7 +30,7 @@ import reactor.core.publisher.Mono;
  */
 final class SlowSubscriberRun {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration LIMIT = Duration.ofHours(1);
     private static final Duration PACE = Duration.ofSeconds(1);
     private static final int SAMPLE_COUNT = 10;
@@ -124,10 +124,10 @@ final class SlowSubscriberRun {
                 KvClients clients = new KvClients(cluster)) {
             IntStream.range(0, EvidenceCluster.NODE_COUNT).forEach(cluster::start);
             cluster.awaitWhole();
-            clients.connect(PATIENCE).watch(1).subscribe(fast);
-            clients.connect(PATIENCE).watch(1).subscribe(slow);
+            clients.connect(TIMEOUT).watch(1).subscribe(fast);
+            clients.connect(TIMEOUT).watch(1).subscribe(slow);
             Disposable pace = Flux.interval(PACE).subscribe(second -> slow.request(1));
-            RaftClient<KvCommand, KvQuery, KvOutput> writer = clients.connect(PATIENCE);
+            RaftClient<KvCommand, KvQuery, KvOutput> writer = clients.connect(TIMEOUT);
             for (int tenth = 1; tenth <= SAMPLE_COUNT; tenth++) {
                 int from = changeCount / SAMPLE_COUNT * (tenth - 1);
                 int upTo = tenth == SAMPLE_COUNT ? changeCount : changeCount / SAMPLE_COUNT * tenth;

@@ -29,7 +29,7 @@ import reactor.core.publisher.Mono;
 final class TurmoilRun {
 
     private static final int WATCHER_COUNT = 3;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration END = Duration.ofMinutes(2);
     private static final List<String> OPTIONS =
             List.of("--segment-bytes", Integer.toString(4 * 1024 * 1024), "--snapshot-entries", "20000");
@@ -93,10 +93,10 @@ final class TurmoilRun {
             IntStream.range(0, EvidenceCluster.NODE_COUNT).forEach(cluster::start);
             cluster.awaitWhole();
             for (int i = 1; i <= WATCHER_COUNT; i++) {
-                watches.add(new WatchLog("watcher " + i, clients.connect(PATIENCE)));
+                watches.add(new WatchLog("watcher " + i, clients.connect(TIMEOUT)));
             }
             Mono<Void> calling = Flux.range(1, callerCount)
-                    .map(number -> new KvCaller(clients.connect(PATIENCE), record, number))
+                    .map(number -> new KvCaller(clients.connect(TIMEOUT), record, number))
                     .flatMap(KvCaller::operations, callerCount)
                     .then()
                     .cache();
@@ -110,7 +110,7 @@ final class TurmoilRun {
             record.close();
             calling.block(END);
             cluster.awaitWhole();
-            awaitWatchers(cluster, clients.connect(PATIENCE), watches);
+            awaitWatchers(cluster, clients.connect(TIMEOUT), watches);
             watches.forEach(WatchLog::close);
         } catch (IllegalStateException failure) {
             violations.add(failure.getMessage());

@@ -63,8 +63,8 @@ class RemoteMembersTest {
     }
 
     @Test
-    void clusterGrowsAndReplacesItsFounder() {
-        RaftNode<Long, String, Long> founder = start(1);
+    void clusterGrowsAndReplacesItsInitialMember() {
+        RaftNode<Long, String, Long> initialMember = start(1);
         for (int number = 2; number <= 4; number++) {
             start(number);
         }
@@ -91,7 +91,7 @@ class RemoteMembersTest {
                         .block(LIMIT))
                 .extracting(MemberStep::toString)
                 .contains("n4 votes now", "n1 was removed");
-        founder.close().block(LIMIT);
+        initialMember.close().block(LIMIT);
 
         assertThat(client.submit(1L).block(LIMIT)).isEqualTo(6);
         assertThat(client.admin().members().block(LIMIT)).hasToString("[n2, n3, n4]");

@@ -110,7 +110,7 @@ class ClientAccessTest extends SecuredFixture {
     }
 
     @Test
-    void rightsHoldForBatchesAndRunningWatches() throws IOException {
+    void permissionsHoldForBatchesAndRunningWatches() throws IOException {
         AtomicReference<Access> only = new AtomicReference<>(Access.WRITE);
         RSocketRaftTransport member = secured().authorizer((caller, access) -> access == only.get());
         var node = start("n1", member, "n1");

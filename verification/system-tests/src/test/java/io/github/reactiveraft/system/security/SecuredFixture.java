@@ -86,11 +86,11 @@ abstract class SecuredFixture {
     }
 
     /** Without founders, it waits to be added. */
-    RaftNode<Long, String, Long> start(String name, RSocketRaftTransport transport, String... founders) {
+    RaftNode<Long, String, Long> start(String name, RSocketRaftTransport transport, String... initialMembers) {
         RaftSettings settings = RaftSettings.of(
-                founders.length == 0
+                initialMembers.length == 0
                         ? s -> s.cluster("tally").node(name).joining()
-                        : s -> s.cluster("tally").node(name).members(founders));
+                        : s -> s.cluster("tally").node(name).members(initialMembers));
         RaftNode<Long, String, Long> node = RaftServer.of(new Tally(), settings)
                 .transport(transport)
                 .directory(guide.file("data-" + name))
@@ -111,7 +111,7 @@ abstract class SecuredFixture {
     static RSocketRaftClient<Long, String, Long> clientOf(RSocketRaftTransport... members) {
         return RSocketRaftClient.of(new Tally(), "tally")
                 .seeds(Arrays.stream(members).map(RSocketRaftTransport::address).toArray(String[]::new))
-                .patience(Duration.ofHours(1));
+                .timeout(Duration.ofHours(1));
     }
 
     RaftClient<Long, String, Long> connect(RSocketRaftClient<Long, String, Long> description) {

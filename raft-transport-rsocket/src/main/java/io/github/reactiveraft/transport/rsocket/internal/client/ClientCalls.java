@@ -45,15 +45,15 @@ import reactor.core.publisher.Mono;
 public final class ClientCalls implements ClientGateway {
 
     private final ClusterLinks links;
-    private final TiedRequests requests;
-    private final CallRoute leaderRoute;
+    private final PinnedRequests requests;
+    private final CallRouter leaderRoute;
     private final OperatorCalls operator;
     private final WatchCalls watches;
     private final Batcher commands;
     private final Batcher reads;
     private final @Nullable ReadBalancer balancer;
 
-    public ClientCalls(ClusterLinks links, TiedRequests requests, ClientSettings settings) {
+    public ClientCalls(ClusterLinks links, PinnedRequests requests, ClientSettings settings) {
         this.links = links;
         this.requests = requests;
         this.leaderRoute = links.tracker();
@@ -66,7 +66,7 @@ public final class ClientCalls implements ClientGateway {
                 : null;
     }
 
-    private Batcher batcher(CallRoute route) {
+    private Batcher batcher(CallRouter route) {
         return new Batcher((batcher, items) -> send(route, batcher, items));
     }
 
@@ -201,14 +201,14 @@ public final class ClientCalls implements ClientGateway {
 
     /**
      * Every node answers this, so without a leader the client picks the one that knows most. That may be a non-member
-     * without the cluster's id, so the request to it is not tied.
+     * without the cluster's id, so the request to it is not pinned.
      */
     private <T> Mono<T> aboutCluster(Function<String, T> reader) {
         ClientRequest request = ClientRequest.of(Operation.CLUSTER);
         Mono<Answer> ofBest = links.binding()
                 .bestInformed()
                 .flatMap(best -> ask(
-                        CallRoute.to(Endpoint.toReach(best.address())),
+                        CallRouter.to(Endpoint.toReach(best.address())),
                         () -> best.isMember() ? requests.payload(request) : request.payload(requests.prefix()),
                         (target, payload) -> answer(payload)));
         Mono<Answer> answer = Mono.defer(() -> links.tracker().hasLeader() ? Mono.empty() : ofBest);
@@ -245,9 +245,9 @@ public final class ClientCalls implements ClientGateway {
     /** Ends when there is another leader: a member that was removed knows nothing of the change any more. */
     @Override
     public Flux<MemberStep> members(Members wanted) {
-        return requests.tie().stream(Flux.defer(() -> {
+        return requests.pin().stream(Flux.defer(() -> {
             ClientRequest request = ClientRequest.of(Operation.MEMBERS, encoded(wanted));
-            CallRoute.Target asked = leaderRoute.target();
+            CallRouter.Target asked = leaderRoute.target();
             Endpoint target = asked.endpoint();
             Flux<MemberStep> steps = links.connection(target)
                     .flatMapMany(open -> open.socket()
@@ -279,7 +279,7 @@ public final class ClientCalls implements ClientGateway {
         return ask(leaderRoute, request);
     }
 
-    private Mono<Answer> ask(CallRoute route, ClientRequest request) {
+    private Mono<Answer> ask(CallRouter route, ClientRequest request) {
         return ask(route, () -> requests.payload(request), (target, payload) -> answer(payload));
     }
 
@@ -287,9 +287,9 @@ public final class ClientCalls implements ClientGateway {
      * RSocket must hand the payload directly to the function that reads and releases it: an operator in between would
      * drop it if the caller cancels.
      */
-    private <T> Mono<T> ask(CallRoute route, Supplier<Payload> request, BiFunction<Endpoint, Payload, T> reader) {
-        return requests.tie().call(Mono.defer(() -> {
-            CallRoute.Target asked = route.target();
+    private <T> Mono<T> ask(CallRouter route, Supplier<Payload> request, BiFunction<Endpoint, Payload, T> reader) {
+        return requests.pin().call(Mono.defer(() -> {
+            CallRouter.Target asked = route.target();
             Endpoint target = asked.endpoint();
             return links.connection(target)
                     .flatMap(
@@ -305,7 +305,7 @@ public final class ClientCalls implements ClientGateway {
     }
 
     /** Sends a batch; a single item goes as an ordinary request. */
-    private Mono<Void> send(CallRoute route, Batcher batcher, List<Batcher.Item> items) {
+    private Mono<Void> send(CallRouter route, Batcher batcher, List<Batcher.Item> items) {
         if (items.size() == 1) {
             return sendAlone(route, items.get(0));
         }
@@ -319,7 +319,7 @@ public final class ClientCalls implements ClientGateway {
                 .then();
     }
 
-    private Mono<Void> sendAlone(CallRoute route, Batcher.Item item) {
+    private Mono<Void> sendAlone(CallRouter route, Batcher.Item item) {
         return ask(route, item.request())
                 .doOnNext(answer -> item.succeed(answer.data()))
                 .doOnError(item::fail)
@@ -343,7 +343,7 @@ public final class ClientCalls implements ClientGateway {
 
     /** Completes the items, and returns those that must be sent again, alone. */
     private List<Batcher.Item> complete(
-            CallRoute route, Batcher batcher, List<Batcher.Item> items, BatchAnswer answer) {
+            CallRouter route, Batcher batcher, List<Batcher.Item> items, BatchAnswer answer) {
         List<Batcher.Item> tooLarge = new ArrayList<>();
         batcher.deferSends(() -> {
             for (int i = 0; i < items.size(); i++) {
@@ -380,7 +380,7 @@ public final class ClientCalls implements ClientGateway {
         return ClientErrors.decode(target.toString(), failure);
     }
 
-    static void reportFailure(CallRoute route, Endpoint target, Throwable failure) {
+    static void reportFailure(CallRouter route, Endpoint target, Throwable failure) {
         if (isMemberFailure(failure)) {
             route.reportFailure(target);
         }

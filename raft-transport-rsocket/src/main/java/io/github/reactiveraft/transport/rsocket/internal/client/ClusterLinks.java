@@ -7,7 +7,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.session.ClusterBinding;
-import io.github.reactiveraft.api.session.ClusterTie;
+import io.github.reactiveraft.api.session.ClusterPin;
 import io.github.reactiveraft.transport.rsocket.internal.client.LeaderTracker.LeaderReport;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Connector;
 import io.github.reactiveraft.transport.rsocket.internal.connection.DeniedConnection;
@@ -159,8 +159,8 @@ public final class ClusterLinks {
         return binding;
     }
 
-    public TiedRequests requests(ClusterTie tie) {
-        return new TiedRequests(binding, tie, settings.prefix());
+    public PinnedRequests requests(ClusterPin pin) {
+        return new PinnedRequests(binding, pin, settings.prefix());
     }
 
     boolean isLinked(Endpoint node) {
@@ -248,17 +248,17 @@ public final class ClusterLinks {
 
     /** While the cluster has no id, this also waits for the first one. */
     private Flux<LeaderReport> reportsOfOwnCluster(Endpoint member) {
-        ClusterTie tie = binding.tie();
-        Flux<LeaderReport> reports = reports(member, requests(tie));
-        if (tie.id() != null) {
-            return tie.stream(reports);
+        ClusterPin pin = binding.pin();
+        Flux<LeaderReport> reports = reports(member, requests(pin));
+        if (pin.id() != null) {
+            return pin.stream(reports);
         }
         AtomicReference<@Nullable LeaderReport> last = new AtomicReference<>();
         Mono<ClusterId> otherId = firstId(member)
                 .publishOn(timers())
                 .doOnNext(id -> onFirstId(id, last.get()))
                 .filter(id -> !binding.isBoundTo(id));
-        return tie.stream(reports.doOnNext(last::set).takeUntilOther(otherId.switchIfEmpty(Mono.never())));
+        return pin.stream(reports.doOnNext(last::set).takeUntilOther(otherId.switchIfEmpty(Mono.never())));
     }
 
     /** Empty if the node does not tell. Its reports fail too if the connection does. */
@@ -283,7 +283,7 @@ public final class ClusterLinks {
         }
     }
 
-    Flux<LeaderReport> reports(Endpoint member, TiedRequests requests) {
+    Flux<LeaderReport> reports(Endpoint member, PinnedRequests requests) {
         return connection(member)
                 .flatMapMany(open -> open.socket()
                         .requestStream(requests.payload(ClientRequest.leadersAndMembers()))

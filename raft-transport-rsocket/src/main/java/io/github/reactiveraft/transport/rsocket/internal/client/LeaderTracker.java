@@ -26,16 +26,16 @@ import reactor.core.scheduler.Scheduler;
 import reactor.util.function.Tuple2;
 
 /**
- * Finds the leader from what members report. It listens to two of them: the one that gets the requests, and a witness.
- * The witness reports the next leader even if the current one cannot, because its host is unreachable.
+ * Finds the leader from what members report. It listens to two of them: the one that gets the requests, and a
+ * secondary. The secondary reports the next leader even if the current one cannot, because its host is unreachable.
  */
-final class LeaderTracker implements CallRoute {
+final class LeaderTracker implements CallRouter {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderTracker.class);
 
     private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
-    /** How long a witness may know no leader. */
-    private static final Duration WITNESS_PATIENCE = Duration.ofSeconds(3);
+    /** How long a secondary may know no leader. */
+    private static final Duration SECONDARY_TIMEOUT = Duration.ofSeconds(3);
 
     private final KnownMembers members;
     private final Function<Endpoint, Flux<LeaderReport>> reports;
@@ -50,15 +50,15 @@ final class LeaderTracker implements CallRoute {
     private @Nullable LeaderChange lastChange;
 
     private int primaryIndex;
-    private int witnessIndex = 1;
-    private boolean isWitnessHeard;
+    private int secondaryIndex = 1;
+    private boolean isSecondaryHeard;
 
     /** How often the client has left a cluster; used on the same thread. */
     private int clusterCount;
     /** The members that are listened to. */
     private volatile @Nullable Endpoint primary;
 
-    private volatile @Nullable Endpoint witness;
+    private volatile @Nullable Endpoint secondary;
 
     /**
      * What a member reports.
@@ -164,17 +164,18 @@ final class LeaderTracker implements CallRoute {
     }
 
     Flux<LeaderReport> listen() {
-        return Flux.merge(followTarget(), members.several().thenMany(followWitness()));
+        return Flux.merge(followTarget(), members.several().thenMany(followSecondary()));
     }
 
     /** Listens to the leader; without one, to the seeds in turn, each for as long as it knows a leader. */
     private Flux<LeaderReport> followTarget() {
         return repeated(() -> {
             Endpoint known = usableLeader();
-            Endpoint member = known != null ? known : nextSeed(primaryIndex, witness);
+            Endpoint member = known != null ? known : nextSeed(primaryIndex, secondary);
             primary = member;
-            // The witness will tell the next leader. A new connection from every client would only delay the election.
-            boolean canWait = known == null && leader != null && isWitnessHeard;
+            // The secondary will tell the next leader. A new connection from every client would only delay the
+            // election.
+            boolean canWait = known == null && leader != null && isSecondaryHeard;
             Flux<LeaderReport> told = canWait ? afterPause(member) : reportsOf(member);
             return listenUntil(
                     told.takeUntil(LeaderTracker::hasNoLeader).doOnComplete(() -> {
@@ -186,27 +187,27 @@ final class LeaderTracker implements CallRoute {
     }
 
     /** Listens to another member, as long as it knows a leader, or knew one until a moment ago. */
-    private Flux<LeaderReport> followWitness() {
+    private Flux<LeaderReport> followSecondary() {
         return repeated(() -> {
-            isWitnessHeard = false;
-            Endpoint member = nextSeed(witnessIndex, primary);
+            isSecondaryHeard = false;
+            Endpoint member = nextSeed(secondaryIndex, primary);
             if (member.equals(usableLeader())) {
                 // No other one is left, or free.
-                witness = null;
+                secondary = null;
                 return pause(RETRY_PAUSE);
             }
-            // The last witness leads now. Its followers are busy with its first commands.
-            boolean canWait = witness != null && witness.equals(usableLeader());
-            witness = member;
+            // The last secondary leads now. Its followers are busy with its first commands.
+            boolean canWait = secondary != null && secondary.equals(usableLeader());
+            secondary = member;
             return listenUntil(
                     (canWait ? afterPause(member) : reportsOf(member))
-                            .doOnNext(report -> isWitnessHeard = true)
+                            .doOnNext(report -> isSecondaryHeard = true)
                             .index()
                             .switchMap(this::requireLeader)
                             .onErrorResume(blind -> Flux.empty())
                             .doOnComplete(() -> {
-                                isWitnessHeard = false;
-                                witnessIndex++;
+                                isSecondaryHeard = false;
+                                secondaryIndex++;
                             }),
                     any -> member.equals(usableLeader()));
         });
@@ -258,8 +259,8 @@ final class LeaderTracker implements CallRoute {
         if (!hasNoLeader(numbered.getT2())) {
             return report;
         }
-        Duration patience = numbered.getT1() == 0 ? Duration.ZERO : WITNESS_PATIENCE;
-        return report.concatWith(pause(patience)).concatWith(Mono.error(new IOException("It knows no leader")));
+        Duration timeout = numbered.getT1() == 0 ? Duration.ZERO : SECONDARY_TIMEOUT;
+        return report.concatWith(pause(timeout)).concatWith(Mono.error(new IOException("It knows no leader")));
     }
 
     /** For any thread: concurrent callers wait for each other. */
@@ -307,7 +308,7 @@ final class LeaderTracker implements CallRoute {
         if (told != null && member.equals(usableLeader()) && members.update(told)) {
             seedIndex.set(0);
             primaryIndex = 0;
-            witnessIndex = 1;
+            secondaryIndex = 1;
         }
     }
 

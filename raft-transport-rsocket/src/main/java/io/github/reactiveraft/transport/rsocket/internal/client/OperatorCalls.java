@@ -21,16 +21,16 @@ import reactor.core.publisher.Mono;
 /** Sends an operator's requests, each once. Unlike other calls, they outlast a change of the leader. */
 final class OperatorCalls {
 
-    /** Pieces of a backup that a member sends ahead: 1 MiB. */
+    /** Chunks of a backup that a member sends ahead: 1 MiB. */
     private static final int BACKUP_DEMAND = 16;
 
-    private static final Duration ADDRESS_PATIENCE = Duration.ofSeconds(3);
+    private static final Duration ADDRESS_TIMEOUT = Duration.ofSeconds(3);
 
     private final ClusterLinks links;
-    private final TiedRequests requests;
+    private final PinnedRequests requests;
     private final String prefix;
 
-    OperatorCalls(ClusterLinks links, TiedRequests requests) {
+    OperatorCalls(ClusterLinks links, PinnedRequests requests) {
         this.links = links;
         this.requests = requests;
         this.prefix = requests.prefix();
@@ -58,7 +58,7 @@ final class OperatorCalls {
 
     Flux<Bytes> backup(Operation operation, @Nullable NodeId member) {
         ClientRequest request = request(operation, member);
-        return requests.tie().stream(locate(member, operation)
+        return requests.pin().stream(locate(member, operation)
                 .flatMapMany(target -> links.connection(target)
                         .flatMapMany(open -> open.socket()
                                 .requestStream(requests.payload(request))
@@ -78,7 +78,7 @@ final class OperatorCalls {
                 .single()
                 .map(reader)
                 .onErrorMap(failure -> failed(target, request.operation(), failure)));
-        return requests.tie().stream(answer.flux()).single();
+        return requests.pin().stream(answer.flux()).single();
     }
 
     private Mono<Endpoint> leader() {
@@ -95,7 +95,7 @@ final class OperatorCalls {
                 .next()
                 .single()
                 .map(members -> address(members, member, target))
-                .timeout(ADDRESS_PATIENCE, Mono.just(target), links.timers())
+                .timeout(ADDRESS_TIMEOUT, Mono.just(target), links.timers())
                 .onErrorMap(failure -> failed(target, operation, failure)));
     }
 

@@ -25,9 +25,9 @@ final class WatchCalls {
     private static final int WATCH_DEMAND = 256;
 
     private final ClusterLinks links;
-    private final TiedRequests requests;
+    private final PinnedRequests requests;
 
-    WatchCalls(ClusterLinks links, TiedRequests requests) {
+    WatchCalls(ClusterLinks links, PinnedRequests requests) {
         this.links = links;
         this.requests = requests;
     }
@@ -70,7 +70,7 @@ final class WatchCalls {
     }
 
     private <T> Flux<T> atTarget(Function<Endpoint, Flux<T>> watch) {
-        return requests.tie().stream(
+        return requests.pin().stream(
                 Flux.defer(() -> watch.apply(links.tracker().target().endpoint())));
     }
 

@@ -6,7 +6,10 @@ import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Why a connection was refused. It is an {@link SSLException}, by which a node's diagnosis knows trouble with TLS. */
+/**
+ * Why a connection was refused. It is an {@link SSLException}, by which a node's diagnosis recognizes a problem with
+ * TLS.
+ */
 public final class DeniedConnection extends SSLException {
 
     private static final long serialVersionUID = 1L;

@@ -22,7 +22,7 @@ public final class EventLoops {
 
     /** Creates threads with this name prefix, which start when needed. */
     public static EventLoops own(String name, int count) {
-        return Libraries.linked(() -> new EventLoops(LoopResources.create(name, count, true)));
+        return LibraryVersions.linked(() -> new EventLoops(LoopResources.create(name, count, true)));
     }
 
     private EventLoops(LoopResources own) {
@@ -41,7 +41,7 @@ public final class EventLoops {
      * libraries. There are as many as processors, however many clients, and they never end.
      */
     public static EventLoops shared() {
-        return Libraries.linked(() -> {
+        return LibraryVersions.linked(() -> {
             LoopResources shared = TcpResources.get();
             EventLoop loop = shared.onClient(true).next();
             return new EventLoops(new SingleLoop(shared, loop), loop, Mono.empty());

@@ -9,7 +9,7 @@ import io.rsocket.frame.FrameHeaderCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits received bytes into frames. The {@link RequestAdmission} sees the head of each frame before the rest is
+ * Splits received bytes into frames. The {@link RequestAdmission} sees the header of each frame before the rest is
  * buffered; a refused frame is skipped as it comes.
  */
 final class FrameDecoder extends LengthFieldBasedFrameDecoder {
@@ -17,7 +17,7 @@ final class FrameDecoder extends LengthFieldBasedFrameDecoder {
     private static final int LENGTH_BYTES = 3;
 
     /** RSocket's header, and the start of a member's message up to its type. */
-    private static final int HEAD_BYTES = 6 + WireFormat.TYPE_AT + 1;
+    private static final int HEADER_BYTES = 6 + WireFormat.TYPE_AT + 1;
 
     private static final int FLAGS_AT = 5;
 
@@ -48,11 +48,11 @@ final class FrameDecoder extends LengthFieldBasedFrameDecoder {
         if (!isAdmitted && in.readableBytes() >= LENGTH_BYTES) {
             int length = in.getUnsignedMedium(in.readerIndex());
             if (length >= FrameHeaderCodec.size() && length <= maxFrameBytes - LENGTH_BYTES) {
-                int headBytes = Math.min(length, HEAD_BYTES);
-                if (in.readableBytes() < LENGTH_BYTES + headBytes) {
+                int headerBytes = Math.min(length, HEADER_BYTES);
+                if (in.readableBytes() < LENGTH_BYTES + headerBytes) {
                     return null;
                 }
-                RequestAdmission.Verdict verdict = verdict(context, in, length, headBytes);
+                RequestAdmission.Verdict verdict = verdict(context, in, length, headerBytes);
                 if (verdict != RequestAdmission.Verdict.ADMITTED) {
                     return skip(context, in, length, verdict);
                 }
@@ -64,16 +64,16 @@ final class FrameDecoder extends LengthFieldBasedFrameDecoder {
         return frame;
     }
 
-    private RequestAdmission.Verdict verdict(ChannelHandlerContext context, ByteBuf in, int length, int headBytes) {
+    private RequestAdmission.Verdict verdict(ChannelHandlerContext context, ByteBuf in, int length, int headerBytes) {
         if (admission.admitsAny(length) && isUnfragmented(in)) {
             return RequestAdmission.Verdict.ADMITTED;
         }
-        ByteBuf head = in.slice(in.readerIndex() + LENGTH_BYTES, headBytes);
-        if (FrameHeaderCodec.streamId(head) == 0) {
+        ByteBuf header = in.slice(in.readerIndex() + LENGTH_BYTES, headerBytes);
+        if (FrameHeaderCodec.streamId(header) == 0) {
             // The connection is alive: a good time to look for requests that are not.
             admission.refuseStalled().forEach(stream -> context.fireChannelRead(cancel(context, stream)));
         }
-        return admission.admit(head, length);
+        return admission.admit(header, length);
     }
 
     private static boolean isUnfragmented(ByteBuf in) {

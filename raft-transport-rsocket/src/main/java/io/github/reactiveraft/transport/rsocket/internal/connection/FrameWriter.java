@@ -199,8 +199,8 @@ final class FrameWriter {
                 batch.writeMedium(length).writeBytes(frame);
             } else {
                 writeBatch();
-                ByteBuf head = channel.alloc().buffer(LENGTH_BYTES).writeMedium(length);
-                var unused = channel.write(head, channel.voidPromise());
+                ByteBuf header = channel.alloc().buffer(LENGTH_BYTES).writeMedium(length);
+                var unused = channel.write(header, channel.voidPromise());
                 budget.take(length);
                 unused = channel.write(frame.retain()).addListener(sent -> budget.release(length));
             }

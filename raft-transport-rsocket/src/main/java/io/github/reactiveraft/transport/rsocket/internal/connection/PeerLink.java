@@ -1,7 +1,7 @@
 package io.github.reactiveraft.transport.rsocket.internal.connection;
 
 import io.github.reactiveraft.api.spi.PeerException;
-import io.github.reactiveraft.transport.rsocket.internal.Printable;
+import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ImmediateEventExecutor;
@@ -213,9 +213,9 @@ public final class PeerLink {
             return false;
         }
         if (failures == 1) {
-            LOG.warn("Cannot reach peer={}, will keep trying: {}", name, Printable.of(cause));
+            LOG.warn("Cannot reach peer={}, will keep trying: {}", name, PrintableText.of(cause));
         } else {
-            LOG.debug("Cannot reach peer={} failures={}: {}", name, failures, Printable.of(cause));
+            LOG.debug("Cannot reach peer={} failures={}: {}", name, failures, PrintableText.of(cause));
         }
         pause.addListener(over -> state.compareAndSet(backingOff, new Idle(failures)));
         return true;

@@ -40,7 +40,7 @@ public final class RequestAdmission {
     private final LongSupplier nanos;
     private final Map<Integer, Request> admitted = new HashMap<>();
     private final Set<Integer> refused = new HashSet<>();
-    private Refusals refusals = (stream, head) -> null;
+    private Refusals refusals = (stream, header) -> null;
     private long partialBytes;
     private boolean isClosed;
     private volatile boolean hasRequests;
@@ -60,11 +60,11 @@ public final class RequestAdmission {
         /**
          * How to refuse a request.
          *
-         * @param head of its first frame
+         * @param header of its first frame
          * @return sends the refusal when memory is short; null if the request must be accepted all the same
          */
         @Nullable
-        Runnable refusal(int stream, ByteBuf head);
+        Runnable refusal(int stream, ByteBuf header);
     }
 
     private static final class Request {
@@ -100,9 +100,9 @@ public final class RequestAdmission {
      *
      * @throws MalformedFrameException if the connection has to be closed
      */
-    Verdict admit(ByteBuf head, int length) {
-        int stream = FrameHeaderCodec.streamId(head);
-        FrameType type = FrameHeaderCodec.frameType(head);
+    Verdict admit(ByteBuf header, int length) {
+        int stream = FrameHeaderCodec.streamId(header);
+        FrameType type = FrameHeaderCodec.frameType(header);
         if (stream == 0) {
             if (length > MAX_SETUP_BYTES) {
                 throw new MalformedFrameException(type + " of " + length + " bytes, at most " + MAX_SETUP_BYTES);
@@ -113,7 +113,7 @@ public final class RequestAdmission {
             // Memory that is taken now would never be released.
             return Verdict.SKIPPED;
         }
-        boolean hasMore = PartialPayloads.hasMore(head);
+        boolean hasMore = PartialPayloads.hasMore(header);
         if (refused.contains(stream)) {
             if (!hasMore) {
                 refused.remove(stream);
@@ -136,7 +136,7 @@ public final class RequestAdmission {
             return Verdict.SKIPPED;
         }
         return admitRequest(
-                stream, request == null ? new Request(refusals.refusal(stream, head)) : request, length, hasMore);
+                stream, request == null ? new Request(refusals.refusal(stream, header)) : request, length, hasMore);
     }
 
     private Verdict admitRequest(int stream, Request request, int length, boolean hasMore) {

@@ -17,7 +17,7 @@ import io.github.reactiveraft.api.spi.TopicEvent;
 import io.github.reactiveraft.transport.rsocket.Authorizer;
 import io.github.reactiveraft.transport.rsocket.compat.ReleasedRecipes;
 import io.github.reactiveraft.transport.rsocket.internal.connection.FrameConnection;
-import io.github.reactiveraft.transport.rsocket.internal.tls.Rights;
+import io.github.reactiveraft.transport.rsocket.internal.tls.Permissions;
 import io.github.reactiveraft.transport.rsocket.internal.wire.Batch;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
@@ -59,7 +59,7 @@ final class ClientRequestHandler implements RSocket {
     private final String prefix;
     private final int maxBytes;
     private final FrameConnection connection;
-    private final Rights<Authorizer.Request> rights;
+    private final Permissions<Authorizer.Request> permissions;
     private final AtomicInteger inFlight = new AtomicInteger();
 
     /**
@@ -71,8 +71,8 @@ final class ClientRequestHandler implements RSocket {
             ClientGateway gateway,
             Function<NodeId, String> addresses,
             FrameConnection connection,
-            Rights<Authorizer.Request> rights) {
-        this.rights = rights;
+            Permissions<Authorizer.Request> permissions) {
+        this.permissions = permissions;
         this.gateway = gateway;
         this.addresses = addresses;
         this.prefix = ClientRequest.prefix(local.cluster(), local.group());
@@ -80,7 +80,7 @@ final class ClientRequestHandler implements RSocket {
         this.cluster = new ClusterCheck(self, gateway);
         this.maxBytes = local.entryBytes();
         this.connection = connection;
-        connection.refuseWith((stream, head) -> () -> connection.sendFrame(
+        connection.refuseWith((stream, header) -> () -> connection.sendFrame(
                 stream, ErrorFrameCodec.encode(connection.alloc(), stream, ClientErrors.encode(outOfMemory()))));
     }
 
@@ -155,7 +155,7 @@ final class ClientRequestHandler implements RSocket {
     }
 
     private void require(Authorizer.@Nullable Request claim) {
-        Denied denied = claim == null ? null : rights.refusalOf(claim);
+        Denied denied = claim == null ? null : permissions.refusalOf(claim);
         if (denied != null) {
             throw denied;
         }
@@ -246,7 +246,7 @@ final class ClientRequestHandler implements RSocket {
     }
 
     private Mono<Bytes> item(ClientRequest item) {
-        Denied denied = rights.refusalOf(Objects.requireNonNull(item.claim(false)));
+        Denied denied = permissions.refusalOf(Objects.requireNonNull(item.claim(false)));
         if (denied != null) {
             return Mono.error(denied);
         }
@@ -285,8 +285,8 @@ final class ClientRequestHandler implements RSocket {
             case BACKUP, LOCAL_BACKUP ->
                 backup(request)
                         .concatMap(this::whenRoom, 1)
-                        .doOnNext(piece -> require(claim))
-                        .map(piece -> () -> payload(piece));
+                        .doOnNext(chunk -> require(claim))
+                        .map(chunk -> () -> payload(chunk));
             case SESSION, SUBMIT, READ, BATCH, PLAN, CLUSTER, TRANSFER, SNAPSHOT, VERSIONS ->
                 Flux.error(wrongInteraction("stream", "response"));
         };

@@ -3,7 +3,7 @@ package io.github.reactiveraft.transport.rsocket.internal.server;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.api.session.ClusterTie;
+import io.github.reactiveraft.api.session.ClusterPin;
 import io.github.reactiveraft.api.session.NodeReport;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
@@ -11,10 +11,10 @@ import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses the requests of one client's connection that are tied to another cluster. A node's id only goes from none to
- * one, so an admitted request costs a comparison. Used on the thread of the connection.
+ * Refuses the requests of one client's connection that are pinned to another cluster. A node's id only goes from none
+ * to one, so an admitted request costs a comparison. Used on the thread of the connection.
  */
-public final class ClusterCheck implements ClientRequest.TieCheck {
+public final class ClusterCheck implements ClientRequest.PinCheck {
 
     private final NodeId self;
     private final ClientGateway gateway;
@@ -53,6 +53,6 @@ public final class ClusterCheck implements ClientRequest.TieCheck {
 
     private RaftException refusal(@Nullable ClusterId own, @Nullable ClusterId wanted) {
         return new RaftException.Unavailable(
-                ClientErrors.OTHER_CLUSTER + ClusterTie.refusal(self.value(), own, wanted));
+                ClientErrors.OTHER_CLUSTER + ClusterPin.refusal(self.value(), own, wanted));
     }
 }

@@ -15,7 +15,7 @@ import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.RequestHandler;
 import io.github.reactiveraft.transport.rsocket.RaftFrames.Received;
 import io.github.reactiveraft.transport.rsocket.internal.connection.FrameConnection;
-import io.github.reactiveraft.transport.rsocket.internal.tls.Rights;
+import io.github.reactiveraft.transport.rsocket.internal.tls.Permissions;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
 import io.github.reactiveraft.transport.rsocket.internal.wire.RequestCodec;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ResponseCodec;
@@ -47,7 +47,7 @@ public final class MemberRequestHandler implements RSocket {
     private final RefusalLog refusals;
     private final FrameConnection connection;
     private final String remoteAddress;
-    private final Rights<NodeId> rights;
+    private final Permissions<NodeId> permissions;
     /** The longest result that the caller accepts. */
     private volatile int resultBytes;
     /** The sender of the latest request; written on the connection's event loop. */
@@ -58,8 +58,8 @@ public final class MemberRequestHandler implements RSocket {
             RequestHandler handler,
             RefusalLog refusals,
             FrameConnection connection,
-            Rights<NodeId> rights) {
-        this.rights = rights;
+            Permissions<NodeId> permissions) {
+        this.permissions = permissions;
         this.local = local;
         this.handler = handler;
         this.refusals = refusals;
@@ -79,13 +79,13 @@ public final class MemberRequestHandler implements RSocket {
      * forwards for clients are refused: the member itself limits its own.
      */
     @Nullable
-    Runnable refusal(int stream, ByteBuf head) {
-        if (FrameHeaderCodec.hasMetadata(head)) {
+    Runnable refusal(int stream, ByteBuf header) {
+        if (FrameHeaderCodec.hasMetadata(header)) {
             // Only forwarded requests have a trace.
             return () -> refuse(stream);
         }
-        int typeAt = head.readerIndex() + FrameHeaderCodec.size() + WireFormat.TYPE_AT;
-        boolean isForward = head.writerIndex() > typeAt && head.getUnsignedByte(typeAt) == WireFormat.FORWARD;
+        int typeAt = header.readerIndex() + FrameHeaderCodec.size() + WireFormat.TYPE_AT;
+        boolean isForward = header.writerIndex() > typeAt && header.getUnsignedByte(typeAt) == WireFormat.FORWARD;
         return isForward ? () -> refuse(stream) : null;
     }
 
@@ -143,7 +143,7 @@ public final class MemberRequestHandler implements RSocket {
     }
 
     private Mono<RaftResponse> handle(Sender sender, RaftRequest request) {
-        Denied denied = rights.refusalOf(sender.node());
+        Denied denied = permissions.refusalOf(sender.node());
         if (denied != null) {
             return Mono.error(ClientErrors.encode(denied));
         }
@@ -176,16 +176,16 @@ public final class MemberRequestHandler implements RSocket {
     }
 
     /**
-     * Replaces a result that the caller would not accept by an error for its client. A piece of a snapshot that is
+     * Replaces a result that the caller would not accept by an error for its client. A chunk of a snapshot that is
      * longer than requested, or than this node sends at a time, is a bug of the handler.
      */
     private RaftResponse withinLimits(RaftRequest request, RaftResponse response) {
-        if (response instanceof SnapshotPiece piece) {
+        if (response instanceof SnapshotPiece chunk) {
             int asked = request instanceof RaftRequest.FetchSnapshot fetch ? fetch.maxBytes() : local.batchBytes();
             int maxBytes = Math.min(asked, local.batchBytes());
-            if (piece.bytes().length() > maxBytes) {
+            if (chunk.bytes().length() > maxBytes) {
                 throw new IllegalStateException(
-                        "The chunk has " + piece.bytes().length() + " bytes, at most " + maxBytes + " are to be sent");
+                        "The chunk has " + chunk.bytes().length() + " bytes, at most " + maxBytes + " are to be sent");
             }
         }
         return response instanceof Forwarded forwarded && request instanceof RaftRequest.Forward asked

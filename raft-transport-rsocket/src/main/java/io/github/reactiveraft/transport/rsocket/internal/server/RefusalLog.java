@@ -1,7 +1,7 @@
 package io.github.reactiveraft.transport.rsocket.internal.server;
 
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
-import io.github.reactiveraft.transport.rsocket.internal.Printable;
+import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -34,7 +34,7 @@ public final class RefusalLog {
      * @param from the sender, with its address at the end
      */
     boolean log(Refused refusal, String from) {
-        String message = Printable.of(refusal.message());
+        String message = PrintableText.of(refusal.message());
         // Concurrent threads may each add one more, which does no harm.
         if (seen.size() < MAX_LOGGED
                 && seen.add(refusal.reason() + " " + PORT.matcher(from).replaceFirst(""))) {

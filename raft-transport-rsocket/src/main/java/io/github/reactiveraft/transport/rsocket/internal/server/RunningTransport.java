@@ -11,13 +11,13 @@ import io.github.reactiveraft.transport.rsocket.internal.connection.DeadConnecti
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import io.github.reactiveraft.transport.rsocket.internal.connection.EventLoops;
 import io.github.reactiveraft.transport.rsocket.internal.connection.FrameConnection;
-import io.github.reactiveraft.transport.rsocket.internal.connection.Libraries;
+import io.github.reactiveraft.transport.rsocket.internal.connection.LibraryVersions;
 import io.github.reactiveraft.transport.rsocket.internal.connection.MemoryBudget;
 import io.github.reactiveraft.transport.rsocket.internal.connection.OpenChannels;
 import io.github.reactiveraft.transport.rsocket.internal.connection.PeerLink;
-import io.github.reactiveraft.transport.rsocket.internal.tls.Gatekeeper;
+import io.github.reactiveraft.transport.rsocket.internal.tls.ConnectionAuthorizer;
 import io.github.reactiveraft.transport.rsocket.internal.tls.KeySource;
-import io.github.reactiveraft.transport.rsocket.internal.tls.Rights;
+import io.github.reactiveraft.transport.rsocket.internal.tls.Permissions;
 import io.github.reactiveraft.transport.rsocket.internal.tls.TlsDialer;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
@@ -51,8 +51,7 @@ public final class RunningTransport {
      */
     public static final String MEMBER_MIME = "application/vnd.reactive-raft.member";
 
-    private static final List<String> SETUP_MIMES =
-            List.of(ClientRequest.SETUP_MIME, MEMBER_MIME, FirstReleaseCaller.MIME);
+    private static final List<String> SETUP_MIMES = List.of(ClientRequest.SETUP_MIME, MEMBER_MIME, LegacyCaller.MIME);
 
     private static final Duration FIRST_FRAME_TIMEOUT = Duration.ofSeconds(10);
 
@@ -64,7 +63,7 @@ public final class RunningTransport {
     private final EventLoops loops;
     private final Connector connector;
     /** Null without TLS. */
-    private final @Nullable Gatekeeper gatekeeper;
+    private final @Nullable ConnectionAuthorizer gatekeeper;
 
     private final OpenChannels channels = new OpenChannels();
     private final AcceptedConnections acceptedConnections;
@@ -82,7 +81,7 @@ public final class RunningTransport {
         this.payloadBytes = WireFormat.PAYLOAD_BYTES;
         this.loops = loops;
         KeySource tls = settings.security().tls();
-        this.gatekeeper = tls == null ? null : new Gatekeeper(tls, settings.security(), local);
+        this.gatekeeper = tls == null ? null : new ConnectionAuthorizer(tls, settings.security(), local);
         this.acceptedConnections =
                 new AcceptedConnections(settings.serverLimits().connections());
         this.budget = settings.serverLimits().budget();
@@ -93,7 +92,7 @@ public final class RunningTransport {
     /** Starts to listen; if that fails, closes everything and says why. */
     public Mono<Void> open() {
         Mono<Void> secured = gatekeeper == null ? Mono.empty() : gatekeeper.start();
-        return secured.then(Mono.defer(() -> Libraries.linked(this::listen)))
+        return secured.then(Mono.defer(() -> LibraryVersions.linked(this::listen)))
                 .doOnNext(listener::set)
                 .takeUntilOther(stopping.asMono())
                 .switchIfEmpty(
@@ -144,7 +143,7 @@ public final class RunningTransport {
 
     private Mono<RSocket> admit(Channel channel, FrameConnection connection, ConnectionSetupPayload setup) {
         if (!SETUP_MIMES.contains(setup.metadataMimeType())) {
-            return Mono.error(new RejectedSetupException(FirstReleaseCaller.advice()));
+            return Mono.error(new RejectedSetupException(LegacyCaller.advice()));
         }
         return gatekeeper == null
                 ? Mono.just(responder(channel, connection, setup))
@@ -153,21 +152,22 @@ public final class RunningTransport {
 
     private RSocket responder(Channel channel, FrameConnection connection, ConnectionSetupPayload setup) {
         if (ClientRequest.SETUP_MIME.equals(setup.metadataMimeType())) {
-            Rights<Authorizer.Request> rights = gatekeeper == null ? Rights.all() : gatekeeper.client(channel, setup);
-            return new ClientRequestHandler(local, handler.clients(), this::addressOf, connection, rights);
+            Permissions<Authorizer.Request> permissions =
+                    gatekeeper == null ? Permissions.all() : gatekeeper.client(channel, setup);
+            return new ClientRequestHandler(local, handler.clients(), this::addressOf, connection, permissions);
         }
-        Rights<NodeId> rights = gatekeeper == null ? Rights.all() : gatekeeper.member(channel);
-        MemberRequestHandler members = new MemberRequestHandler(local, handler, refusals, connection, rights);
+        Permissions<NodeId> permissions = gatekeeper == null ? Permissions.all() : gatekeeper.member(channel);
+        MemberRequestHandler members = new MemberRequestHandler(local, handler, refusals, connection, permissions);
         connection.onClose().subscribe(none -> {}, failure -> {}, members::disconnected);
         acceptedConnections.markMember(channel);
         connection.refuseWith(members::refusal);
         return MEMBER_MIME.equals(setup.metadataMimeType())
                 ? members.withCaller(true)
-                : new FirstReleaseCaller(members.withCaller(false));
+                : new LegacyCaller(members.withCaller(false));
     }
 
     @Nullable
-    public Gatekeeper gatekeeper() {
+    public ConnectionAuthorizer gatekeeper() {
         return gatekeeper;
     }
 
@@ -194,7 +194,7 @@ public final class RunningTransport {
         }
         Throwable cause = error.getCause() == null ? error : error.getCause();
         if (error instanceof LinkageError || cause instanceof LinkageError) {
-            return Libraries.mismatch((error instanceof LinkageError ? error : cause).toString(), error);
+            return LibraryVersions.mismatch((error instanceof LinkageError ? error : cause).toString(), error);
         }
         return new RaftException.Fatal(
                 "Cannot listen on " + settings.listen() + ": " + cause.getMessage()

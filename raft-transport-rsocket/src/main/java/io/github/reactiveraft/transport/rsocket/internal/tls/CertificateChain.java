@@ -115,6 +115,6 @@ public record CertificateChain(List<X509Certificate> certificates) {
         return isEmpty()
                 ? "No certificate"
                 : "The certificate '"
-                        + Denials.printable(first().getSubjectX500Principal().getName()) + "'";
+                        + DenialLog.printable(first().getSubjectX500Principal().getName()) + "'";
     }
 }

@@ -6,7 +6,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Lets the handshake prove only that the other side has the key of its certificate. {@link Gatekeeper} and
+ * Lets the handshake prove only that the other side has the key of its certificate. {@link ConnectionAuthorizer} and
  * {@link TlsDialer} verify the certificate next, before any request or token passes. A failed handshake could not tell
  * the caller why, and a resumed one would verify nothing.
  */

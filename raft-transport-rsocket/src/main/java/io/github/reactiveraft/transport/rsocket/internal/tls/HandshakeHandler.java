@@ -28,21 +28,21 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
     private static final int MAX_SECONDS = 10;
 
     private final TlsWatch watch;
-    private final Denials denials;
+    private final DenialLog denials;
     private @Nullable Future<?> deadline;
     private String peer = "";
     private boolean hasBegun;
     private boolean hasFailed;
     private long byteCount;
 
-    HandshakeHandler(TlsWatch watch, Denials denials) {
+    HandshakeHandler(TlsWatch watch, DenialLog denials) {
         this.watch = watch;
         this.denials = denials;
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-        peer = Denials.host(context.channel());
+        peer = DenialLog.host(context.channel());
         deadline = context.executor().schedule(() -> close(context), MAX_SECONDS, TimeUnit.SECONDS);
     }
 

@@ -23,7 +23,7 @@ import reactor.core.publisher.Mono;
  */
 public record TlsDialer(
         TlsWatch watch,
-        Denials denials,
+        DenialLog denials,
         String cluster,
         @Nullable NodeId expected,
         @Nullable Supplier<String> token) implements Connector.Dialer {
@@ -37,7 +37,7 @@ public record TlsDialer(
         }
         return plain.secured(watch.current().client(canWait), this::verify)
                 .connect(connector)
-                .flatMap(Greeting::send)
+                .flatMap(SetupConfirmation::send)
                 .onErrorMap(error -> failure(endpoint, error));
     }
 

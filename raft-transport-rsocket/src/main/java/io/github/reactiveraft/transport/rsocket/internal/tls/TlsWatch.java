@@ -2,7 +2,7 @@ package io.github.reactiveraft.transport.rsocket.internal.tls;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftException.Denied;
-import io.github.reactiveraft.transport.rsocket.internal.Printable;
+import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
 import io.netty.channel.Channel;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -92,7 +92,7 @@ public final class TlsWatch {
                 LOG.info(
                         "Closing a connection that began with outdated credentials: remote={}: {}",
                         channel.remoteAddress(),
-                        Printable.of(outdated.getMessage()));
+                        PrintableText.of(outdated.getMessage()));
                 connections.remove(channel);
                 var unused = channel.close();
             }
@@ -140,7 +140,7 @@ public final class TlsWatch {
         boolean isSentence = unusable instanceof Denied
                 || unusable.getClass() == GeneralSecurityException.class
                 || unusable.getClass() == IOException.class;
-        return Printable.of("Cannot use the " + tls + ": " + (isSentence ? unusable.getMessage() : unusable));
+        return PrintableText.of("Cannot use the " + tls + ": " + (isSentence ? unusable.getMessage() : unusable));
     }
 
     public void close() {

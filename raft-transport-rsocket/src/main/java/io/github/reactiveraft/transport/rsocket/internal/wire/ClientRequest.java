@@ -90,8 +90,8 @@ public record ClientRequest(
         }
     }
 
-    /** Throws a {@link RaftException} if a request is tied to another cluster than the node's. */
-    public interface TieCheck {
+    /** Throws a {@link RaftException} if a request is pinned to another cluster than the node's. */
+    public interface PinCheck {
         void requireId(String id);
 
         void requireNoId();
@@ -200,7 +200,7 @@ public record ClientRequest(
         return metadata;
     }
 
-    /** Writes the head of an entry, whose content must follow. */
+    /** Writes the header of an entry, whose content must follow. */
     private static ByteBuf entry(ByteBuf metadata, String mime, int length) {
         ByteBufUtil.writeAscii(metadata.writeByte(mime.length() - 1), mime);
         return metadata.writeMedium(length);
@@ -238,17 +238,17 @@ public record ClientRequest(
      * Decodes an untrusted request; the caller releases the payload.
      *
      * @throws RaftException.Rejected if it is malformed, too large, or for another cluster or group
-     * @throws RaftException.Unavailable if it is tied to another cluster of the same name
+     * @throws RaftException.Unavailable if it is pinned to another cluster of the same name
      */
-    public static ClientRequest read(Payload payload, String prefix, int maxBytes, TieCheck tie) {
+    public static ClientRequest read(Payload payload, String prefix, int maxBytes, PinCheck pin) {
         try {
-            return readMetadata(payload, prefix, maxBytes, tie);
+            return readMetadata(payload, prefix, maxBytes, pin);
         } catch (IllegalArgumentException | IllegalStateException | IndexOutOfBoundsException malformed) {
             throw new RaftException.Rejected("Malformed metadata: " + malformed.getMessage(), malformed);
         }
     }
 
-    private static ClientRequest readMetadata(Payload payload, String prefix, int maxBytes, TieCheck tie) {
+    private static ClientRequest readMetadata(Payload payload, String prefix, int maxBytes, PinCheck pin) {
         Operation operation = null;
         Ticket ticket = null;
         long index = -1;
@@ -268,8 +268,8 @@ public record ClientRequest(
                 }
                 case POSITION_MIME -> position = WireFormat.copyOf(content);
                 case MEMBERS_MIME -> withMembers = true;
-                case NO_ID_MIME -> tie.requireNoId();
-                default -> operation = mime.equals(ROUTE_MIME) ? operation(content, prefix, tie) : operation;
+                case NO_ID_MIME -> pin.requireNoId();
+                default -> operation = mime.equals(ROUTE_MIME) ? operation(content, prefix, pin) : operation;
             }
         }
         if (operation == null) {
@@ -297,7 +297,7 @@ public record ClientRequest(
         }
     }
 
-    private static Operation operation(ByteBuf content, String prefix, TieCheck tie) {
+    private static Operation operation(ByteBuf content, String prefix, PinCheck pin) {
         String route = "";
         for (String tag : new RoutingMetadata(content)) {
             route = tag;
@@ -312,7 +312,7 @@ public record ClientRequest(
                     && route.startsWith(prefix)
                     && route.endsWith(operation.route())) {
                 if (hasId) {
-                    tie.requireId(route.substring(prefix.length(), afterId - 1));
+                    pin.requireId(route.substring(prefix.length(), afterId - 1));
                 }
                 return operation;
             }

@@ -5,9 +5,9 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Detects damaged frames. The checksum covers the head: the whole frame except the checksum itself and the entries at
- * the end. Those have checksums of their own, so a megabyte of them is not read twice. Both lengths are in the head, so
- * a frame that was cut, extended or divided elsewhere is detected too.
+ * Detects damaged frames. The checksum covers the header: the whole frame except the checksum itself and the entries at
+ * the end. Those have checksums of their own, so a megabyte of them is not read twice. Both lengths are in the header,
+ * so a frame that was cut, extended or divided elsewhere is detected too.
  */
 final class FrameChecksum {
 
@@ -28,11 +28,11 @@ final class FrameChecksum {
         return frame;
     }
 
-    /** Computes the checksum of a head, and ignores the bytes where the checksum is stored. */
-    static int of(ByteBuf frame, int from, int headLength) {
+    /** Computes the checksum of a header, and ignores the bytes where the checksum is stored. */
+    static int of(ByteBuf frame, int from, int headerLength) {
         CRC32C crc = new CRC32C();
         update(crc, frame, from, WireFormat.CHECKSUM_AT);
-        update(crc, frame, from + AFTER_CHECKSUM, headLength - AFTER_CHECKSUM);
+        update(crc, frame, from + AFTER_CHECKSUM, headerLength - AFTER_CHECKSUM);
         return (int) crc.getValue();
     }
 

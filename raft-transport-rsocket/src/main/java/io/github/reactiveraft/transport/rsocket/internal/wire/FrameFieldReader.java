@@ -23,14 +23,14 @@ public final class FrameFieldReader {
     private final ByteBuf in;
     private final int from;
 
-    /** The end of the head, which has all fields; known once the start is read. Entries may follow. */
-    private int headEnd;
+    /** The end of the header, which has all fields; known once the start is read. Entries may follow. */
+    private int headerEnd;
 
     /** Reads the readable bytes of a buffer, which the caller releases. */
     public FrameFieldReader(ByteBuf in) {
         this.in = in;
         this.from = in.readerIndex();
-        this.headEnd = in.writerIndex();
+        this.headerEnd = in.writerIndex();
     }
 
     /** Reads the start up to its lengths, verifies the checksum, and returns the type. */
@@ -49,14 +49,14 @@ public final class FrameFieldReader {
                     null);
         }
         int flags = u8("flags");
-        headEnd = from + checkedHeadLength();
+        headerEnd = from + checkedHeaderLength();
         if (flags != 0) {
             throw new MalformedFrameException("Flags " + flags + " are not known");
         }
         return type;
     }
 
-    private int checkedHeadLength() {
+    private int checkedHeaderLength() {
         require(3 * Integer.BYTES, "checksum and lengths");
         int arrived = in.writerIndex() - from;
         long length = in.getUnsignedIntLE(from + WireFormat.LENGTH_AT);
@@ -71,11 +71,11 @@ public final class FrameFieldReader {
                     "Entries of " + entriesLength + " bytes where " + remaining() + " are left");
         }
         int checksum = in.getIntLE(from + WireFormat.CHECKSUM_AT);
-        int headLength = arrived - (int) entriesLength;
-        if (FrameChecksum.of(in, from, headLength) != checksum) {
+        int headerLength = arrived - (int) entriesLength;
+        if (FrameChecksum.of(in, from, headerLength) != checksum) {
             throw new MalformedFrameException("Frame checksum does not match: it was damaged in transit");
         }
-        return headLength;
+        return headerLength;
     }
 
     int u8(String what) {
@@ -201,7 +201,7 @@ public final class FrameFieldReader {
         return ByteBuffer.wrap(copy(length));
     }
 
-    /** The rest of the head, within a limit. */
+    /** The rest of the header, within a limit. */
     Bytes rest(int max, String what) {
         if (remaining() > max) {
             throw new MalformedFrameException(what + " of " + remaining() + " bytes, at most " + max);
@@ -209,7 +209,7 @@ public final class FrameFieldReader {
         return Bytes.of(copy(remaining()));
     }
 
-    /** The entries after the head, which its checksum does not cover. Nothing may be left of the head. */
+    /** The entries after the header, which its checksum does not cover. Nothing may be left of the header. */
     byte[] entries() {
         requireEnd(remaining());
         return copy(in.readableBytes());
@@ -233,7 +233,7 @@ public final class FrameFieldReader {
     }
 
     private int remaining() {
-        return headEnd - in.readerIndex();
+        return headerEnd - in.readerIndex();
     }
 
     private String text(int length, String what) {

@@ -22,7 +22,7 @@ import io.github.reactiveraft.api.model.RaftResponse.Status;
 import io.github.reactiveraft.api.model.RaftResponse.VoteReply;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.PeerReply;
-import io.github.reactiveraft.transport.rsocket.internal.Printable;
+import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.List;
@@ -130,9 +130,9 @@ public final class ResponseCodec {
             return start(allocator, responder, WireFormat.SNAPSHOT_WANTED, Long.BYTES)
                     .writeLongLE(wanted.term());
         }
-        if (response instanceof SnapshotPiece piece) {
+        if (response instanceof SnapshotPiece chunk) {
             return SnapshotCodec.write(
-                    start(allocator, responder, WireFormat.SNAPSHOT_PIECE, SnapshotCodec.byteCount(piece)), piece);
+                    start(allocator, responder, WireFormat.SNAPSHOT_CHUNK, SnapshotCodec.byteCount(chunk)), chunk);
         }
         if (response instanceof Founded founded) {
             int size = SnapshotCodec.byteCount(founded.own()) + Long.BYTES;
@@ -226,10 +226,11 @@ public final class ResponseCodec {
                         in.count("lastApplied"));
             case WireFormat.DIGEST -> new Digest(in.count("index"), in.bool("known"), in.i64("value"));
             case WireFormat.SNAPSHOT_WANTED -> new SnapshotWanted(in.count("term"));
-            case WireFormat.SNAPSHOT_PIECE -> SnapshotCodec.readPiece(in);
+            case WireFormat.SNAPSHOT_CHUNK -> SnapshotCodec.readChunk(in);
             case WireFormat.FOUNDED -> new Founded(SnapshotCodec.readFounding(in), in.count("removed at"));
             // The node logs this text of a stranger, and repeats it in its diagnosis.
-            case WireFormat.REFUSED -> new Refused(in.choice(REASONS, "reason"), Printable.of(in.message("message")));
+            case WireFormat.REFUSED ->
+                new Refused(in.choice(REASONS, "reason"), PrintableText.of(in.message("message")));
             default -> throw new MalformedFrameException("Answer type " + type + " is not known");
         };
     }

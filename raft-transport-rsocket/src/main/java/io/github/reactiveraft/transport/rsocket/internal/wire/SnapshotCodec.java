@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * InstallSnapshot  term i64, leader name, last included term i64, last included index i64, timestamp i64,
  *                  byteCount i64, members
  * FetchSnapshot    last included term i64, last included index i64, offset i64, maxBytes u32
- * SnapshotPiece    last included term i64, last included index i64, offset i64, piece to the end
+ * SnapshotPiece    last included term i64, last included index i64, offset i64, chunk to the end
  * founding         members, last index i64, established u8
  * members          voter count u8, their names, ascending
  * </pre>
@@ -39,8 +39,8 @@ public final class SnapshotCodec {
     /** The limit of a cluster. */
     public static final int MAX_VOTER_COUNT = 31;
 
-    /** The most that any member may be configured to accept in one piece. */
-    static final int MAX_PIECE_BYTES = 16 * 1024 * 1024;
+    /** The most that any member may be configured to accept in one chunk. */
+    static final int MAX_CHUNK_BYTES = 16 * 1024 * 1024;
 
     /** More than the most members, now and after a change, can take. */
     private static final int MAX_MEMBERS_BYTES = 256 * 1024;
@@ -93,8 +93,8 @@ public final class SnapshotCodec {
         return 1 + names;
     }
 
-    static int byteCount(SnapshotPiece piece) {
-        return 3 * Long.BYTES + piece.bytes().length();
+    static int byteCount(SnapshotPiece chunk) {
+        return 3 * Long.BYTES + chunk.bytes().length();
     }
 
     static ByteBuf write(ByteBuf out, InstallSnapshot install) {
@@ -127,10 +127,10 @@ public final class SnapshotCodec {
                 .writeIntLE(fetch.maxBytes());
     }
 
-    static ByteBuf write(ByteBuf out, SnapshotPiece piece) {
-        return writeEntryId(out, piece.lastIncluded())
-                .writeLongLE(piece.offset())
-                .writeBytes(piece.bytes().buffer());
+    static ByteBuf write(ByteBuf out, SnapshotPiece chunk) {
+        return writeEntryId(out, chunk.lastIncluded())
+                .writeLongLE(chunk.offset())
+                .writeBytes(chunk.bytes().buffer());
     }
 
     private static ByteBuf writeEntryId(ByteBuf out, EntryId id) {
@@ -197,12 +197,12 @@ public final class SnapshotCodec {
     static FetchSnapshot readFetch(FrameFieldReader in) {
         EntryId lastIncluded = in.entryId("last included entry");
         long offset = in.count("offset");
-        return new FetchSnapshot(lastIncluded, offset, in.size(MAX_PIECE_BYTES, "maxBytes"));
+        return new FetchSnapshot(lastIncluded, offset, in.size(MAX_CHUNK_BYTES, "maxBytes"));
     }
 
-    static SnapshotPiece readPiece(FrameFieldReader in) {
+    static SnapshotPiece readChunk(FrameFieldReader in) {
         EntryId lastIncluded = in.entryId("last included entry");
         long offset = in.count("offset");
-        return new SnapshotPiece(lastIncluded, offset, in.rest(MAX_PIECE_BYTES, "chunk"));
+        return new SnapshotPiece(lastIncluded, offset, in.rest(MAX_CHUNK_BYTES, "chunk"));
     }
 }

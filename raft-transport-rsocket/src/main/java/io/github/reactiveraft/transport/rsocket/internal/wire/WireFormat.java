@@ -60,7 +60,7 @@ public final class WireFormat {
     static final int FORWARDED = 0x85;
     static final int STATUS = 0x86;
     static final int SNAPSHOT_WANTED = 0x87;
-    static final int SNAPSHOT_PIECE = 0x88;
+    static final int SNAPSHOT_CHUNK = 0x88;
     static final int DIGEST = 0x89;
     static final int STANDING = 0x8A;
     static final int ENTRIES = 0x8B;
@@ -93,7 +93,7 @@ public final class WireFormat {
     public static final int MAX_FRAGMENT_BYTES = 64 * 1024;
 
     /**
-     * The longest entry that any member may be configured to accept; no batch and no piece of a snapshot is longer.
+     * The longest entry that any member may be configured to accept; no batch and no chunk of a snapshot is longer.
      * Members accept that from each other. Their own limits are for what they send, and for clients.
      */
     static final int MAX_ENTRY_BYTES = RaftLimits.MOST_ENTRY_BYTES + EntryBatch.ENTRY_OVERHEAD;

@@ -89,7 +89,7 @@ class ClientIdentityTest {
         RSocketRaftTransport second = peers.start("n2", member(OWN, 1, "n2"));
         RSocketRaftTransport third = peers.start("n3", member(OWN, 1, "n2"));
         RaftClient<String, String, String> client = clients.connect(
-                TextClients.describe(peers.start("n1", stray), second, third).patience(Duration.ofMillis(400)));
+                TextClients.describe(peers.start("n1", stray), second, third).timeout(Duration.ofMillis(400)));
         client.submit("a").block(Peers.SOON);
 
         Mono.when(second.stop(), third.stop()).block(Peers.SOON);
@@ -103,7 +103,7 @@ class ClientIdentityTest {
     void firstIdFailsNoCommandAndKeepsTheSession() {
         ScriptedGateway gateway = member(null, 3, "n1");
         RaftClient<String, String, String> client =
-                clients.connect(TextClients.describe(peers.start("n1", gateway)).patience(Duration.ZERO));
+                clients.connect(TextClients.describe(peers.start("n1", gateway)).timeout(Duration.ZERO));
         client.submit("a").then(client.leaders().next()).block(Peers.SOON);
 
         gateway.ids.tryEmitNext(OWN).orThrow();
@@ -121,7 +121,7 @@ class ClientIdentityTest {
         Endpoint node = Endpoint.toReach(peers.start("n1", gateway).address());
         ClusterLinks links = new ClusterLinks(ClientSettings.of("orders").withSeeds(List.of(node)), null);
         WatchCalls watches =
-                new WatchCalls(links, links.requests(links.binding().tie()));
+                new WatchCalls(links, links.requests(links.binding().pin()));
         gateway.watching(from -> Flux.just(new Change<>(2, Bytes.empty())));
 
         // The result of a survey is used for a while, so the client does not know the id when this watch begins.
@@ -146,7 +146,7 @@ class ClientIdentityTest {
                 .toList();
         ClusterLinks links = new ClusterLinks(ClientSettings.of("orders").withSeeds(nodes), null);
         WatchCalls watches =
-                new WatchCalls(links, links.requests(links.binding().tie()));
+                new WatchCalls(links, links.requests(links.binding().pin()));
         gateways.get(0).watching(from -> {
             gateways.get(1).bootstrap(OWN, "n1");
             gateways.get(2).bootstrap(OWN, "n1");

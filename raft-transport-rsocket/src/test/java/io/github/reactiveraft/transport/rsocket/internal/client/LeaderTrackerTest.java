@@ -6,7 +6,7 @@ import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.Era;
-import io.github.reactiveraft.transport.rsocket.internal.client.CallRoute.Target;
+import io.github.reactiveraft.transport.rsocket.internal.client.CallRouter.Target;
 import io.github.reactiveraft.transport.rsocket.internal.client.LeaderTracker.LeaderReport;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import java.io.IOException;
@@ -86,7 +86,7 @@ class LeaderTrackerTest {
     }
 
     @Test
-    void targetAndWitnessAreListenedTo() {
+    void targetAndSecondaryAreListenedTo() {
         assertThat(asked()).isEqualTo(ONE);
         assertThat(heardFrom).containsExactly("one", "two");
 
@@ -126,7 +126,7 @@ class LeaderTrackerTest {
 
     /** The connection to the leader stays open, but nothing is received. */
     @Test
-    void witnessReportsTheNextLeaderIfTheCurrentOneIsUnreachable() {
+    void secondaryReportsTheNextLeaderIfTheCurrentOneIsUnreachable() {
         report(ONE, 1, ONE);
         report(TWO, 1, ONE);
         Future<Void> replaced = tracker.target().replaced().toFuture();
@@ -203,7 +203,7 @@ class LeaderTrackerTest {
 
     /** An election takes milliseconds, if timeouts are short. */
     @Test
-    void onlyTheWitnessIsListenedToWhileAnElectionBegins() {
+    void onlyTheSecondaryIsListenedToWhileAnElectionBegins() {
         report(ONE, 1, ONE);
         report(TWO, 1, ONE);
         report(TWO, 2, null);
@@ -218,7 +218,7 @@ class LeaderTrackerTest {
     }
 
     @Test
-    void withoutAWitnessAnotherMemberIsListenedToAtOnce() {
+    void withoutASecondaryAnotherMemberIsListenedToAtOnce() {
         report(ONE, 1, ONE);
 
         tracker.reportFailure(ONE);
@@ -299,7 +299,7 @@ class LeaderTrackerTest {
     }
 
     @Test
-    void witnessIsAnotherMemberWhenTheLeaderWorksAgain() {
+    void secondaryIsAnotherMemberWhenTheLeaderWorksAgain() {
         report(ONE, 1, ONE);
         tracker.reportFailure(ONE);
         advanceMillis(100);
@@ -312,7 +312,7 @@ class LeaderTrackerTest {
     }
 
     @Test
-    void witnessWithoutALeaderForLongIsReplaced() {
+    void secondaryWithoutALeaderForLongIsReplaced() {
         report(ONE, 1, ONE);
         report(TWO, 1, ONE);
         report(TWO, 1, null);
@@ -325,7 +325,7 @@ class LeaderTrackerTest {
     }
 
     @Test
-    void duplicateSeedIsNoWitness() {
+    void duplicateSeedIsNoSecondary() {
         List<Endpoint> listenedTo = new ArrayList<>();
         LeaderTracker other = new LeaderTracker(
                 List.of(ONE, ONE),
@@ -352,7 +352,7 @@ class LeaderTrackerTest {
     }
 
     @Test
-    void witnessMustKnowALeaderAtFirst() {
+    void secondaryMustKnowALeaderAtFirst() {
         report(ONE, 1, ONE);
         report(TWO, 0, null);
         advanceMillis(100);

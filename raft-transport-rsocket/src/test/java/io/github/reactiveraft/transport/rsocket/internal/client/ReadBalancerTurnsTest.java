@@ -35,7 +35,7 @@ class ReadBalancerTurnsTest {
         timers.dispose();
     }
 
-    private Mono<Void> ask(CallRoute route, List<Item> items) {
+    private Mono<Void> ask(CallRouter route, List<Item> items) {
         Endpoint member = route.target().endpoint();
         asked.addAll(Collections.nCopies(items.size(), member));
         if (member.equals(SILENT)) {

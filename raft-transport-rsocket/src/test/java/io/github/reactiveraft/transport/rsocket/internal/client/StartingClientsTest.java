@@ -12,7 +12,7 @@ import io.github.reactiveraft.transport.rsocket.TextClients;
 import io.github.reactiveraft.transport.rsocket.internal.client.StartQueue.EarlyEnd;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import io.github.reactiveraft.transport.rsocket.internal.connection.PeerLink;
-import io.github.reactiveraft.transport.rsocket.internal.tls.Denials;
+import io.github.reactiveraft.transport.rsocket.internal.tls.DenialLog;
 import io.github.reactiveraft.transport.rsocket.internal.tls.KeySource;
 import io.github.reactiveraft.transport.rsocket.internal.tls.TlsDialer;
 import io.github.reactiveraft.transport.rsocket.internal.tls.TlsWatch;
@@ -121,7 +121,7 @@ class StartingClientsTest {
                     return tcp;
                 });
         TlsWatch unread = new TlsWatch(KeySource.trusting(Path.of("ca.pem")), "client", any -> {});
-        links.add(new ClusterLinks(settings, new TlsDialer(unread, new Denials("client"), "orders", null, null)));
+        links.add(new ClusterLinks(settings, new TlsDialer(unread, new DenialLog("client"), "orders", null, null)));
 
         links.get(0).connect(settings.seeds().get(0)).onErrorComplete().block(Peers.SOON);
 

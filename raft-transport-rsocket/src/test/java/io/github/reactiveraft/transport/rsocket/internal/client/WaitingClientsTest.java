@@ -14,7 +14,7 @@ import io.github.reactiveraft.transport.rsocket.TlsTest;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import io.github.reactiveraft.transport.rsocket.internal.connection.PeerLink;
 import io.github.reactiveraft.transport.rsocket.internal.server.WaitingRoom;
-import io.github.reactiveraft.transport.rsocket.internal.tls.Denials;
+import io.github.reactiveraft.transport.rsocket.internal.tls.DenialLog;
 import io.github.reactiveraft.transport.rsocket.internal.tls.KeySource;
 import io.github.reactiveraft.transport.rsocket.internal.tls.TlsDialer;
 import io.github.reactiveraft.transport.rsocket.internal.tls.TlsWatch;
@@ -80,7 +80,7 @@ class WaitingClientsTest {
         TlsWatch watch = new TlsWatch(KeySource.trusting(authority), "client", any -> {});
         watch.start().block(Peers.SOON);
 
-        start(List.of(busyNode), new TlsDialer(watch, new Denials("client"), "orders", null, null));
+        start(List.of(busyNode), new TlsDialer(watch, new DenialLog("client"), "orders", null, null));
 
         try (Socket connection = accept()) {
             assertThat(firstBytes(connection)).contains(WireFormat.STARTING_MARK);

@@ -34,7 +34,7 @@ class BusyLoopTest {
 
     private final Peers peers = new Peers();
     private final RSocketRaftTransport server = RSocketRaftTransport.listening("127.0.0.1:0");
-    private final Scheduler lane = Objects.requireNonNull(server.lane(NodeId.of("n1")));
+    private final Scheduler executor = Objects.requireNonNull(server.lane(NodeId.of("n1")));
     private final List<Socket> clients = new ArrayList<>();
     private final AtomicInteger doneCount = new AtomicInteger();
     private final Sinks.One<Integer> doneBeforeTimer = Sinks.one();
@@ -53,7 +53,7 @@ class BusyLoopTest {
     void timerRunsBetweenTasksThatScheduleEachOther() {
         peers.start(server, Peers.node("n1"), Peers::echo);
 
-        lane.schedule(this::workOn);
+        executor.schedule(this::workOn);
 
         assertTimerWasNotLast();
     }
@@ -61,7 +61,7 @@ class BusyLoopTest {
     private void workOn() {
         work();
         if (doneCount.get() < WORK_COUNT) {
-            lane.schedule(this::workOn);
+            executor.schedule(this::workOn);
         }
     }
 
@@ -78,7 +78,7 @@ class BusyLoopTest {
             SilentClient.keepAlive(client);
         }
 
-        AtomicBoolean areSent = holdLane();
+        AtomicBoolean areSent = holdScheduler();
         try {
             for (Socket client : clients) {
                 SilentClient.ask(client, ClientRequest.of(Operation.READ, Bytes.empty()));
@@ -95,7 +95,7 @@ class BusyLoopTest {
     void clientsThatLeaveBeforeTheirTurnCostNoMemory() throws IOException {
         peers.start(server, Peers.node("n1"), new ScriptedGateway(7));
 
-        AtomicBoolean areGone = holdLane();
+        AtomicBoolean areGone = holdScheduler();
         try {
             SilentClient.connect(server, SilentClient.NEVER).close();
             try (Socket asking = SilentClient.connect(server, SilentClient.NEVER)) {
@@ -110,11 +110,11 @@ class BusyLoopTest {
         }
     }
 
-    /** Keeps the lane busy until the result is set. */
-    private AtomicBoolean holdLane() {
+    /** Keeps the scheduler busy until the result is set. */
+    private AtomicBoolean holdScheduler() {
         AtomicBoolean isOver = new AtomicBoolean();
         Sinks.Empty<Void> held = Sinks.empty();
-        lane.schedule(() -> {
+        executor.schedule(() -> {
             held.tryEmitEmpty();
             Busy.until(isOver::get);
         });
@@ -122,10 +122,10 @@ class BusyLoopTest {
         return isOver;
     }
 
-    /** The first piece of work starts the timer. A slower machine does fewer pieces before it, never more. */
+    /** The first chunk of work starts the timer. A slower machine does fewer chunks before it, never more. */
     private void work() {
         if (doneCount.get() == 0) {
-            Mono.delay(WORK, lane).subscribe(due -> doneBeforeTimer.tryEmitValue(doneCount.get()));
+            Mono.delay(WORK, executor).subscribe(due -> doneBeforeTimer.tryEmitValue(doneCount.get()));
         }
         Busy.during(WORK);
         if (doneCount.incrementAndGet() == WORK_COUNT) {

@@ -267,7 +267,7 @@ final class HostileConnectionTest {
     }
 
     @Test
-    void memberOfTheFirstReleaseIsServed() {
+    void memberOfRelease01IsServed() {
         RSocket member = connect(0, "application/binary");
         byte[] valid = Frames.bytes(RequestHeader.of(Peers.node("n2"), NodeId.of("n1")), new GetStatus());
 

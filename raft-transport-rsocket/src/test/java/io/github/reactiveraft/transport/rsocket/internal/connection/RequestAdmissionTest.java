@@ -31,7 +31,7 @@ class RequestAdmissionTest {
 
     private RequestAdmission admission() {
         RequestAdmission created = new RequestAdmission(budget, 9 * FRAGMENT, time::nanoTime);
-        created.refuseWith((stream, head) -> () -> refused.add(stream));
+        created.refuseWith((stream, header) -> () -> refused.add(stream));
         return created;
     }
 
@@ -101,7 +101,7 @@ class RequestAdmissionTest {
 
     @Test
     void tooManyBytesOfAMemberCloseTheConnection() {
-        admission.refuseWith((stream, head) -> null);
+        admission.refuseWith((stream, header) -> null);
         for (int stream = 1; stream <= 15; stream += 2) {
             begin(admission, stream, true);
         }

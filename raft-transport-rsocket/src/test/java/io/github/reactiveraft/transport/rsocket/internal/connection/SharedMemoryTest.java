@@ -68,7 +68,7 @@ class SharedMemoryTest {
     /** A connected client that does not retry. */
     private RaftClient<String, String, String> impatient() {
         RaftClient<String, String, String> client =
-                clients.connect(TextClients.describe(server).patience(Duration.ZERO));
+                clients.connect(TextClients.describe(server).timeout(Duration.ZERO));
         client.read("ready")
                 .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, Duration.ofMillis(20)))
                 .block(Peers.SOON);

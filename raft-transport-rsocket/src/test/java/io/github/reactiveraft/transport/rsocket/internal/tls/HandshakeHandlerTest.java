@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 
 final class HandshakeHandlerTest {
 
-    private final Quiet quiet = Quiet.about(Denials.class);
-    private final Denials denials = new Denials("n1");
+    private final Quiet quiet = Quiet.about(DenialLog.class);
+    private final DenialLog denials = new DenialLog("n1");
     private final TlsWatch watch = new TlsWatch(KeySource.trusting(Path.of("never-read")), "n1", any -> {});
     private final EmbeddedChannel channel = new EmbeddedChannel(new HandshakeHandler(watch, denials));
 

@@ -30,7 +30,7 @@ final class FrameChecksumTest {
     private static final String OTHER_VERSION = "Protocol version ";
 
     @TestFactory
-    List<DynamicTest> flippedBitInTheHeadIsDetected() {
+    List<DynamicTest> flippedBitInTheHeaderIsDetected() {
         return forEachGoldenFrame(frame -> {
             for (int bit = 0; bit < 8 * (frame.length - entriesLength(frame)); bit++) {
                 Refused refused = refusal(frame, flipped(frame, bit));
@@ -49,10 +49,10 @@ final class FrameChecksumTest {
     @Test
     void flippedBitInEntriesIsDetected() {
         byte[] frame = Objects.requireNonNull(GoldenFrames.read().get("appendEntries"));
-        int headLength = frame.length - entriesLength(frame);
+        int headerLength = frame.length - entriesLength(frame);
 
         assertThat(entriesLength(frame)).isEqualTo(103);
-        for (int bit = 8 * headLength; bit < 8 * frame.length; bit++) {
+        for (int bit = 8 * headerLength; bit < 8 * frame.length; bit++) {
             Refused refused = refusal(frame, flipped(frame, bit));
 
             assertThat(refused.reason()).isEqualTo(Refused.Reason.MALFORMED);
@@ -100,9 +100,9 @@ final class FrameChecksumTest {
                 .hasMessage("Frame of 59 bytes, but 58 arrived: it was cut or damaged in transit");
     }
 
-    /** Fields of the head that were taken for entries would have no checksum. */
+    /** Fields of the header that were taken for entries would have no checksum. */
     @Test
-    void entriesMustBeginRightAfterTheHead() {
+    void entriesMustBeginRightAfterTheHeader() {
         byte[] frame = Objects.requireNonNull(GoldenFrames.read().get("appendEntries"));
         IntPredicate isRead = length -> Frames.isMessage(() -> Frames.request(Frames.divided(frame, length)));
 
@@ -121,7 +121,7 @@ final class FrameChecksumTest {
     @Test
     void checksumIsTheSameForEveryKindOfBuffer() {
         byte[] frame = Objects.requireNonNull(GoldenFrames.read().get("appendEntries"));
-        int headLength = frame.length - entriesLength(frame);
+        int headerLength = frame.length - entriesLength(frame);
         int expected = Unpooled.wrappedBuffer(frame).getIntLE(WireFormat.CHECKSUM_AT);
         ByteBuf direct = ByteBufAllocator.DEFAULT.directBuffer().writeByte(9).writeBytes(frame);
         CompositeByteBuf composite = Unpooled.compositeBuffer()
@@ -135,9 +135,11 @@ final class FrameChecksumTest {
                     Unpooled.wrappedBuffer(frame).asReadOnly(),
                     direct.slice(1, frame.length),
                     composite)) {
-                assertThat(FrameChecksum.of(kind, 0, headLength)).as("%s", kind).isEqualTo(expected);
+                assertThat(FrameChecksum.of(kind, 0, headerLength))
+                        .as("%s", kind)
+                        .isEqualTo(expected);
             }
-            assertThat(FrameChecksum.of(direct, 1, headLength)).isEqualTo(expected);
+            assertThat(FrameChecksum.of(direct, 1, headerLength)).isEqualTo(expected);
         } finally {
             direct.release();
             composite.release();

@@ -146,9 +146,9 @@ public final class SnapshotFramesTest {
 
     @Test
     void fetchBeyondEveryLimitIsMalformed() {
-        FetchSnapshot most = new FetchSnapshot(LAST, 0, SnapshotCodec.MAX_PIECE_BYTES);
+        FetchSnapshot most = new FetchSnapshot(LAST, 0, SnapshotCodec.MAX_CHUNK_BYTES);
         byte[] fitting = Frames.bytes(HEADER, most);
-        byte[] longer = Frames.bytes(HEADER, new FetchSnapshot(LAST, 0, SnapshotCodec.MAX_PIECE_BYTES + 1));
+        byte[] longer = Frames.bytes(HEADER, new FetchSnapshot(LAST, 0, SnapshotCodec.MAX_CHUNK_BYTES + 1));
         int maxBytesAt = fitting.length - Integer.BYTES;
         byte[] none = fitting.clone();
         Arrays.fill(none, maxBytesAt, fitting.length, (byte) 0);
@@ -169,17 +169,17 @@ public final class SnapshotFramesTest {
     }
 
     @Test
-    void pieceBeyondEveryLimitIsMalformed() {
-        SnapshotPiece fitting = new SnapshotPiece(LAST, 9, Bytes.of(new byte[SnapshotCodec.MAX_PIECE_BYTES]));
+    void chunkBeyondEveryLimitIsMalformed() {
+        SnapshotPiece fitting = new SnapshotPiece(LAST, 9, Bytes.of(new byte[SnapshotCodec.MAX_CHUNK_BYTES]));
         byte[] longer = Frames.bytes(
-                N1.self(), new SnapshotPiece(LAST, 9, Bytes.of(new byte[SnapshotCodec.MAX_PIECE_BYTES + 1])));
+                N1.self(), new SnapshotPiece(LAST, 9, Bytes.of(new byte[SnapshotCodec.MAX_CHUNK_BYTES + 1])));
 
         assertThat(Frames.response(Frames.bytes(N1.self(), fitting)).response()).isEqualTo(fitting);
         assertMalformed(() -> Frames.response(longer), "chunk of 16777217 bytes, at most 16777216");
     }
 
     @Test
-    void flippedBitInAPieceIsMalformed() {
+    void flippedBitInAChunkIsMalformed() {
         byte[] frame = Frames.bytes(N1.self(), new SnapshotPiece(LAST, 9, Bytes.of(new byte[100])));
         frame[frame.length - 1] ^= 4;
 
@@ -189,15 +189,15 @@ public final class SnapshotFramesTest {
     @Test
     void answersThatEndEarlyAreMalformed() {
         byte[] wanted = Frames.bytes(N1.self(), new SnapshotWanted(5));
-        byte[] piece = Frames.bytes(N1.self(), new SnapshotPiece(LAST, 9, Bytes.empty()));
+        byte[] chunk = Frames.bytes(N1.self(), new SnapshotPiece(LAST, 9, Bytes.empty()));
 
         assertMalformed(() -> Frames.response(shorter(wanted)), "Ends within term");
-        assertMalformed(() -> Frames.response(shorter(piece)), "Ends within offset");
-        assertMalformed(() -> Frames.response(with(piece, piece.length - 1, 0x80)), "offset is negative");
+        assertMalformed(() -> Frames.response(shorter(chunk)), "Ends within offset");
+        assertMalformed(() -> Frames.response(with(chunk, chunk.length - 1, 0x80)), "offset is negative");
     }
 
     @Test
-    void longestAnnouncementAndPieceStayWithinTheFrameLimit() {
+    void longestAnnouncementAndChunkStayWithinTheFrameLimit() {
         String longest = "x".repeat(WireFormat.NAME_BYTES);
         LocalNode local =
                 new LocalNode(longest, longest, new Sender(NodeId.of("n".repeat(64)), Incarnation.of(1)), 1, 1);

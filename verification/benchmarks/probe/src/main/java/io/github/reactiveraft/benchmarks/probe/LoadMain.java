@@ -133,11 +133,11 @@ public final class LoadMain extends ProbeMain {
         return background;
     }
 
-    private static long awaited(CompletableFuture<Long> done, Duration patience) throws InterruptedException {
+    private static long awaited(CompletableFuture<Long> done, Duration timeout) throws InterruptedException {
         try {
-            return done.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+            return done.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException late) {
-            throw new IllegalStateException("Nothing was done within " + patience, late);
+            throw new IllegalStateException("Nothing was done within " + timeout, late);
         } catch (ExecutionException impossible) {
             throw new IllegalStateException(impossible);
         }

@@ -17,25 +17,25 @@ final class LoadRun {
     private final LongSupplier nanos;
     private final LongSupplier cpuNanos;
     private final ScheduledExecutorService pauses;
-    private final Duration patience;
+    private final Duration timeout;
 
     /**
      * @param nanos a monotonic clock
      * @param cpuNanos the processor time of this process
      * @param pauses delays the next call after a failure
-     * @param patience the load has stalled if no call ends for this long
+     * @param timeout the load has stalled if no call ends for this long
      */
     LoadRun(
             Caller caller,
             LongSupplier nanos,
             LongSupplier cpuNanos,
             ScheduledExecutorService pauses,
-            Duration patience) {
+            Duration timeout) {
         this.caller = caller;
         this.nanos = nanos;
         this.cpuNanos = cpuNanos;
         this.pauses = pauses;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /** Called as the load proceeds, so that other processes can be measured at the same time. */
@@ -69,7 +69,7 @@ final class LoadRun {
         long allocated = Allocation.bytes() - allocatedBefore;
         phases.ended();
         loop.stop();
-        boolean isEnded = loop.awaitEnd(isStalled ? STEP : patience);
+        boolean isEnded = loop.awaitEnd(isStalled ? STEP : timeout);
         @Nullable Throwable failure = meter.firstFailure();
         if (failure != null) {
             phases.failure(failure);
@@ -108,7 +108,7 @@ final class LoadRun {
             if (meter.endedCount() != lastCount) {
                 lastCount = meter.endedCount();
                 lastSeenAt = now;
-            } else if (now - lastSeenAt > patience.toNanos()) {
+            } else if (now - lastSeenAt > timeout.toNanos()) {
                 return false;
             }
         }

@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
  */
 abstract sealed class ProbeMain permits MemberMain, LoadMain, LockMain {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final long EXIT_SECONDS = 5;
 
     private final ScheduledThreadPoolExecutor pauses =
@@ -62,7 +62,7 @@ abstract sealed class ProbeMain permits MemberMain, LoadMain, LockMain {
     }
 
     final LoadRun loads(Caller caller) {
-        return new LoadRun(caller, System::nanoTime, system::getProcessCpuTime, pauses, PATIENCE);
+        return new LoadRun(caller, System::nanoTime, system::getProcessCpuTime, pauses, TIMEOUT);
     }
 
     /** Runs a load and returns its result; reports the begin and the end of the measurement. */

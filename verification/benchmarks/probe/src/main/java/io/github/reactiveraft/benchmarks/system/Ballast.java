@@ -24,7 +24,7 @@ public record Ballast(int mib) {
     }
 
     /** The MiB; must not be changed. */
-    public byte[] piece() {
+    public byte[] chunk() {
         return BLOCK;
     }
 
@@ -41,9 +41,9 @@ public record Ballast(int mib) {
      * @throws EOFException if there is less
      */
     public void readFrom(InputStream in) throws IOException {
-        byte[] piece = new byte[MIB];
+        byte[] chunk = new byte[MIB];
         for (int i = 0; i < mib; i++) {
-            if (in.readNBytes(piece, 0, MIB) < MIB) {
+            if (in.readNBytes(chunk, 0, MIB) < MIB) {
                 throw new EOFException("Only " + i + " of " + mib + " MiB");
             }
         }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class LoadRunTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
     private static final Duration WARM_UP = Duration.ofMillis(50);
     private static final Duration TIME = Duration.ofMillis(250);
 
@@ -185,7 +185,7 @@ class LoadRunTest {
     }
 
     private LoadResult run(FakeCaller caller, LoadSpec spec) throws InterruptedException {
-        return new LoadRun(caller, System::nanoTime, () -> 0, pauses, PATIENCE).run(spec, new LoadRun.Phases() {
+        return new LoadRun(caller, System::nanoTime, () -> 0, pauses, TIMEOUT).run(spec, new LoadRun.Phases() {
             @Override
             public void begun() {
                 told.add("begun");

@@ -1,0 +1,11 @@
+/** Starts a node from named settings, as in a properties file. */
+@SuppressWarnings({"module", "requires-automatic", "requires-transitive-automatic"})
+open module io.github.reactiveraft.config {
+    requires transitive io.github.reactiveraft.core;
+    requires transitive io.github.reactiveraft.transport.rsocket;
+    requires org.slf4j;
+
+    exports io.github.reactiveraft.config;
+    exports io.github.reactiveraft.config.internal to
+            io.github.reactiveraft.spring;
+}

@@ -1,5 +1,0 @@
-/** Backup files are saved, kept and restored. Internal: may change in any release. */
-@NullMarked
-package io.github.reactiveraft.core.backup.file;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,145 @@
+package io.github.reactiveraft.core.backup.internal.file;
+
+import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.core.backup.Backup;
+import io.github.reactiveraft.core.backup.BackupProgress;
+import io.github.reactiveraft.core.backup.internal.format.BackupReader;
+import io.github.reactiveraft.core.runtime.IoLane;
+import io.github.reactiveraft.core.storage.Disk;
+import io.github.reactiveraft.core.storage.DiskFullException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+/** Saves and verifies the backup files of one directory, on a thread that is neither a node's nor a transport's. */
+public final class BackupFiles {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BackupFiles.class);
+
+    /** Chunks that are asked for ahead of the disk. */
+    private static final int WINDOW = 16;
+
+    private final Path directory;
+    private final Disk disk;
+    private final IoLane executor;
+
+    public BackupFiles(Path directory) {
+        this.directory = directory;
+        this.disk = Disk.in(directory);
+        this.executor = new IoLane(Schedulers.fromExecutor(disk.background()));
+    }
+
+    interface Work<T> {
+        T on(Disk disk) throws IOException;
+    }
+
+    Path path(String name) {
+        return directory.resolve(name);
+    }
+
+    <T> Mono<T> call(Work<T> work) {
+        return executor.call(() -> {
+            try {
+                return work.on(disk);
+            } catch (IOException e) {
+                throw failed("Saving a backup in " + directory, e);
+            }
+        });
+    }
+
+    public Mono<Backup> save(Flux<ByteBuffer> chunks, String name, BackupProgress progress) {
+        // The file is opened within the scope, so that no cancellation can come between the two.
+        return Mono.usingWhen(
+                Mono.fromSupplier(() -> new AtomicReference<PartialBackup>()),
+                opened -> call(here -> {
+                            PartialBackup partial = create(name, progress);
+                            opened.set(partial);
+                            return partial;
+                        })
+                        .flatMap(partial -> write(chunks, partial)),
+                opened -> executor.call(() -> close(opened.get())));
+    }
+
+    private PartialBackup create(String name, BackupProgress progress) throws IOException {
+        if (Files.exists(path(name))) {
+            throw exists(path(name));
+        }
+        disk.createDirectories("");
+        // Only the owner may read such a file.
+        Path temporary = Files.createTempFile(directory, name + ".", PartialBackup.SUFFIX);
+        return new PartialBackup(disk, String.valueOf(temporary.getFileName()), path(name), progress);
+    }
+
+    private Mono<Backup> write(Flux<ByteBuffer> chunks, PartialBackup partial) {
+        return chunks.concatMap(
+                        part -> call(here -> {
+                            partial.append(part);
+                            return true;
+                        }),
+                        WINDOW)
+                .then(call(here -> partial.finish()));
+    }
+
+    /** A failure here must not hide the one that ended the backup. */
+    private boolean close(@Nullable PartialBackup partial) {
+        try (partial) {
+            return true;
+        } catch (IOException e) {
+            LOG.warn("An unfinished backup in {} could not be deleted", directory, e);
+            return false;
+        }
+    }
+
+    /** Blocks. */
+    public static Backup verify(Path file, BackupProgress progress) {
+        try (InputStream content = Files.newInputStream(file)) {
+            return new BackupReader(file, content).read(Files.size(file), chunk -> {}, progress);
+        } catch (IOException e) {
+            throw failed("Reading the backup " + file, e);
+        }
+    }
+
+    /** The identity of the cluster whose backup this is; null if it had none. Blocks, and verifies nothing. */
+    public static @Nullable ClusterIdentity identity(Path file) {
+        return describe(file).identity();
+    }
+
+    /** Whether it was taken without a leader. Blocks, and verifies nothing. */
+    public static boolean isLocal(Path file) {
+        return describe(file).header().isLocal();
+    }
+
+    /** Reads only the start of a file, which is not verified. Blocks. */
+    static Retention.Saved describe(Path file) {
+        try (InputStream content = Files.newInputStream(file)) {
+            BackupReader reader = new BackupReader(file, content);
+            return new Retention.Saved(String.valueOf(file.getFileName()), reader.header(), reader.identity());
+        } catch (IOException e) {
+            throw failed("Reading the backup " + file, e);
+        }
+    }
+
+    static StorageException exists(Path file) {
+        return new StorageException(
+                StorageException.Reason.IN_USE,
+                file + " exists, and a backup replaces no file: choose another name",
+                null);
+    }
+
+    static StorageException failed(String what, IOException cause) {
+        return new StorageException(
+                cause instanceof DiskFullException ? StorageException.Reason.FULL : StorageException.Reason.IO,
+                what + " failed: " + cause + ". Check the path, permissions, free space and the device",
+                cause);
+    }
+}

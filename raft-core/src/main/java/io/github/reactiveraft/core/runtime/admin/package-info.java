@@ -1,5 +1,0 @@
-/** What operators order: transfers, snapshots, backups. Internal: may change in any release. */
-@NullMarked
-package io.github.reactiveraft.core.runtime.admin;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What only clusters without an id, and storages and transports of earlier releases, need. Internal. */
-@NullMarked
-package io.github.reactiveraft.core.runtime.compat;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What a host gives the parts of a Raft group, each only what it needs. Internal. */
-@NullMarked
-package io.github.reactiveraft.core.runtime.group;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,324 @@
+package io.github.reactiveraft.core.runtime.internal.client;
+
+import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.CommandVersions;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftSettings;
+import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.EntryBatch;
+import io.github.reactiveraft.api.model.Proposal;
+import io.github.reactiveraft.api.model.RaftRequest.Forward;
+import io.github.reactiveraft.api.model.RaftResponse;
+import io.github.reactiveraft.api.model.Ticket;
+import io.github.reactiveraft.api.session.Admission;
+import io.github.reactiveraft.api.session.CommandSession;
+import io.github.reactiveraft.api.session.Pauses;
+import io.github.reactiveraft.api.session.PayloadCodec;
+import io.github.reactiveraft.api.session.Retries;
+import io.github.reactiveraft.api.session.Submission;
+import io.github.reactiveraft.api.session.VersionGate;
+import io.github.reactiveraft.api.spi.RaftTransport;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
+import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/**
+ * Takes the commands of the application, of clients in other processes, and of members that do not lead. Admits each
+ * one here, once, within the limits of what may wait. Then this node proposes it or asks the leader. For any thread.
+ */
+public final class ClientFrontend<C, Q, R> {
+
+    /** In heartbeat intervals; the first pause takes one. */
+    private static final int LONGEST_PAUSE = 16;
+    /** The largest command that may use the reserve, in bytes. */
+    private static final int SMALL_BYTES = 256;
+
+    /** For a request that is part of another one, which is admitted and released as a whole. */
+    static final Runnable NO_RELEASE = () -> {};
+
+    private final RaftSettings settings;
+    // Fields, so that a command does not create them anew.
+    private final Supplier<Codec<C>> commandCodec;
+    private final Supplier<Codec<R>> resultCodec;
+    private final RaftLoop loop;
+    private final StatusPublisher publisher;
+    private final PayloadCodec payloads;
+    private final Admission admission;
+    private final IntFunction<Runnable> admitting = this::admit;
+
+    /**
+     * For a small command of a client that has no other one under way, if the admission is full. Clients that flood a
+     * node must not shut out one that only renews its leases.
+     */
+    private final Admission reserve;
+
+    private final IntFunction<Runnable> admittingWithReserve = this::admitWithReserve;
+    private final ProposalQueue<R> proposals;
+    private final LeaderForwarding forwarding;
+    private final Proposal opening;
+    private final CommandSession session;
+    private final Retries retries;
+    private final VersionGate<C> versions;
+    private final ClientReads<Q, R> reads;
+    private final WakeupTimer<C> wakeups;
+    private final RequestObserver observer;
+
+    /** @param logTime supplies the log's time, if this node leads */
+    public ClientFrontend(
+            RaftLoop loop,
+            StateMachine<C, Q, R> machine,
+            GroupContext group,
+            RaftTransport transport,
+            StatusPublisher publisher,
+            LongSupplier logTime,
+            Mono<CommandVersions> commandVersions,
+            RequestObserver observer) {
+        this.observer = observer;
+        this.versions = new VersionGate<>(machine, commandVersions);
+        this.settings = group.settings();
+        this.commandCodec = machine::commandCodec;
+        this.resultCodec = machine::resultCodec;
+        this.loop = loop;
+        this.publisher = publisher;
+        this.payloads = new PayloadCodec(settings.limits().entryBytes());
+        this.admission = new Admission(settings.node(), settings.limits());
+        int reserveCount = settings.limits().pendingCount() / 4;
+        this.reserve = new Admission(settings.node().value(), reserveCount, Long.MAX_VALUE);
+        this.proposals = new ProposalQueue<>(loop, settings.node(), settings.limits(), logTime);
+        this.forwarding = new LeaderForwarding(group, transport, publisher);
+        this.opening = Proposal.openSession(settings.sessions().timeout());
+        Duration timeout = settings.sessions().patience();
+        Duration pause = settings.timing().heartbeat();
+        // The leader that is known after a loss has probably replaced the one that was asked, so it is tried at once.
+        Supplier<Pauses> pauses =
+                () -> new Pauses(pause, pause.multipliedBy(LONGEST_PAUSE), publisher.leaders(), true, group.loop());
+        this.session = new CommandSession(Mono.defer(this::openOwnSession), pauses, timeout, group.loop());
+        this.retries = new Retries(pauses, timeout, group.time()::nanos, this::isLeaderAwaited);
+        this.reads = new ClientReads<>(loop, machine, group, this::leaderToAsk, forwarding, retries, this::refusal);
+        this.wakeups = new WakeupTimer<>(group, loop::view, machine, logTime, this::proposeWakeup, reads.requests());
+    }
+
+    /** Whether a leader will come. Without forwarding, the caller is told at once which leader to ask. */
+    private boolean isLeaderAwaited(Throwable failure) {
+        return failure instanceof RaftException.Unavailable
+                || (failure instanceof RaftException.NotLeader refused
+                        && (settings.forwarding() || refused.leader().isEmpty()));
+    }
+
+    private RaftException refusal(RaftException reason) {
+        observer.refused(reason);
+        return reason;
+    }
+
+    public ProposalQueue<R> proposals() {
+        return proposals;
+    }
+
+    public ClientReads<Q, R> reads() {
+        return reads;
+    }
+
+    public WakeupTimer<C> wakeups() {
+        return wakeups;
+    }
+
+    /** Needs no session, as it may run twice, and no admission, as it must not wait for clients. */
+    private Mono<Long> proposeWakeup(C command) {
+        Bytes payload = payloads.encode(commandCodec, command);
+        return versions.before(requireDecodable(payload), proposals.append(Proposal.command(payload), NO_RELEASE));
+    }
+
+    /**
+     * Submits one command of the application. It is executed once, however often the result is subscribed to, and sent
+     * again until its outcome is known.
+     */
+    public Mono<R> submit(C command) {
+        return versions.before(command, submission(command));
+    }
+
+    private Mono<R> submission(C command) {
+        return Submission.once(submission -> {
+            Bytes payload = payloads.encode(commandCodec, command);
+            Runnable release = admit(EntryBatch.ENTRY_OVERHEAD + payload.length());
+            return retries.work(
+                    left -> settings.sessions().isExactlyOnce()
+                            ? session.send(ticket -> send(ticket, payload, submission::taken), left)
+                            : Mono.defer(() -> send(null, payload, submission::taken)),
+                    submission::refused,
+                    release);
+        });
+    }
+
+    /** Counts a request, or refuses it by an exception; the result ends the counting. */
+    private Runnable admit(int size) {
+        RaftException overloaded = admission.admit(size);
+        if (overloaded != null) {
+            throw refusal(overloaded);
+        }
+        return () -> admission.release(size);
+    }
+
+    private Runnable admitWithReserve(int size) {
+        RaftException overloaded = admission.admit(size);
+        if (overloaded == null) {
+            return () -> admission.release(size);
+        }
+        if (reserve.admit(size) != null) {
+            throw refusal(overloaded);
+        }
+        return () -> reserve.release(size);
+    }
+
+    private IntFunction<Runnable> admissionOf(@Nullable Ticket ticket, Bytes payload) {
+        return ticket != null && ticket.lag() == 0 && payload.length() <= SMALL_BYTES
+                ? admittingWithReserve
+                : admitting;
+    }
+
+    private Mono<R> send(@Nullable Ticket ticket, Bytes payload, BooleanSupplier claim) {
+        NodeId leader = leaderToAsk();
+        if (leader == null) {
+            requireDecodable(payload);
+            return observer.proposal(proposals.submit(proposal(ticket, payload), claim, NO_RELEASE));
+        }
+        if (!claim.getAsBoolean()) {
+            return Mono.empty();
+        }
+        return forwarding.submit(leader, ticket, payload).map(result -> payloads.decodeDone(resultCodec, result));
+    }
+
+    /** A command that no replica can decode, now or after a restart, must not get into the log. */
+    private C requireDecodable(Bytes payload) {
+        return payloads.decode(commandCodec, payload);
+    }
+
+    private static Proposal proposal(@Nullable Ticket ticket, Bytes payload) {
+        return ticket == null ? Proposal.command(payload) : Proposal.command(ticket, payload);
+    }
+
+    /**
+     * Submits one command of a client in another process: sent once, from here.
+     *
+     * @param ticket its number in the client's session, if it has one
+     */
+    public Mono<Bytes> submit(@Nullable Ticket ticket, Bytes payload) {
+        payloads.checkSize(payload);
+        NodeId leader = leaderToAsk();
+        if (leader == null) {
+            return propose(ticket, payload, payloads);
+        }
+        int size = EntryBatch.ENTRY_OVERHEAD + payload.length();
+        return Mono.using(
+                () -> admissionOf(ticket, payload).apply(size),
+                release -> forwarding.submit(leader, ticket, payload),
+                Runnable::run);
+    }
+
+    private Mono<Bytes> propose(@Nullable Ticket ticket, Bytes payload, PayloadCodec limited) {
+        Proposal proposal = proposal(ticket, payload);
+        Mono<R> submission = proposals.submit(proposal, admissionOf(ticket, payload));
+        return versions.before(requireDecodable(payload), observer.proposal(submission))
+                .map(result -> limited.encodeDone(resultCodec, result));
+    }
+
+    /** Opens a session for a client in another process. */
+    public Mono<Long> openSession() {
+        NodeId leader = leaderToAsk();
+        return leader == null
+                ? proposals.openSession(opening, admit(opening.entryBytes()))
+                : Mono.using(
+                        () -> admit(opening.entryBytes()), release -> forwarding.openSession(leader), Runnable::run);
+    }
+
+    private Mono<Long> openOwnSession() {
+        NodeId leader = leaderToAsk();
+        return leader == null ? proposals.openSession(opening, NO_RELEASE) : forwarding.openSession(leader);
+    }
+
+    /** Answers what another member has forwarded; never forwards it again. */
+    public Mono<RaftResponse> forwarded(Forward forward) {
+        return Mono.defer(() -> {
+                    if (!leads()) {
+                        throw refusal(new RaftException.NotLeader(
+                                settings.node(), loop.view().leader()));
+                    }
+                    return switch (forward.kind()) {
+                        case SUBMIT, SUBMIT_ONCE ->
+                            propose(forward.ticket(), forward.payload(), PayloadCodec.OF_MEMBERS)
+                                    .map(LeaderForwarding::done);
+                        case READ -> reads.answer(forward.payload()).map(LeaderForwarding::done);
+                        case READ_INDEX -> reads.readIndex(true).map(LeaderForwarding::done);
+                        case MEMBERS, CHANGE_MEMBERS ->
+                            throw new IllegalStateException("Others answer " + forward.kind());
+                        case OPEN_SESSION ->
+                            proposals
+                                    .openSession(opening, admit(opening.entryBytes()))
+                                    .map(LeaderForwarding::done);
+                    };
+                })
+                .cast(RaftResponse.class)
+                .onErrorResume(RaftException.class, refused -> Mono.just(LeaderForwarding.failed(refused)));
+    }
+
+    /**
+     * The leader to ask, or null if this node leads; throws if nobody can be asked. It is the published leader, not
+     * that of the latest step, because forwarding waits for an answer only while that one is published.
+     */
+    private @Nullable NodeId leaderToAsk() {
+        NodeId self = settings.node();
+        // Read before the view, which is never older: a caller that was told that this node leads finds that it does.
+        RaftStatus known = publisher.status();
+        if (known.hasEnded()) {
+            throw StatusPublisher.ended(known.problem().orElseThrow());
+        }
+        if (leads()) {
+            return null;
+        }
+        NodeId leader = known.leader()
+                .filter(node -> !node.equals(self))
+                .orElseThrow(() -> refusal(new RaftException.Unavailable(
+                        self + " knows no leader in term " + known.term() + ": try again in a moment" + ownDisk())));
+        if (!settings.forwarding()) {
+            throw refusal(new RaftException.NotLeader(self, leader));
+        }
+        return leader;
+    }
+
+    /** Throws if this node leads, but its disk is full or has stalled: that leadership is about to end. */
+    private boolean leads() {
+        boolean leads = loop.view().role() == Role.LEADER;
+        if (leads && !publisher.status().storage().isWritable()) {
+            throw refusal(new RaftException.Unavailable(
+                    settings.node() + " cannot lead, nothing was done: try another member" + ownDisk()));
+        }
+        return leads;
+    }
+
+    private String ownDisk() {
+        return switch (publisher.status().storage()) {
+            case FULL -> "; its own disk is full, free some space there";
+            case STALLED -> "; its own disk has stalled, check the device";
+            case DAMAGED -> "; damage cost its own log entries, which only other members can give back";
+            case OK, UNKNOWN -> "";
+        };
+    }
+
+    /** Fails all requests, now and from now on. */
+    public void close(RaftException cause) {
+        retries.close(() -> StatusPublisher.ended(cause));
+        session.close(cause);
+        proposals.close(cause);
+        reads.close(cause);
+    }
+}

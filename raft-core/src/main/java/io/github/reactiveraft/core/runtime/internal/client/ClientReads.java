@@ -1,0 +1,159 @@
+package io.github.reactiveraft.core.runtime.internal.client;
+
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.ReadToken;
+import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.session.Admission;
+import io.github.reactiveraft.api.session.PayloadCodec;
+import io.github.reactiveraft.api.session.Retries;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.util.retry.Retry;
+
+/**
+ * Takes the reads of the application, of clients in other processes, and of members that do not lead. Admits each one
+ * here, once, within the limit of what may wait. Then it gets an index to read at, and waits until the state has
+ * reached that. For any thread.
+ */
+public final class ClientReads<Q, R> {
+
+    private final GroupContext group;
+    private final RaftLoop loop;
+    private final StateMachine<?, Q, R> machine;
+    private final PayloadCodec payloads;
+    private final LeaderForwarding forwarding;
+    private final Retries retries;
+    private final UnaryOperator<RaftException> refusal;
+    private final Admission admission;
+    /** Ends the counting of a read. Its bytes are not counted, because queries are small. */
+    private final Runnable release;
+
+    private final BiFunction<NodeId, Q, Mono<R>> leader = this::readFromLeader;
+    private final AppliedIndexWaiters waiters;
+    private final ReadIndexRequests requests;
+
+    /** @param leaderToAsk supplies null if this node leads; throws if nobody can be asked */
+    ClientReads(
+            RaftLoop loop,
+            StateMachine<?, Q, R> machine,
+            GroupContext group,
+            Supplier<@Nullable NodeId> leaderToAsk,
+            LeaderForwarding forwarding,
+            Retries retries,
+            UnaryOperator<RaftException> refusal) {
+        this.group = group;
+        this.loop = loop;
+        this.machine = machine;
+        this.payloads = new PayloadCodec(group.limits().entryBytes());
+        this.forwarding = forwarding;
+        this.retries = retries;
+        this.refusal = refusal;
+        this.admission = new Admission(group.self(), group.limits());
+        this.release = () -> admission.release(0);
+        this.waiters = new AppliedIndexWaiters(group);
+        this.requests = new ReadIndexRequests(loop, group.self(), leaderToAsk, waiters);
+    }
+
+    public ReadIndexRequests requests() {
+        return requests;
+    }
+
+    public AppliedIndexWaiters waiters() {
+        return waiters;
+    }
+
+    /** Lets leaders answer reads; its elements mean nothing. */
+    public Flux<?> answers() {
+        return Flux.merge(requests.answers(forwarding, group.loop()), waiters.leaderAnswers());
+    }
+
+    private void admit() {
+        RaftException overloaded = admission.admit(0);
+        if (overloaded != null) {
+            throw refusal.apply(overloaded);
+        }
+    }
+
+    /** One read of the application; waits for a leader if there is none. */
+    public Mono<R> read(Q query, ReadMode mode) {
+        return Mono.defer(() -> {
+            admit();
+            return retries.work(left -> read(query, mode, ClientFrontend.NO_RELEASE), () -> {}, release);
+        });
+    }
+
+    /** One read of a client in another process, which retries by itself. Admitted at once, so subscribe once. */
+    public Mono<R> readOnce(Q query, ReadMode mode) {
+        admit();
+        return read(query, mode, release);
+    }
+
+    private Mono<R> read(Q query, ReadMode mode, Runnable whenDone) {
+        if (mode instanceof ReadMode.Local local) {
+            ReadToken token = local.token();
+            return Mono.create(sink -> {
+                long index = token.index();
+                PendingRead read = new PendingRead.Query<>(machine, query, token, null, sink, whenDone);
+                loop.execute(() -> waiters.await(index, read));
+            });
+        }
+        return Mono.create(sink -> requests.ask(new PendingRead.Query<>(machine, query, null, leader, sink, whenDone)));
+    }
+
+    private Mono<R> readFromLeader(NodeId node, Q query) {
+        return Mono.defer(() -> forwarding.read(node, payloads.encode(machine::queryCodec, query)))
+                .map(answer -> payloads.decodeResult(machine::resultCodec, answer));
+    }
+
+    /** Completes once the state has everything that was acknowledged before; waits for a leader if necessary. */
+    public Mono<Void> caughtUp() {
+        return caughtUpOnce()
+                .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, group.timing().heartbeat())
+                        .scheduler(group.loop())
+                        .filter(ClientReads::isTemporary));
+    }
+
+    /** Likewise, but fails without a leader. */
+    public Mono<Void> caughtUpOnce() {
+        return Mono.defer(() -> readIndex(false)).then();
+    }
+
+    private static boolean isTemporary(Throwable failure) {
+        return failure instanceof RaftException.Unavailable
+                || failure instanceof RaftException.NotLeader
+                || failure instanceof RaftException.Overloaded;
+    }
+
+    /**
+     * An index to read at. Admitted at once, so subscribe once.
+     *
+     * @param isForwarded whether another member asks, which then waits for its own state
+     */
+    Mono<Long> readIndex(boolean isForwarded) {
+        admit();
+        return Mono.create(sink -> requests.ask(new PendingRead.Index(isForwarded, sink, release)));
+    }
+
+    /** Answers another member's query from this node's state. Admitted at once, so subscribe once. */
+    Mono<Bytes> answer(Bytes payload) {
+        Q query = payloads.decode(machine::queryCodec, payload);
+        admit();
+        return Mono.<R>create(sink -> requests.ask(new PendingRead.Query<>(machine, query, null, null, sink, release)))
+                .map(answer -> PayloadCodec.OF_MEMBERS.encode(machine::resultCodec, answer));
+    }
+
+    /** Fails all reads, now and from now on. */
+    void close(RaftException cause) {
+        requests.close(cause);
+        waiters.close(cause);
+    }
+}

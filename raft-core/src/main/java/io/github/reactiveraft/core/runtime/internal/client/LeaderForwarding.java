@@ -1,0 +1,207 @@
+package io.github.reactiveraft.core.runtime.internal.client;
+
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftTiming;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.RaftRequest.Forward;
+import io.github.reactiveraft.api.model.RaftRequest.Forward.Kind;
+import io.github.reactiveraft.api.model.RaftResponse;
+import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
+import io.github.reactiveraft.api.model.RaftResponse.Forwarded.Outcome;
+import io.github.reactiveraft.api.model.Ticket;
+import io.github.reactiveraft.api.spi.PeerException;
+import io.github.reactiveraft.api.spi.RaftTransport;
+import io.github.reactiveraft.core.protocol.Binding;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
+import io.github.reactiveraft.core.runtime.internal.peer.PeerRetry;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/**
+ * Forwards requests to the leader. Waits for its answer as long as this node believes in that leader: the election
+ * timer notices a leader that dies silently.
+ */
+public final class LeaderForwarding {
+
+    private final GroupContext group;
+    private final RaftTransport transport;
+    private final StatusPublisher publisher;
+
+    LeaderForwarding(GroupContext group, RaftTransport transport, StatusPublisher publisher) {
+        this.group = group;
+        this.transport = transport;
+        this.publisher = publisher;
+    }
+
+    /** Submits one command, and returns the encoded result. With a ticket, it is sent again if no answer comes. */
+    Mono<Bytes> submit(NodeId leader, @Nullable Ticket ticket, Bytes payload) {
+        return ticket == null
+                ? write(leader, answer(leader, new Forward(Kind.SUBMIT, payload)))
+                : writeRepeatedly(leader, new Forward(Kind.SUBMIT_ONCE, ticket, payload));
+    }
+
+    /** Opens a session, and returns its number. */
+    Mono<Long> openSession(NodeId leader) {
+        return writeRepeatedly(leader, new Forward(Kind.OPEN_SESSION, Bytes.empty()))
+                .map(answer -> number(leader, answer));
+    }
+
+    /** If this asks several times, a refusal is not definite: an earlier attempt may have succeeded. */
+    private Mono<Bytes> writeRepeatedly(NodeId leader, Forward request) {
+        return Mono.defer(() -> {
+            AtomicInteger attemptCount = new AtomicInteger();
+            Mono<Bytes> question = Mono.defer(() -> {
+                attemptCount.incrementAndGet();
+                return answer(leader, request);
+            });
+            return write(leader, PeerRetry.askWithBackoff(group, question))
+                    .onErrorMap(
+                            failure -> attemptCount.get() > 1 && !(failure instanceof RaftException.ResultLost),
+                            failure -> new RaftException.OutcomeUnknown(
+                                    "Asked for several times; " + failure.getMessage(), failure));
+        });
+    }
+
+    private Mono<Bytes> write(NodeId leader, Mono<Bytes> answer) {
+        return Mono.firstWithSignal(answer, abandoned(leader))
+                .onErrorMap(
+                        LeaderForwarding::isNoAnswer,
+                        failure -> failure instanceof PeerException unsent && !unsent.isMaybeDelivered()
+                                ? unreachable(leader, failure)
+                                : new RaftException.OutcomeUnknown("No answer from the leader, " + leader, failure));
+    }
+
+    Mono<Long> readIndex(NodeId leader) {
+        return read(leader, new Forward(Kind.READ_INDEX, Bytes.empty())).map(answer -> number(leader, answer));
+    }
+
+    /** Answers one query from the leader's state. */
+    Mono<Bytes> read(NodeId leader, Bytes payload) {
+        return read(leader, new Forward(Kind.READ, payload));
+    }
+
+    /** Reading changes nothing, so a failure never leaves the outcome open. */
+    private Mono<Bytes> read(NodeId leader, Forward request) {
+        Mono<Bytes> asked = PeerRetry.askAgain(group, answer(leader, request));
+        return Mono.firstWithSignal(asked, abandoned(leader))
+                .onErrorMap(
+                        failure -> isNoAnswer(failure) || failure instanceof RaftException.OutcomeUnknown,
+                        failure -> unreachable(leader, failure));
+    }
+
+    private static long number(NodeId leader, Bytes answer) {
+        if (answer.length() != Long.BYTES) {
+            throw new RaftException.Unavailable(
+                    leader + " answers with " + answer.length() + " bytes where a number was asked for");
+        }
+        return answer.buffer().getLong();
+    }
+
+    private Mono<Bytes> answer(NodeId leader, Forward request) {
+        RaftTiming timing = group.timing();
+        return send(leader, request, timing.electionTimeoutMax().dividedBy(timing.heartbeat()))
+                .map(response -> result(leader, response));
+    }
+
+    /**
+     * While a cluster gets its id, a follower knows its leader before both are bound. The leader's next heartbeats
+     * bring the handshake, and a refused request has changed nothing, so it is sent again.
+     */
+    private Mono<RaftResponse> send(NodeId leader, Forward request, long repeatsLeft) {
+        return Mono.defer(() -> transport.peer(leader).call(request))
+                .flatMap(reply -> repeatsLeft > 0 && Binding.asksForHandshake(reply.response())
+                        ? Mono.delay(group.timing().heartbeat(), group.loop())
+                                .then(send(leader, request, repeatsLeft - 1))
+                        : Mono.just(reply.response()));
+    }
+
+    /** Fails when this node no longer believes in the leader, or stops. In both cases the leader may go on. */
+    private Mono<Bytes> abandoned(NodeId leader) {
+        return publisher
+                .leaders()
+                .onErrorComplete()
+                // The change may be older than this request, so look at the present status.
+                .filter(change -> !publisher.status().leader().equals(Optional.of(leader)))
+                .next()
+                .then(Mono.error(() -> new RaftException.OutcomeUnknown(
+                        leader + " no longer leads, as far as " + group.self() + " knows, and has not answered",
+                        null)));
+    }
+
+    private static boolean isNoAnswer(Throwable failure) {
+        return !(failure instanceof RaftException);
+    }
+
+    /** The payload of an answer, or its error as an exception. */
+    public static Bytes result(NodeId leader, RaftResponse response) {
+        if (!(response instanceof Forwarded answer)) {
+            throw new RaftException.Unavailable(leader + " does not serve: " + response);
+        }
+        String message = leader + ": " + answer.message();
+        return switch (answer.outcome()) {
+            case DONE -> answer.payload();
+            case NOT_LEADER -> throw new RaftException.NotLeader(leader, answer.leader());
+            case UNAVAILABLE, CLOSED -> throw new RaftException.Unavailable(message);
+            case OVERLOADED -> throw new RaftException.Overloaded(message);
+            case REJECTED -> throw new RaftException.Rejected(message, null);
+            case UNKNOWN -> throw new RaftException.OutcomeUnknown(message, null);
+            case SESSION_EXPIRED -> throw new RaftException.SessionExpired(message);
+            case RESULT_LOST -> throw new RaftException.ResultLost(message, null);
+        };
+    }
+
+    private static RaftException unreachable(NodeId leader, Throwable failure) {
+        return new RaftException.Unavailable("The leader, " + leader + ", cannot be reached: " + failure.getMessage());
+    }
+
+    /** The answer to a request of another member, whether the work succeeds or is refused. */
+    public static Mono<RaftResponse> answer(Mono<Bytes> work) {
+        return work.<RaftResponse>map(LeaderForwarding::done)
+                .onErrorResume(RaftException.class, refused -> Mono.just(failed(refused)));
+    }
+
+    /** The answer to a forwarded request that succeeded. */
+    public static Forwarded done(Bytes result) {
+        return new Forwarded(Outcome.DONE, result, "", null);
+    }
+
+    /** Likewise, with an index or the number of a session. */
+    static Forwarded done(long number) {
+        return done(Bytes.of(ByteBuffer.allocate(Long.BYTES).putLong(number).array()));
+    }
+
+    /** The answer to a forwarded request that failed. */
+    public static Forwarded failed(RaftException cause) {
+        @Nullable
+        NodeId leader =
+                cause instanceof RaftException.NotLeader hint ? hint.leader().orElse(null) : null;
+        return new Forwarded(outcome(cause), Bytes.empty(), String.valueOf(cause.getMessage()), leader);
+    }
+
+    private static Outcome outcome(RaftException cause) {
+        if (cause instanceof RaftException.NotLeader) {
+            return Outcome.NOT_LEADER;
+        }
+        if (cause instanceof RaftException.Unavailable) {
+            return Outcome.UNAVAILABLE;
+        }
+        if (cause instanceof RaftException.Overloaded) {
+            return Outcome.OVERLOADED;
+        }
+        if (cause instanceof RaftException.Rejected) {
+            return Outcome.REJECTED;
+        }
+        if (cause instanceof RaftException.SessionExpired) {
+            return Outcome.SESSION_EXPIRED;
+        }
+        if (cause instanceof RaftException.ResultLost) {
+            return Outcome.RESULT_LOST;
+        }
+        return cause.isDefinitelyNotDone() ? Outcome.CLOSED : Outcome.UNKNOWN;
+    }
+}

@@ -1,0 +1,100 @@
+package io.github.reactiveraft.core.runtime.internal.client;
+
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.ReadToken;
+import io.github.reactiveraft.api.StateMachine;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.MonoSink;
+
+/** A read that waits. {@link #answer}, {@link #failed} or the result of {@link #fromLeader} ends it, once. */
+sealed interface PendingRead {
+
+    MonoSink<?> sink();
+
+    /** Called once, when the read is over, even if its subscriber has left. */
+    Runnable end();
+
+    /** Whether another member asks for the index, to read its own state. Such a read is never forwarded again. */
+    default boolean isForwarded() {
+        return false;
+    }
+
+    /**
+     * Answers the read; on the loop.
+     *
+     * @param index of the present state; for another member, the index that its state must reach
+     */
+    void answer(long index);
+
+    /**
+     * Lets the leader answer from its own state, because this node's state does not get there.
+     *
+     * @return completes when the read was answered or has failed; null if only this node's state will do
+     */
+    default @Nullable Mono<Void> fromLeader(NodeId leader) {
+        return null;
+    }
+
+    default void failed(RaftException cause) {
+        end().run();
+        sink().error(cause);
+    }
+
+    /**
+     * Queries this node's state.
+     *
+     * @param token receives the index of the state that answers, that one and no later one; or null
+     * @param remote asks the leader instead; null if only this node's state will do
+     */
+    record Query<Q, R>(
+            StateMachine<?, Q, R> machine,
+            Q query,
+            @Nullable ReadToken token,
+            @Nullable BiFunction<NodeId, Q, Mono<R>> remote,
+            MonoSink<R> sink,
+            Runnable end)
+            implements PendingRead {
+
+        @Override
+        public void answer(long index) {
+            end.run();
+            R answer;
+            try {
+                answer = Objects.requireNonNull(machine.query(query), "it answered null");
+            } catch (Throwable thrown) {
+                sink.error(new RaftException.Rejected("The query failed: " + thrown, thrown));
+                return;
+            }
+            if (token != null) {
+                token.advance(index);
+            }
+            sink.success(answer);
+        }
+
+        @Override
+        public @Nullable Mono<Void> fromLeader(NodeId leader) {
+            return remote == null
+                    ? null
+                    : remote.apply(leader, query)
+                            .doOnTerminate(end)
+                            .doOnNext(sink::success)
+                            .doOnError(sink::error)
+                            .onErrorComplete()
+                            .then();
+        }
+    }
+
+    /** Asks for the index itself: for another member, or to wait until this node's state has reached it. */
+    record Index(boolean isForwarded, MonoSink<Long> sink, Runnable end) implements PendingRead {
+
+        @Override
+        public void answer(long index) {
+            end.run();
+            sink.success(index);
+        }
+    }
+}

@@ -1,0 +1,252 @@
+package io.github.reactiveraft.core.runtime.internal.client;
+
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftLimits;
+import io.github.reactiveraft.api.model.Proposal;
+import io.github.reactiveraft.core.protocol.Effect.Accepted;
+import io.github.reactiveraft.core.protocol.Event.Proposed;
+import io.github.reactiveraft.core.replicated.Applied;
+import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
+import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import reactor.core.Disposable;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.MonoSink;
+import reactor.util.concurrent.Queues;
+
+/**
+ * Proposes commands and sessions to the core, in batches, and answers each when its entry is applied. What has queued
+ * up when the loop gets here becomes one batch.
+ */
+public final class ProposalQueue<R> {
+
+    private final RaftLoop loop;
+    private final NodeId self;
+    private final RaftLimits limits;
+    private final LongSupplier logTime;
+    /** Bounded by the admission of requests, which counts each one until its {@code end} is called. */
+    private final Queue<Pending<R, ?>> queue =
+            Queues.<Pending<R, ?>>unboundedMultiproducer().get();
+
+    private final AtomicBoolean isScheduled = new AtomicBoolean();
+    private final Deque<Pending<R, ?>> placed = new ArrayDeque<>();
+    private List<Pending<R, ?>> offered = List.of();
+    private @Nullable RaftException closed;
+
+    /** @param logTime supplies the log's time, if this node leads */
+    ProposalQueue(RaftLoop loop, NodeId self, RaftLimits limits, LongSupplier logTime) {
+        this.loop = loop;
+        this.self = self;
+        this.limits = limits;
+        this.logTime = logTime;
+    }
+
+    /**
+     * Proposes a command on subscription, which may happen on any thread; signals on the loop.
+     *
+     * @param claim called once, right before the command is proposed; false withdraws it, and the result is then empty
+     * @param end called once, when nothing of the command waits here any more, even if its subscriber has left
+     */
+    Mono<R> submit(Proposal command, BooleanSupplier claim, Runnable end) {
+        return Mono.create(sink -> enqueue(new Pending<>(command, claim, ProposalQueue::result, sink, end)));
+    }
+
+    /** @param admit takes the size on subscription; throws, or returns what to call at the end */
+    Mono<R> submit(Proposal command, IntFunction<Runnable> admit) {
+        return Mono.create(sink -> enqueue(
+                new Pending<>(command, () -> true, ProposalQueue::result, sink, admit.apply(command.entryBytes()))));
+    }
+
+    /**
+     * Proposes an entry that is no command likewise, and returns its index. It counts even if nobody waits any more.
+     */
+    public Mono<Long> append(Proposal entry, Runnable end) {
+        return Mono.create(sink -> enqueue(new Pending<>(entry, () -> true, (index, applied) -> index, sink, end)));
+    }
+
+    /** Proposes a session likewise, and returns its number. */
+    Mono<Long> openSession(Proposal entry, Runnable end) {
+        return Mono.create(
+                sink -> enqueue(new Pending<>(entry, () -> true, (index, applied) -> applied.session(), sink, end)));
+    }
+
+    private void enqueue(Pending<R, ?> pending) {
+        queue.add(pending);
+        if (isScheduled.compareAndSet(false, true)) {
+            loop.execute(this::offerAll);
+        }
+    }
+
+    private void offerAll() {
+        isScheduled.set(false);
+        for (List<Pending<R, ?>> batch = take(); !batch.isEmpty(); batch = take()) {
+            if (closed != null) {
+                fail(batch, StatusPublisher.ended(closed));
+            } else {
+                offered = batch;
+                List<Proposal> proposals = new ArrayList<>(batch.size());
+                for (Pending<R, ?> pending : batch) {
+                    proposals.add(pending.proposal);
+                }
+                loop.step(new Proposed(proposals, logTime.getAsLong()));
+            }
+        }
+    }
+
+    private List<Pending<R, ?>> take() {
+        List<Pending<R, ?>> batch = new ArrayList<>();
+        int bytes = 0;
+        while (batch.size() < limits.batchEntryCount() && bytes < limits.batchBytes()) {
+            Pending<R, ?> next = queue.poll();
+            if (next == null) {
+                break;
+            }
+            if (next.taken()) {
+                batch.add(next);
+                bytes += next.proposal.entryBytes();
+            }
+        }
+        return batch;
+    }
+
+    /** The core took the batch: now each request waits for its index. */
+    public void accepted(Accepted effect) {
+        long index = effect.firstIndex();
+        for (Pending<R, ?> pending : offered) {
+            pending.index = index++;
+            placed.add(pending);
+        }
+        offered = List.of();
+    }
+
+    /** This node does not lead. */
+    public void notAccepted() {
+        fail(offered, StatusPublisher.notLeading(loop.view()));
+        offered = List.of();
+    }
+
+    /** Answers the request that waits for this entry, if there is one. */
+    public void applied(long index, Applied<R> applied) {
+        Pending<R, ?> head = placed.peek();
+        if (head != null && head.index == index) {
+            placed.remove();
+            head.applied(applied);
+        }
+    }
+
+    /** Only the next leader will learn what became of the placed requests. */
+    public void leadershipLost() {
+        List<Pending<R, ?>> lost = List.copyOf(placed);
+        placed.clear();
+        fail(
+                lost,
+                new RaftException.OutcomeUnknown(
+                        self + " lost its leadership before the command was applied: it may still be", null));
+    }
+
+    /** Fails all requests, now and from now on. */
+    void close(RaftException cause) {
+        closed = cause;
+        fail(offered, cause);
+        offered = List.of();
+        leadershipLost();
+        offerAll();
+    }
+
+    private void fail(List<Pending<R, ?>> batch, RaftException cause) {
+        batch.forEach(pending -> pending.failed(cause));
+    }
+
+    /** The result of a command, or the reason why there is none. */
+    static <R> R result(long index, Applied<R> applied) {
+        R result = applied.result();
+        if (result != null) {
+            return result;
+        }
+        throw switch (applied.kind()) {
+            case EXECUTED ->
+                new RaftException.ResultLost(
+                        "Done, but the state machine answered with null: let it answer with a value", null);
+            case REPEATED ->
+                new RaftException.ResultLost("Done, but the result had no encoding and is not known any more", null);
+            case EXPIRED ->
+                new RaftException.SessionExpired(
+                        "The command's session has ended: it was not executed now, open another session");
+            case FORGOTTEN, NOTHING, OPENED ->
+                new RaftException.OutcomeUnknown(
+                        "The command's client has said before that it needs no outcome of it any more", null);
+        };
+    }
+
+    /** Turns an applied entry into the answer, or throws a {@link RaftException} as the answer. */
+    interface Answer<R, T> {
+
+        T of(long index, Applied<R> applied);
+    }
+
+    /** Answered once: by {@link #taken} if withdrawn, else by {@link #applied} or {@link #failed}. */
+    static final class Pending<R, T> implements Disposable {
+
+        private final Proposal proposal;
+        private final BooleanSupplier claim;
+        private final Answer<R, T> answer;
+        private final MonoSink<T> sink;
+        private final Runnable end;
+        private volatile boolean isCancelled;
+        private long index;
+
+        Pending(Proposal proposal, BooleanSupplier claim, Answer<R, T> answer, MonoSink<T> sink, Runnable end) {
+            this.proposal = proposal;
+            this.claim = claim;
+            this.answer = answer;
+            this.sink = sink;
+            this.end = end;
+            sink.onCancel(this);
+        }
+
+        @Override
+        public void dispose() {
+            isCancelled = true;
+        }
+
+        /** Called right before it is proposed; false if it is withdrawn. */
+        boolean taken() {
+            boolean isTaken = !isCancelled && claim.getAsBoolean();
+            if (!isTaken) {
+                end.run();
+                sink.success();
+            }
+            return isTaken;
+        }
+
+        public void applied(Applied<R> applied) {
+            T value;
+            try {
+                value = answer.of(index, applied);
+            } catch (RaftException refused) {
+                failed(refused);
+                return;
+            }
+            end.run();
+            sink.success(value);
+        }
+
+        /** Its entry has no outcome, or none that this node will see. */
+        void failed(RaftException cause) {
+            end.run();
+            if (!isCancelled) {
+                sink.error(cause);
+            }
+        }
+    }
+}

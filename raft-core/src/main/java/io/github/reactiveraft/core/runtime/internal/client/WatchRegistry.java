@@ -1,0 +1,223 @@
+package io.github.reactiveraft.core.runtime.internal.client;
+
+import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.api.session.Topics;
+import io.github.reactiveraft.api.spi.TopicEvent;
+import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.FluxSink;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+
+/**
+ * The watchers of this replica. Each has a cursor in one ring of changes, and is as fast as its requests (ADR 0013).
+ * Watchers are added and removed in tasks of their own on the loop, never while changes are emitted.
+ */
+public final class WatchRegistry<R> {
+
+    private final NodeId self;
+    private final ChangeRing<R> ring;
+    private final Executor loop;
+    private final Mono<Void> caughtUp;
+    private final Set<WatchCursor<R>> cursors = new LinkedHashSet<>();
+    private final TopicWatchers<R> topics;
+    private long lastWithTopic;
+    private @Nullable RaftException closed;
+    private volatile int cursorCount;
+    /** Read on any thread, by watches that begin with the next change. */
+    private volatile long lastApplied;
+
+    /** @param caughtUp completes once this replica has everything that was acknowledged before the subscription */
+    public WatchRegistry(
+            NodeId self,
+            ChangeRing<R> ring,
+            Executor loop,
+            Mono<Void> caughtUp,
+            Function<R, String> topicOf,
+            Scheduler timers) {
+        this.self = self;
+        this.ring = ring;
+        this.loop = loop;
+        this.caughtUp = caughtUp;
+        this.topics = new TopicWatchers<>(ring, topicOf, loop, timers, this::compacted);
+        this.lastApplied = ring.lastIndex();
+    }
+
+    /** All changes after the subscription; from any thread. */
+    public Flux<Change<R>> watch() {
+        return Flux.defer(() -> watch(lastApplied + 1));
+    }
+
+    /** All changes from an index on; from any thread. */
+    public Flux<Change<R>> watch(long fromIndex) {
+        if (fromIndex < 1) {
+            return Flux.error(new IllegalArgumentException("A watch begins at index 1 or later, not at " + fromIndex));
+        }
+        return onLoop(sink -> enter(sink, fromIndex, 0));
+    }
+
+    /** All changes after a position; from any thread. */
+    public Flux<Change<R>> watch(WatchPosition position) {
+        if (!position.isOfKnownLog()) {
+            return position.resume(index -> watch(index));
+        }
+        return whenReached(position, onLoop(sink -> enter(sink, position)));
+    }
+
+    /** The changes of a topic after a position; from any thread. */
+    public Flux<Change<R>> watch(String topic, WatchPosition position) {
+        return events(topic, position, false).mapNotNull(TopicEvent::change);
+    }
+
+    /** The same for a watcher that may have to continue on another member. */
+    public Flux<TopicEvent<R>> watchWithBookmarks(String topic, WatchPosition position) {
+        return events(topic, position, true);
+    }
+
+    private Flux<TopicEvent<R>> events(String topic, WatchPosition position, boolean withBookmarks) {
+        return Flux.defer(() -> {
+            String checked = Topics.checked(topic);
+            Flux<TopicEvent<R>> rest = onLoop(sink -> {
+                if (admitsLog(sink, position) && admitsIndex(sink, position.nextIndex())) {
+                    topics.enter(checked, position, withBookmarks, sink);
+                }
+            });
+            return position.isOfKnownLog() ? whenReached(position, rest) : rest;
+        });
+    }
+
+    /** A replica that is behind cannot tell yet whether a position is of its log. */
+    private <T> Flux<T> whenReached(WatchPosition position, Flux<T> rest) {
+        // No change has the highest index: this watch only ends the waiting when the node ends.
+        Mono<Void> ready = caughtUp.takeUntilOther(watch(Long.MAX_VALUE));
+        return Flux.defer(() -> position.index() <= lastApplied ? rest : ready.thenMany(rest));
+    }
+
+    private <T> Flux<T> onLoop(Consumer<FluxSink<T>> task) {
+        // Cursors emit only what was requested, so the sink never has to buffer.
+        return Flux.create(sink -> loop.execute(() -> task.accept(sink)), FluxSink.OverflowStrategy.ERROR);
+    }
+
+    /** Ends the watch if not. */
+    private boolean admitsLog(FluxSink<?> sink, WatchPosition position) {
+        if (closed == null && position.isOfKnownLog() && ring.contradicts(position)) {
+            sink.error(new RaftException.ForeignPosition("The log of " + self + " has no change at " + position
+                    + ": that is of another cluster, or from before this one was bootstrapped again; read"
+                    + " the state and watch from there"));
+            return false;
+        }
+        return true;
+    }
+
+    /** Ends the watch if not. */
+    private boolean admitsIndex(FluxSink<?> sink, long fromIndex) {
+        if (closed != null || fromIndex < ring.availableFrom()) {
+            sink.error(closed != null ? StatusPublisher.ended(closed) : compacted());
+            return false;
+        }
+        return true;
+    }
+
+    private void enter(FluxSink<Change<R>> sink, WatchPosition position) {
+        if (admitsLog(sink, position)) {
+            enter(sink, position.nextIndex(), position.isWhole() ? 0 : position.count());
+        }
+    }
+
+    private void enter(FluxSink<Change<R>> sink, long fromIndex, int seenCount) {
+        if (admitsIndex(sink, fromIndex)) {
+            WatchCursor<R> cursor = new WatchCursor<>(ring, loop, sink, fromIndex);
+            cursor.skip(seenCount);
+            cursors.add(cursor);
+            cursorCount = cursors.size();
+            sink.onDispose(() -> loop.execute(() -> leave(cursor)));
+            sink.onRequest(count -> cursor.requested());
+        }
+    }
+
+    private void leave(WatchCursor<R> cursor) {
+        cursors.remove(cursor);
+        cursorCount = cursors.size();
+    }
+
+    /** How many watch; from any thread. */
+    public int count() {
+        return cursorCount + topics.count();
+    }
+
+    /** An entry was applied, and emitted these changes or none; on the loop only. */
+    public void applied(long index, List<Change<R>> changes) {
+        long firstNew = ring.endPlace();
+        long bytesBefore = ring.addedBytes();
+        List<TopicIndex.Entry> withTopics = topics.index(changes);
+        lastWithTopic = withTopics.isEmpty() ? lastWithTopic : index;
+        ring.add(index, changes, TopicIndex.bytesOf(withTopics));
+        lastApplied = index;
+        if (!changes.isEmpty()) {
+            endAll(WatchCursor::hasMissedChanges, this::compacted);
+            cursors.forEach(cursor -> cursor.added(firstNew));
+            topics.added(withTopics, ring.addedBytes() - bytesBefore);
+        }
+    }
+
+    /** The state was replaced by a snapshot. Watchers that wait for later changes stay. On the loop only. */
+    public void jump(long index) {
+        if (index > ring.lastIndex()) {
+            ring.jump(index);
+            lastApplied = index;
+            endAll(WatchCursor::hasMissedChanges, this::compacted);
+            topics.jumped();
+        }
+    }
+
+    /** Likewise, with the newest snapshot: if that is the restored one, it tells which entry has this index. */
+    public void restored(long index, @Nullable SnapshotMeta newest) {
+        jump(index);
+        if (newest != null) {
+            ring.beginsAfter(newest);
+        }
+    }
+
+    private RaftException compacted() {
+        long availableFrom = ring.availableFrom();
+        return new RaftException.Compacted(
+                self + " has the changes from index " + availableFrom
+                        + " on only: read the state with ReadMode.local(token) and watch from token.index() + 1",
+                availableFrom);
+    }
+
+    /** Ends all watches; on the loop only. */
+    public void close(RaftException cause) {
+        closed = cause;
+        endAll(cursor -> true, () -> cause);
+        topics.close(cause);
+    }
+
+    private void endAll(Predicate<WatchCursor<R>> which, Supplier<RaftException> cause) {
+        cursors.removeIf(cursor -> {
+            boolean isDue = which.test(cursor);
+            if (isDue) {
+                cursor.end(cause.get());
+            }
+            return isDue;
+        });
+    }
+
+    /** The latest index whose changes had a topic; on the loop only. */
+    public long lastWithTopic() {
+        return lastWithTopic;
+    }
+}

@@ -1,0 +1,62 @@
+package io.github.reactiveraft.core.runtime.internal.diagnosis;
+
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** A regular task on the loop, whose delay shows that the loop or the whole process is paused. */
+final class LoopDelayMonitor {
+
+    /** For so many of the longest election timeouts, a stall that is over is still worth a word. */
+    private static final int MENTIONED = 10;
+
+    private final GroupContext group;
+    private final Duration interval;
+    private volatile long beatAt;
+    private volatile long stalledAt;
+    private volatile @Nullable Duration stall;
+
+    LoopDelayMonitor(GroupContext group) {
+        this.group = group;
+        this.interval = group.timing().electionTimeoutMin().dividedBy(2);
+        this.beatAt = group.time().nanos();
+    }
+
+    /** Beats twice in the shortest election timeout. */
+    Flux<Long> beats() {
+        return Mono.defer(() -> {
+                    beatAt = group.time().nanos();
+                    return Mono.delay(interval, group.loop());
+                })
+                .doOnNext(waited -> {
+                    Duration late = late();
+                    if (late != null) {
+                        stall = late;
+                        stalledAt = group.time().nanos();
+                    }
+                })
+                .repeat();
+    }
+
+    /** How long the loop has done nothing, if that is too long; null if it works. From any thread. */
+    @Nullable
+    Duration blocked() {
+        return late();
+    }
+
+    /** How long the loop had done nothing until a moment ago; null if it had not. From any thread. */
+    @Nullable
+    Duration recentStall() {
+        long mentioned =
+                group.timing().electionTimeoutMax().multipliedBy(MENTIONED).toNanos();
+        return group.time().nanos() - stalledAt <= mentioned ? stall : null;
+    }
+
+    /** Others miss a node that is paused for an election timeout. */
+    private @Nullable Duration late() {
+        Duration passed = Duration.ofNanos(group.time().nanos() - beatAt);
+        return passed.minus(interval).compareTo(group.timing().electionTimeoutMin()) >= 0 ? passed : null;
+    }
+}

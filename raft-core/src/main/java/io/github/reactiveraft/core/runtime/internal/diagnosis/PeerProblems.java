@@ -1,0 +1,225 @@
+package io.github.reactiveraft.core.runtime.internal.diagnosis;
+
+import io.github.reactiveraft.api.Diagnosis.Cause;
+import io.github.reactiveraft.api.StorageHealth;
+import io.github.reactiveraft.api.model.RaftResponse.Refused;
+import io.github.reactiveraft.api.model.RaftResponse.Refused.Reason;
+import io.github.reactiveraft.api.model.RaftResponse.Status;
+import io.github.reactiveraft.api.model.Sender;
+import io.github.reactiveraft.core.runtime.internal.peer.PeerFacts;
+import java.net.ProtocolException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Set;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/** Names what is wrong with another member, by how it answers or why it does not. */
+final class PeerProblems {
+
+    private static final String CORRECT_ADDRESS = "correct the address of %s";
+    private static final String SEE_TO_DISK = "free some space on the machine of %s, or check the device";
+    private static final String IF_MAJORITY_IS_LOST =
+            "if a majority has lost its data, recover by force (raft log unsafe-recover) or restore a backup";
+
+    /** Whoever refuses for one of these reasons is not meant, so its data is of no interest. */
+    private static final Set<Reason> MISDIRECTED =
+            EnumSet.of(Reason.CLUSTER, Reason.GROUP, Reason.TARGET, Reason.VERSION);
+
+    private final MemberFacts member;
+    private final PeerFacts contact;
+
+    private final boolean hasLeader;
+
+    private PeerProblems(MemberFacts member, boolean hasLeader) {
+        this.hasLeader = hasLeader;
+        this.member = member;
+        this.contact = member.contact();
+    }
+
+    /** Null if nothing is known to be wrong. */
+    static @Nullable MemberProblem of(MemberFacts member, NodeFacts facts) {
+        PeerProblems problems = new PeerProblems(member, facts.hasLeader());
+        MemberProblem found = problems.find();
+        return found == null && !facts.hasLeader() ? problems.withoutVote(facts.isElectionOverdue()) : found;
+    }
+
+    private @Nullable MemberProblem find() {
+        Duration silence = contact.silence();
+        if (silence != null) {
+            return unreachable(silence, contact.failure());
+        }
+        Refused refusal = contact.refusal();
+        Refused objection = member.objection();
+        if (objection != null && (refusal == null || !MISDIRECTED.contains(refusal.reason()))) {
+            return objected(objection);
+        }
+        if (refusal != null) {
+            return refused(refusal);
+        }
+        Refused entriesRefusal = contact.entriesRefusal();
+        if (entriesRefusal != null) {
+            return overloaded(entriesRefusal);
+        }
+        return null;
+    }
+
+    /** Without a leader, this node may be the odd one, and its data may still be the only good copy. */
+    private MemberProblem objected(Refused objection) {
+        return switch (objection.reason()) {
+            case SUPERSEDED ->
+                problem(
+                        Cause.DATA_OUTDATED,
+                        "does not count towards the quorum, because of outdated data",
+                        "start %s in the directory that it had last");
+            case CLUSTER ->
+                problem(
+                        Cause.OTHER_CLUSTER,
+                        objection.message(),
+                        "does not count towards the quorum, because of data of another cluster",
+                        hasLeader
+                                ? "if this is the cluster to keep, move the directory of %s aside and start it empty"
+                                : "decide which cluster to keep; move the directories of the other one aside, and start its nodes empty");
+            case VERSION ->
+                problem(
+                        Cause.OTHER_VERSION,
+                        objection.message(),
+                        "does not count towards the quorum, because of an earlier release",
+                        "upgrade %s");
+            case SENDER ->
+                problem(
+                        Cause.NOT_ADDED,
+                        "does not count towards the quorum before a leader has admitted its empty directory",
+                        hasLeader
+                                ? "wait a moment for %s"
+                                : "start the members that have run before, for which %s cannot vote yet, or "
+                                        + IF_MAJORITY_IS_LOST);
+            default ->
+                problem(
+                        Cause.DATA_LOST,
+                        "does not count towards the quorum, because of lost data or another directory",
+                        "start %s in the directory that it had before, or "
+                                + (hasLeader ? "replace it if that is lost" : IF_MAJORITY_IS_LOST));
+        };
+    }
+
+    /** @param isElectionOver whether a member with newer entries would have started an election by now */
+    private @Nullable MemberProblem withoutVote(boolean isElectionOver) {
+        if (contact.isVoteLate()) {
+            return problem(Cause.DISK_STALLED, "stores no vote, as the disk or the process has stalled", SEE_TO_DISK);
+        }
+        Status status = contact.status();
+        return isElectionOver && contact.isDenying() && status != null && status.leader() == null
+                ? problem(
+                        Cause.VOTE_DENIED,
+                        "has newer entries than this node, but does not start an election",
+                        "look at the disk of %s")
+                : null;
+    }
+
+    private MemberProblem unreachable(Duration silence, @Nullable Throwable failure) {
+        for (Throwable at = failure; at != null; at = at.getCause()) {
+            if (at instanceof UnknownHostException) {
+                return problem(
+                        Cause.UNKNOWN_HOST,
+                        "has an unknown host name",
+                        CORRECT_ADDRESS + ", or the host names that this machine knows");
+            }
+            if (at instanceof SSLException) {
+                return problem(
+                        Cause.TLS,
+                        DiagnosisPhrases.message(at),
+                        "cannot be reached by TLS",
+                        "check the certificates of %s and of this node, and that both use TLS");
+            }
+            if (at instanceof ProtocolException) {
+                return problem(
+                        Cause.NOT_A_MEMBER,
+                        "cannot be reached, as another program listens there or only one side uses TLS",
+                        CORRECT_ADDRESS + ", or the use of TLS");
+            }
+        }
+        String why = failure == null ? "no answer" : DiagnosisPhrases.message(failure);
+        if (contact.isHeard()) {
+            return problem(
+                    Cause.ONE_WAY,
+                    why,
+                    "sends requests, but cannot be reached there",
+                    CORRECT_ADDRESS + ", or open the way to it");
+        }
+        return contact.isKnown() || member.wasMet()
+                ? problem(
+                        Cause.UNREACHABLE,
+                        why,
+                        "has not answered for " + DiagnosisPhrases.duration(silence),
+                        "start %s again, or fix the network")
+                : problem(Cause.NOT_STARTED, why, "has never answered", "start %s, or correct the address");
+    }
+
+    private @Nullable MemberProblem refused(Refused refusal) {
+        return switch (refusal.reason()) {
+            case TARGET -> problem(Cause.WRONG_ADDRESS, "cannot be reached, as " + whoAnswers(), CORRECT_ADDRESS);
+            case CLUSTER ->
+                problem(
+                        Cause.OTHER_CLUSTER,
+                        gist(refusal),
+                        "cannot be reached, as a member of another cluster answers there",
+                        CORRECT_ADDRESS + ", or the name of one of the clusters");
+            case GROUP ->
+                problem(
+                        Cause.OTHER_GROUP,
+                        gist(refusal),
+                        "cannot be reached, as a member of another group answers there",
+                        CORRECT_ADDRESS + ", or the name of one of the groups");
+            case VERSION ->
+                problem(
+                        Cause.OTHER_VERSION,
+                        gist(refusal),
+                        "speaks another version of the protocol",
+                        "install the same release on %s and on this node");
+            case SENDER ->
+                problem(
+                        Cause.DIFFERENT_MEMBERS,
+                        "refuses this node, because of a different list of members",
+                        "compare the member lists of %s and of this node, and start the wrong one anew");
+            case NOT_RUNNING ->
+                problem(Cause.UNREACHABLE, "is starting or stopping", "wait a moment, or start %s again");
+            case OVERLOADED -> overloaded(refusal);
+            case MALFORMED -> problem(Cause.REFUSED, refusal.message(), "refuses requests", "see to what %s says");
+            // These are about this node's own data, and it reports them itself.
+            case INCARNATION, SUPERSEDED, GONE -> null;
+        };
+    }
+
+    private String whoAnswers() {
+        Sender sender = contact.sender();
+        return (sender == null || sender.node().equals(member.id()) ? "another member" : sender.node())
+                + " answers there";
+    }
+
+    private MemberProblem overloaded(Refused refusal) {
+        for (StorageHealth health : new StorageHealth[] {StorageHealth.FULL, StorageHealth.STALLED}) {
+            if (refusal.equals(DiskRefusal.of(health))) {
+                return health == StorageHealth.FULL
+                        ? problem(Cause.DISK_FULL, "takes no entries, as the disk is full", "free some space on %s")
+                        : problem(Cause.DISK_STALLED, "takes no entries, as the disk has stalled", SEE_TO_DISK);
+            }
+        }
+        return problem(Cause.OVERLOADED, refusal.message(), "has too much to do", "see what keeps %s busy");
+    }
+
+    /** A refusal's message without the advice behind the colon. */
+    private static String gist(Refused refusal) {
+        return refusal.message().replaceFirst(": .*", "");
+    }
+
+    private MemberProblem problem(Cause cause, String predicate, String remedy) {
+        return problem(cause, "", predicate, remedy);
+    }
+
+    private MemberProblem problem(Cause cause, String detail, String predicate, String remedy) {
+        String subject = member.id() + " at " + member.address() + (detail.isEmpty() ? "" : " (" + detail + ")");
+        return new MemberProblem(cause, member.id(), subject, predicate, remedy);
+    }
+}

@@ -1,0 +1,39 @@
+package io.github.reactiveraft.core.runtime.internal.group;
+
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftLimits;
+import io.github.reactiveraft.api.RaftSettings;
+import io.github.reactiveraft.api.RaftTiming;
+import io.github.reactiveraft.api.spi.NodeTime;
+import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.StepObserver;
+import java.util.random.RandomGenerator;
+import reactor.core.scheduler.Scheduler;
+
+/**
+ * The settings of a group, and its scheduler with a clock. It gives no access to the disk or the network.
+ *
+ * @param loop runs one task at a time: steps, timers, streams, apply
+ * @param time the only clock
+ * @param random the only source of randomness; used on the loop only
+ * @param observer sees every step
+ */
+public record GroupContext(
+        RaftSettings settings, Scheduler loop, NodeTime time, RandomGenerator random, StepObserver observer) {
+
+    public static GroupContext of(NodeParts parts) {
+        return new GroupContext(parts.settings(), parts.loop(), parts.time(), parts.random(), parts.observer());
+    }
+
+    public NodeId self() {
+        return settings.node();
+    }
+
+    public RaftTiming timing() {
+        return settings.timing();
+    }
+
+    public RaftLimits limits() {
+        return settings.limits();
+    }
+}

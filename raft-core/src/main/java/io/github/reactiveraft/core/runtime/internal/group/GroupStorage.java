@@ -1,0 +1,31 @@
+package io.github.reactiveraft.core.runtime.internal.group;
+
+import io.github.reactiveraft.api.spi.LogStorage;
+import io.github.reactiveraft.core.runtime.IoLane;
+import io.github.reactiveraft.core.runtime.NodeParts;
+import java.util.function.Supplier;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+
+/**
+ * The log of a group, and the thread on which to use it. The host opens and closes it.
+ *
+ * @param log its calls block, so they belong in {@link #onIo} or {@link #runOnIo}
+ * @param io runs one task at a time
+ */
+public record GroupStorage(LogStorage log, Scheduler io) {
+
+    public static GroupStorage of(NodeParts parts) {
+        return new GroupStorage(parts.storage(), parts.io());
+    }
+
+    /** Runs file work on the io thread and answers there; never interrupts it. */
+    public <T> Mono<T> onIo(Supplier<T> work) {
+        return new IoLane(io).call(work);
+    }
+
+    /** Like {@link #onIo}, for work without a result. */
+    public Mono<Void> runOnIo(Runnable work) {
+        return new IoLane(io).run(work);
+    }
+}

@@ -1,0 +1,163 @@
+package io.github.reactiveraft.core.runtime.internal.identity;
+
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.core.protocol.Binding;
+import io.github.reactiveraft.core.protocol.Event;
+import io.github.reactiveraft.core.protocol.Handshakes;
+import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
+import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
+import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.ILoggerFactory;
+import org.slf4j.Logger;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.util.retry.Retry;
+
+/**
+ * Binds the node to the cluster that the core has decided on, and reports what follows. See
+ * {@code docs/operate/identity.md}.
+ */
+public final class NodeIdentity {
+
+    private final Logger logger;
+    private final GroupContext group;
+    private final GroupStorage storage;
+    private final RaftLoop loop;
+    private final PeerClients peers;
+    private final StatusPublisher publisher;
+    private final HandshakeRounds rounds;
+
+    /** The clusters of strangers that were reported, by name; on the loop only. */
+    private final SortedMap<NodeId, ClusterIdentity> strangers = new TreeMap<>();
+
+    private @Nullable IdentityProblem reported;
+
+    public NodeIdentity(
+            GroupContext group,
+            GroupStorage storage,
+            RaftLoop loop,
+            PeerClients peers,
+            StatusPublisher publisher,
+            ILoggerFactory loggers) {
+        this.logger = loggers.getLogger(NodeIdentity.class.getName());
+        this.group = group;
+        this.storage = storage;
+        this.loop = loop;
+        this.peers = peers;
+        this.publisher = publisher;
+        this.rounds = new HandshakeRounds(group, loop, peers);
+    }
+
+    /** Runs as long as the node, and tells the core when the storage has the id. */
+    public Flux<Event> events() {
+        Mono<Event> bound = loop.milestones()
+                .filter(view -> view.binding().stage() == Binding.Stage.WRITING)
+                .next()
+                .mapNotNull(view -> view.binding().cluster())
+                .flatMap(this::write);
+        Mono<Void> reports = loop.milestones().doOnNext(this::report).then();
+        return Flux.merge(bound, rounds.run().and(reports).then(Mono.empty()));
+    }
+
+    private Mono<Event> write(ClusterIdentity cluster) {
+        return storage.runOnIo(
+                        () -> storage.log().clusterIdentity().orElseThrow().write(cluster))
+                .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, group.timing().electionTimeoutMin())
+                        .scheduler(group.loop())
+                        .filter(failure -> failure instanceof StorageException storage
+                                && storage.reason() == StorageException.Reason.FULL))
+                .then(Mono.fromRunnable(() -> logger.info("node={} belongs to cluster {}", group.self(), cluster)))
+                .thenReturn(new Event.Bound());
+    }
+
+    private void report(RaftView view) {
+        publisher.cluster(view.binding().bound());
+        IdentityProblem problem = problem(view);
+        IdentityProblem lasting = problem != null && problem.isLasting() ? problem : null;
+        if (!Objects.equals(lasting, reported)) {
+            if (lasting != null
+                    && (reported == null
+                            || reported.diagnosis().cause()
+                                    != lasting.diagnosis().cause())) {
+                logger.warn("node={} {}", group.self(), lasting.diagnosis().sentence());
+            }
+            if (lasting == null) {
+                logger.info("node={} no longer has the problem that it has warned of", group.self());
+            }
+            reported = lasting;
+            publisher.identityProblem(
+                    lasting == null
+                            ? null
+                            : new RaftException.Unavailable(lasting.diagnosis().sentence()));
+        }
+        reportStrangers(view);
+    }
+
+    private void reportStrangers(RaftView view) {
+        ClusterIdentity own = view.binding().bound();
+        SortedMap<NodeId, ClusterIdentity> now = new TreeMap<>();
+        for (Handshakes.Received received : view.binding().handshakes().latest()) {
+            NodeId node = received.from().node();
+            ClusterIdentity other = received.handshake().cluster();
+            if (own != null && other != null && received.handshake().isBound() && !other.equals(own)) {
+                now.put(node, other);
+                if (!Objects.equals(other, strangers.get(node))) {
+                    logger.warn(
+                            "node={} of cluster {} ignores {}, which belongs to cluster {}",
+                            group.self(),
+                            own,
+                            node,
+                            other);
+                }
+            }
+        }
+        strangers.clear();
+        strangers.putAll(now);
+    }
+
+    private @Nullable IdentityProblem problem(RaftView view) {
+        return IdentityProblem.of(view, group.settings().readmitsEmptyMembers());
+    }
+
+    /** Why this node does not serve as a member; null if nothing is known against it. From any thread. */
+    public @Nullable Diagnosis diagnosis() {
+        IdentityProblem problem = problem(loop.view());
+        return problem == null ? null : problem.diagnosis();
+    }
+
+    /**
+     * Whether the node may start an election; on the loop only. An empty or restored one first asks its peers for a
+     * cluster.
+     */
+    public boolean mayStartElection(RaftView view) {
+        if (view.isEmpty()) {
+            return rounds.hasAskedAll();
+        }
+        return reported == null && (!IdentityProblem.hasJustBeenRestored(view) || rounds.hasAskedAll());
+    }
+
+    /** Gives the core a new id, for a cluster that has none; on the loop only. */
+    public void offerId() {
+        Binding binding = loop.view().binding();
+        if (!binding.hasId() && binding.options().allowedLevel() > 0) {
+            loop.emit(new Event.IdentityOffered(ClusterId.random(group.random()), peers.addresses()));
+        }
+    }
+
+    /** A node has sent a request without a handshake; from any thread. */
+    public void missesHandshake(NodeId node) {
+        loop.execute(() -> rounds.missing(node));
+    }
+}

@@ -1,0 +1,120 @@
+package io.github.reactiveraft.core.runtime.internal.log;
+
+import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
+
+import io.github.reactiveraft.api.StorageHealth;
+import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.core.protocol.Event.DiskStalled;
+import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+/**
+ * Tracks whether the disk takes writes; a slow disk counts as healthy. It has stalled if writes wait and none has
+ * finished for a while. It is full if it has no room or no file descriptors left. A node that cannot write cannot
+ * commit, so it neither leads nor starts an election until the disk works again. On the loop only.
+ */
+public final class DiskHealth {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DiskHealth.class);
+
+    private final GroupContext group;
+    private final Sinks.Many<StorageHealth> changes = Sinks.many().multicast().directBestEffort();
+    private StorageHealth health = StorageHealth.OK;
+    private long unfinishedCount;
+    /** When a write last finished, or the first of those that wait was queued. */
+    private long progressAt;
+
+    private volatile long checkedAt;
+
+    public DiskHealth(GroupContext group) {
+        this.group = group;
+        this.checkedAt = group.time().nanos();
+    }
+
+    /** A write was queued. */
+    public void writing() {
+        if (unfinishedCount++ == 0) {
+            progressAt = group.time().nanos();
+        }
+    }
+
+    public void written(int count) {
+        unfinishedCount -= count;
+        progressAt = group.time().nanos();
+        if (health != StorageHealth.OK) {
+            LOG.info("node={} storage={}: the disk takes writes again", group.self(), StorageHealth.OK);
+            become(StorageHealth.OK);
+        }
+    }
+
+    /** The disk had no room for the oldest write. */
+    public void full(StorageException cause) {
+        if (health != StorageHealth.FULL) {
+            become(StorageHealth.FULL);
+            LOG.warn(
+                    "node={} storage={}: it takes no entries and does not lead until there is room: {}",
+                    group.self(),
+                    health,
+                    cause.getMessage());
+        }
+    }
+
+    /** Updates the health; logs a warning if the disk has stalled. */
+    StorageHealth check() {
+        checkedAt = group.time().nanos();
+        if (health == StorageHealth.OK && hasStalled()) {
+            become(StorageHealth.STALLED);
+            LOG.warn(
+                    "node={} storage={}: no write was finished for {}, {} wait; it does not lead until the disk works"
+                            + " again: check the device and what else uses it",
+                    group.self(),
+                    health,
+                    group.timing().diskStall(),
+                    unfinishedCount);
+        }
+        return health;
+    }
+
+    /** The time since the last poll, which only a blocked loop makes long; from any thread. */
+    public Duration sinceCheck() {
+        return Duration.ofNanos(group.time().nanos() - checkedAt);
+    }
+
+    private void become(StorageHealth now) {
+        health = now;
+        changes.emitNext(now, FAIL_FAST);
+    }
+
+    /** Emits the health whenever it changes. Polls the disk, because no event signals a stall. */
+    public Flux<StorageHealth> changes() {
+        return changes.asFlux().mergeWith(polls().then(Mono.empty()));
+    }
+
+    private Flux<StorageHealth> polls() {
+        return Flux.interval(group.timing().electionTimeoutMin().dividedBy(2), group.loop())
+                .onBackpressureDrop()
+                .map(tick -> check());
+    }
+
+    /** Whether queued writes finish, even if slowly. */
+    public boolean isMoving() {
+        return health == StorageHealth.OK && !hasStalled();
+    }
+
+    /** Emits once, when the disk stops taking writes under this leader. */
+    public Mono<DiskStalled> watch(RaftView view) {
+        return polls().filter(latest -> latest != StorageHealth.OK).next().map(latest -> new DiskStalled(view.epoch()));
+    }
+
+    private boolean hasStalled() {
+        return unfinishedCount > 0
+                && group.time().nanos() - progressAt
+                        >= group.timing().diskStall().toNanos();
+    }
+}

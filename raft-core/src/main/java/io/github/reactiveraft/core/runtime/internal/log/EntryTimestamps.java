@@ -1,0 +1,141 @@
+package io.github.reactiveraft.core.runtime.internal.log;
+
+import io.github.reactiveraft.api.model.EntryBatch;
+import io.github.reactiveraft.api.model.EntryType;
+import io.github.reactiveraft.api.model.SnapshotAdoption;
+import io.github.reactiveraft.core.protocol.Effect;
+import io.github.reactiveraft.core.protocol.Effect.Persist;
+import io.github.reactiveraft.core.protocol.Event;
+import io.github.reactiveraft.core.protocol.Event.AppendReceived;
+import io.github.reactiveraft.core.protocol.Event.Proposed;
+import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.StepObserver;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sets the timestamps of entries that this node proposes, and learns the log's time from entries of other leaders.
+ * Warns once if it is far from this machine's wall clock. On the loop only.
+ */
+public final class EntryTimestamps implements StepObserver {
+
+    private static final Logger LOG = LoggerFactory.getLogger(EntryTimestamps.class);
+
+    private static final long FAR_MILLIS = Duration.ofMinutes(1).toMillis();
+
+    /** Warns at most once in this time, as somebody may set a clock back and forth. */
+    private static final long QUIET_NANOS = Duration.ofHours(1).toNanos();
+
+    private final GroupContext group;
+    private final LogClock logClock;
+    /** How far the log's time is ahead of the wall clock; 0 if they are about the same. */
+    private volatile long aheadMillis;
+
+    private boolean hasWarned;
+    private long warnedAt;
+
+    /** @param lastTimestamp of the last entry, 0 if there is none */
+    public EntryTimestamps(GroupContext group, long lastTimestamp) {
+        this.group = group;
+        this.logClock =
+                new LogClock(lastTimestamp, group.time().nanos(), group.time().wallMillis());
+    }
+
+    /** The timestamp for new entries, in milliseconds since the epoch. */
+    public long now() {
+        long wallMillis = group.time().wallMillis();
+        long now = logClock.now(group.time().nanos(), wallMillis);
+        compare(now, wallMillis);
+        return now;
+    }
+
+    /** What to tell other members of the time. A leader tells what a new entry would get. */
+    public LogClock.Reading reading(boolean isLeader) {
+        if (isLeader) {
+            logClock.now(group.time().nanos(), group.time().wallMillis());
+        }
+        return logClock.reading(group.time().nanos());
+    }
+
+    /** A member of the same cluster has just told its time. */
+    public void heard(LogClock.Reading other) {
+        logClock.follow(other, group.time().nanos());
+    }
+
+    /** The current leader has told its time, in answer to a request at this monotonic time. */
+    public void heardLeader(LogClock.Reading leader, long askedAt) {
+        logClock.followLeader(leader, askedAt, group.time().nanos());
+    }
+
+    @Override
+    public void onStep(Event event, List<Effect> effects, RaftView view) {
+        for (Effect effect : effects) {
+            if (effect instanceof Persist write) {
+                written(event, write);
+            }
+        }
+        group.observer().onStep(event, effects, view);
+    }
+
+    private void written(Event event, Persist write) {
+        SnapshotAdoption adoption = write.adoption();
+        if (adoption != null) {
+            logClock.advanceTo(adoption.snapshot().timestamp(), group.time().nanos());
+        }
+        if (write.truncateFrom() > 0) {
+            logClock.setUncertain();
+        }
+        if (event instanceof Proposed) {
+            logClock.used();
+        } else if (!write.entries().isEmpty()) {
+            learn(event, write.entries());
+        }
+    }
+
+    private void learn(Event event, EntryBatch entries) {
+        long last = entries.lastIndex();
+        long timestamp = entries.timestamp(last);
+        // These only repeat the timestamp of the entry before them.
+        boolean isRepeated = entries.type(last) == EntryType.NOOP || entries.type(last) == EntryType.MEMBERSHIP;
+        if (!isRepeated
+                && event instanceof AppendReceived received
+                && received.request().term() == entries.term(last)
+                && received.request().commitIndex() < last) {
+            // Not committed yet: so the entry is new, and its timestamp is the present time.
+            logClock.followLeader(timestamp, group.time().nanos());
+            compare(timestamp, group.time().wallMillis());
+        } else {
+            logClock.advanceTo(timestamp, group.time().nanos());
+        }
+    }
+
+    private void compare(long timestamp, long wallMillis) {
+        long ahead = timestamp - wallMillis;
+        boolean isFar = Math.abs(ahead) > FAR_MILLIS;
+        aheadMillis = isFar ? ahead : 0;
+        if (isFar && !hasWarned) {
+            hasWarned = true;
+            warnedAt = group.time().nanos();
+            LOG.warn("node={} {}", group.self(), problem());
+        } else if (!isFar && group.time().nanos() - warnedAt > QUIET_NANOS) {
+            hasWarned = false;
+        }
+    }
+
+    /** What is wrong with the clocks; null if nothing is, as far as the latest entries show. From any thread. */
+    @Nullable
+    public String problem() {
+        long ahead = aheadMillis;
+        return ahead == 0
+                ? null
+                : "the log's time is " + Math.abs(ahead) / 1_000 + " s " + (ahead > 0 ? "ahead of" : "behind")
+                        + " this machine's wall clock, as a member's clock is wrong or was set, and follows the leader's"
+                        + " clock by at most " + 1_000 / LogClock.CORRECTION
+                        + " ms a second: check the clocks of all members"
+                        + (ahead > 0 ? "" : "; if they are right, stop all members and start them again to correct it");
+    }
+}

@@ -1,0 +1,132 @@
+package io.github.reactiveraft.core.runtime.internal.log;
+
+import io.github.reactiveraft.api.NodeMetrics.Backlog;
+import io.github.reactiveraft.api.model.EntryBatch;
+import io.github.reactiveraft.api.model.SnapshotAdoption;
+import io.github.reactiveraft.api.spi.LogStorage;
+import io.github.reactiveraft.api.spi.LogWrite;
+import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.core.protocol.Effect.Persist;
+import io.github.reactiveraft.core.runtime.IoLane;
+import io.github.reactiveraft.core.runtime.internal.loop.DrainLoop;
+import io.github.reactiveraft.core.runtime.internal.loop.Stopwatch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+
+/**
+ * Writes the log, with group commit but without a timer: what the core wants written during one sync becomes the next
+ * group. Order is kept, and a group is emitted only when all of it is on disk. If the disk has no room for a group, it
+ * is repeated until there is room, and later writes wait behind it.
+ *
+ * <p>The queue is bounded by what enters the loop: admitted proposals and the waiting requests of the leader. While the
+ * disk is full or has stalled, no entries enter: this node does not lead, and {@code InboundRpcs} refuses entries of
+ * another leader.
+ */
+public final class LogWriter {
+
+    private static final int GROUP_COUNT = 4_096;
+    private static final int GROUP_BYTES = 4 * 1024 * 1024;
+
+    private final LogStorage storage;
+    private final IoLane io;
+    private final Scheduler loop;
+    private final Consumer<StorageException> onFull;
+    private final Stopwatch stopwatch;
+    private final Queue<Persist> queue = new ConcurrentLinkedQueue<>();
+    private final DrainLoop drain = new DrainLoop();
+
+    private volatile List<Persist> writing = List.of();
+
+    /**
+     * @param loop measures the pause between two attempts
+     * @param stopwatch times each write
+     * @param onFull receives each failure for lack of room, on the io thread
+     */
+    public LogWriter(
+            LogStorage storage, IoLane io, Scheduler loop, Stopwatch stopwatch, Consumer<StorageException> onFull) {
+        this.storage = storage;
+        this.io = io;
+        this.loop = loop;
+        this.stopwatch = stopwatch;
+        this.onFull = onFull;
+    }
+
+    /** The entries that are queued or being written; from any thread. */
+    public Backlog backlog() {
+        List<EntryBatch> all = Stream.concat(writing.stream(), queue.stream())
+                .map(Persist::entries)
+                .toList();
+        return new Backlog(
+                all.stream().mapToLong(EntryBatch::count).sum(),
+                all.stream().mapToLong(EntryBatch::byteCount).sum());
+    }
+
+    /** Queues a write; on the loop only. */
+    public void offer(Persist write) {
+        queue.add(write);
+        drain.wake();
+    }
+
+    /** Writes what is queued, and emits each group once it is durable. Signals on the io thread. */
+    public Flux<List<Persist>> durable() {
+        return drain.rounds(this::writeGroup, () -> !queue.isEmpty());
+    }
+
+    private Flux<List<Persist>> writeGroup() {
+        List<Persist> group = takeGroup();
+        if (group.isEmpty()) {
+            return Flux.empty();
+        }
+        writing = group;
+        List<LogWrite> writes = new ArrayList<>(group.size());
+        group.forEach(write -> writes.add(toWrite(write)));
+        return io.untilThereIsRoom(
+                        () -> stopwatch.time(() -> {
+                            storage.write(writes);
+                            writing = List.of();
+                            return group;
+                        }),
+                        loop,
+                        onFull)
+                .flux()
+                // Still on the io thread, but after the group was emitted.
+                .concatWith(Mono.fromRunnable(() -> IoLane.runNow(() -> {
+                    storage.prepareAhead();
+                    return true;
+                })));
+    }
+
+    /**
+     * A truncation or a reset of the log begins a new group: a reply that waits for an earlier write confirms that its
+     * entries are there, and must leave before they are removed.
+     */
+    private List<Persist> takeGroup() {
+        List<Persist> group = new ArrayList<>();
+        int bytes = 0;
+        for (Persist next = queue.peek(); next != null; next = queue.peek()) {
+            boolean isFull = group.size() >= GROUP_COUNT || bytes >= GROUP_BYTES || isReplacing(next);
+            if (isFull && !group.isEmpty()) {
+                break;
+            }
+            group.add(queue.remove());
+            bytes += next.entries().byteCount();
+        }
+        return group;
+    }
+
+    private static boolean isReplacing(Persist write) {
+        SnapshotAdoption adoption = write.adoption();
+        return write.truncateFrom() > 0 || (adoption != null && adoption.isReset());
+    }
+
+    private static LogWrite toWrite(Persist write) {
+        return new LogWrite(write.hardState(), write.adoption(), write.truncateFrom(), write.entries());
+    }
+}

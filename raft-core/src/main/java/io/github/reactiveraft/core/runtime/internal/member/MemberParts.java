@@ -1,0 +1,70 @@
+package io.github.reactiveraft.core.runtime.internal.member;
+
+import io.github.reactiveraft.api.CommandVersions;
+import io.github.reactiveraft.core.replicated.Replica;
+import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
+import io.github.reactiveraft.core.runtime.internal.compat.LegacyMemberCheck;
+import io.github.reactiveraft.core.runtime.internal.compat.ReadmissionWithoutId;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
+import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
+import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
+import io.github.reactiveraft.core.runtime.internal.role.RoleFlows;
+import java.util.Collections;
+import reactor.core.publisher.Mono;
+
+/** Builds the parts of this package for one node. */
+public final class MemberParts {
+
+    private final MembershipAnswers answers;
+    private final MembershipRequests requests;
+    private final MembershipUpkeep upkeep;
+    private final VersionSwitch versions;
+    private final Mono<Void> readmissionsWithoutId;
+
+    public MemberParts(
+            GroupContext group,
+            RaftLoop loop,
+            PeerClients peers,
+            RoleFlows roles,
+            StatusPublisher publisher,
+            Replica<?, ?> replica,
+            ClientFrontend<?, ?, ?> frontend,
+            LegacyMemberCheck legacy) {
+        MembershipProposer proposer = new MembershipProposer(group, loop, peers, roles);
+        versions = new VersionSwitch(group, loop, peers, proposer, legacy, replica, frontend);
+        NewMemberCheck newcomers = new NewMemberCheck(group, loop, peers, versions);
+        upkeep = new MembershipUpkeep(group, loop, peers, roles, legacy);
+        answers = new MembershipAnswers(group, loop, proposer, versions, newcomers, legacy);
+        requests = new MembershipRequests(group, publisher, peers, answers);
+        readmissionsWithoutId = new ReadmissionWithoutId(
+                        group,
+                        loop,
+                        legacy,
+                        node -> newcomers.ask(node, "", 0).map(NewMemberCheck.Newcomer::sender),
+                        (wanted, node) -> proposer.begin(0, wanted, Collections.singleton(node)))
+                .run(roles.otherData());
+    }
+
+    public MembershipAnswers answers() {
+        return answers;
+    }
+
+    public MembershipRequests requests() {
+        return requests;
+    }
+
+    /** The versions for a command that waits for its own. */
+    public Mono<CommandVersions> versionInForce() {
+        return versions.reached().switchIfEmpty(requests.commandVersions());
+    }
+
+    /**
+     * What a leader does unasked; runs as long as the node.
+     *
+     * @param offerId gives the core an id for a cluster that has none
+     */
+    public Mono<Void> run(Runnable offerId) {
+        return Mono.when(upkeep.run(offerId), readmissionsWithoutId, versions.attempts());
+    }
+}

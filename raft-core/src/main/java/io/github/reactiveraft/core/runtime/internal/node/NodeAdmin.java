@@ -1,0 +1,101 @@
+package io.github.reactiveraft.core.runtime.internal.node;
+
+import io.github.reactiveraft.api.CommandVersions;
+import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.MemberStatus;
+import io.github.reactiveraft.api.MemberStep;
+import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.PlannedStep;
+import io.github.reactiveraft.api.RaftAdmin;
+import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.session.UserCodeGuard;
+import io.github.reactiveraft.core.runtime.internal.admin.OperatorRequests.Caller;
+import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
+import java.nio.ByteBuffer;
+import java.util.List;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** The operators' calls of a node, for the application in its process. */
+public final class NodeAdmin implements RaftAdmin {
+
+    private final NodeRuntime<?, ?, ?> runtime;
+
+    public NodeAdmin(NodeRuntime<?, ?, ?> runtime) {
+        this.runtime = runtime;
+    }
+
+    @Override
+    public Mono<Diagnosis> diagnose() {
+        return memberStatuses().onErrorComplete().then(Mono.fromSupplier(runtime.diagnosis()::diagnose));
+    }
+
+    @Override
+    public Mono<List<MemberStatus>> memberStatuses() {
+        return UserCodeGuard.around(Mono.defer(() -> {
+            RaftStatus now = runtime.publisher().status();
+            return now.hasEnded()
+                    ? Mono.error(StatusPublisher.ended(now.problem().orElseThrow()))
+                    : runtime.survey().ask();
+        }));
+    }
+
+    @Override
+    public Mono<CommandVersions> commandVersions() {
+        return UserCodeGuard.around(runtime.memberships().commandVersions());
+    }
+
+    @Override
+    public Mono<Members> members() {
+        return UserCodeGuard.around(runtime.memberships().current());
+    }
+
+    @Override
+    public Flux<MemberStep> changeMembers(Members wanted) {
+        return UserCodeGuard.around(runtime.memberships().change(wanted));
+    }
+
+    @Override
+    public Flux<PlannedStep> planChange(Members wanted) {
+        return UserCodeGuard.around(runtime.memberships().plan(wanted));
+    }
+
+    @Override
+    public Mono<NodeId> transferLeadership() {
+        return UserCodeGuard.around(runtime.operators().transfer(null, Caller.LOCAL));
+    }
+
+    @Override
+    public Mono<NodeId> transferLeadership(NodeId voter) {
+        return UserCodeGuard.around(runtime.operators().transfer(voter, Caller.LOCAL));
+    }
+
+    @Override
+    public Mono<Long> takeSnapshot() {
+        return UserCodeGuard.around(runtime.operators().snapshot(null, Caller.LOCAL));
+    }
+
+    @Override
+    public Mono<Long> takeSnapshot(NodeId member) {
+        return UserCodeGuard.around(runtime.operators().snapshot(member, Caller.LOCAL));
+    }
+
+    @Override
+    public Flux<ByteBuffer> takeBackup() {
+        return UserCodeGuard.around(
+                runtime.operators().backup(null, Caller.LOCAL).map(Bytes::buffer));
+    }
+
+    @Override
+    public Flux<ByteBuffer> takeBackup(NodeId member) {
+        return UserCodeGuard.around(
+                runtime.operators().backup(member, Caller.LOCAL).map(Bytes::buffer));
+    }
+
+    @Override
+    public Flux<ByteBuffer> unsafeLocalBackup(NodeId member) {
+        return UserCodeGuard.around(runtime.operators().localBackup(member).map(Bytes::buffer));
+    }
+}

@@ -1,0 +1,212 @@
+package io.github.reactiveraft.core.runtime.internal.node;
+
+import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
+
+import io.github.reactiveraft.api.Change;
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.CommandVersions;
+import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.LeaderChange;
+import io.github.reactiveraft.api.MemberStatus;
+import io.github.reactiveraft.api.MemberStep;
+import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.PlannedStep;
+import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.Ticket;
+import io.github.reactiveraft.api.session.PayloadCodec;
+import io.github.reactiveraft.api.session.UserCodeGuard;
+import io.github.reactiveraft.api.spi.ClientGateway;
+import io.github.reactiveraft.api.spi.TopicEvent;
+import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.internal.admin.OperatorRequests;
+import io.github.reactiveraft.core.runtime.internal.admin.OperatorRequests.Caller;
+import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
+import io.github.reactiveraft.core.runtime.internal.client.StaleWatchGuard;
+import io.github.reactiveraft.core.runtime.internal.client.WatchRegistry;
+import io.github.reactiveraft.core.runtime.internal.diagnosis.NodeDiagnosis;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
+import io.github.reactiveraft.core.runtime.internal.member.MembershipRequests;
+import io.github.reactiveraft.core.runtime.internal.monitor.NodeMeters;
+import io.github.reactiveraft.core.runtime.internal.peer.ClusterSurvey;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+/** The node as clients in other processes see it: all values are encoded, and each client has its own session. */
+public final class NodeClientGateway<C, Q, R> implements ClientGateway {
+
+    private final StateMachine<C, Q, R> machine;
+    private final ClientFrontend<C, Q, R> frontend;
+    private final WatchRegistry<R> watches;
+    final StaleWatchGuard staleWatches;
+    private final StatusPublisher publisher;
+    private final PayloadCodec payloads;
+    private final Cluster cluster;
+    private final NodeMeters meters;
+    private final Sinks.Many<Members> knownMembers = Sinks.many().replay().latest();
+
+    /** What answers requests about the cluster as a whole. */
+    record Cluster(
+            MembershipRequests memberships,
+            ClusterSurvey survey,
+            NodeDiagnosis diagnosis,
+            OperatorRequests operators) {}
+
+    NodeClientGateway(
+            StateMachine<C, Q, R> machine,
+            ClientFrontend<C, Q, R> frontend,
+            WatchRegistry<R> watches,
+            StatusPublisher publisher,
+            GroupContext group,
+            NodeMeters meters,
+            Cluster cluster) {
+        this.machine = machine;
+        this.frontend = frontend;
+        this.watches = watches;
+        this.publisher = publisher;
+        this.staleWatches = new StaleWatchGuard(group, publisher);
+        this.payloads = new PayloadCodec(group.settings().limits().entryBytes());
+        this.cluster = cluster;
+        this.meters = meters;
+    }
+
+    @Override
+    public Mono<Long> openSession() {
+        return UserCodeGuard.around(Mono.defer(frontend::openSession));
+    }
+
+    @Override
+    public Mono<Bytes> submit(@Nullable Ticket ticket, Bytes command) {
+        return UserCodeGuard.around(Mono.defer(() -> frontend.submit(ticket, command)));
+    }
+
+    @Override
+    public Mono<Bytes> read(Bytes query, ReadMode mode) {
+        return UserCodeGuard.around(meters.read(Mono.defer(
+                        () -> frontend.reads().readOnce(payloads.decode(machine::queryCodec, query), mode)))
+                .map(answer -> payloads.encode(machine::resultCodec, answer)));
+    }
+
+    @Override
+    public Flux<Change<Bytes>> watch() {
+        return watched(watches.watch().map(this::encoded));
+    }
+
+    @Override
+    public Flux<Change<Bytes>> watch(long fromIndex) {
+        return watched(watches.watch(fromIndex).map(this::encoded));
+    }
+
+    @Override
+    public Flux<Change<Bytes>> watch(WatchPosition position) {
+        return watched(watches.watch(position).map(this::encoded));
+    }
+
+    @Override
+    public Flux<TopicEvent<Bytes>> watch(String topic, WatchPosition position) {
+        return watched(watches.watchWithBookmarks(topic, position).map(event -> event.map(this::encoded)));
+    }
+
+    private <T> Flux<T> watched(Flux<T> watch) {
+        return UserCodeGuard.around(staleWatches.guard(watch));
+    }
+
+    private Change<Bytes> encoded(Change<R> change) {
+        return new Change<>(change.index(), payloads.encode(machine::resultCodec, change.value()), change.position());
+    }
+
+    @Override
+    public Flux<LeaderChange> leaders() {
+        return UserCodeGuard.around(publisher.leaders());
+    }
+
+    @Override
+    public Flux<ClusterId> clusterIds() {
+        return UserCodeGuard.around(publisher.clusterIds());
+    }
+
+    @Override
+    public Optional<ClusterIdentity> clusterIdentity() {
+        return publisher.clusterIdentity();
+    }
+
+    @Override
+    public boolean isBootstrapping() {
+        return publisher.isBootstrapping();
+    }
+
+    @Override
+    public Mono<CommandVersions> commandVersions() {
+        return UserCodeGuard.around(cluster.memberships().commandVersions());
+    }
+
+    @Override
+    public Mono<Members> members() {
+        return UserCodeGuard.around(cluster.memberships().current());
+    }
+
+    @Override
+    public Flux<MemberStep> members(Members wanted) {
+        return UserCodeGuard.around(cluster.memberships().change(wanted));
+    }
+
+    @Override
+    public Flux<PlannedStep> plan(Members wanted) {
+        return UserCodeGuard.around(cluster.memberships().plan(wanted));
+    }
+
+    @Override
+    public Mono<List<MemberStatus>> cluster() {
+        return UserCodeGuard.around(Mono.defer(cluster.survey()::ask));
+    }
+
+    @Override
+    public Mono<Diagnosis> diagnose() {
+        return UserCodeGuard.around(Mono.fromSupplier(cluster.diagnosis()::diagnose));
+    }
+
+    @Override
+    public Mono<NodeId> transferLeadership(@Nullable NodeId voter) {
+        return UserCodeGuard.around(cluster.operators().transfer(voter, Caller.REMOTE));
+    }
+
+    @Override
+    public Mono<Long> snapshot(@Nullable NodeId member) {
+        return UserCodeGuard.around(cluster.operators().snapshot(member, Caller.REMOTE));
+    }
+
+    @Override
+    public Flux<Bytes> backup(@Nullable NodeId member) {
+        return UserCodeGuard.around(cluster.operators().backup(member, Caller.REMOTE));
+    }
+
+    @Override
+    public Flux<Bytes> unsafeLocalBackup(NodeId member) {
+        return UserCodeGuard.around(cluster.operators().localBackup(member));
+    }
+
+    /** Ends with the node, as its leaders do. */
+    @Override
+    public Flux<Members> knownMembers() {
+        return UserCodeGuard.around(knownMembers
+                .asFlux()
+                .onBackpressureLatest()
+                .takeUntilOther(publisher.leaders().ignoreElements()));
+    }
+
+    /** The membership has changed, and the transport knows the addresses; on the loop only. */
+    void located(RaftView view) {
+        if (!view.membership().voters().isEmpty()) {
+            knownMembers.emitNext(MembershipRequests.members(view.membership()), FAIL_FAST);
+        }
+    }
+}

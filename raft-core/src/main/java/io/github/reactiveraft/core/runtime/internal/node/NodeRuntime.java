@@ -1,0 +1,375 @@
+package io.github.reactiveraft.core.runtime.internal.node;
+
+import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
+
+import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.CommandVersions;
+import io.github.reactiveraft.api.Health;
+import io.github.reactiveraft.api.NodeMetrics;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.model.Recovered;
+import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.api.spi.PeerReply;
+import io.github.reactiveraft.api.spi.RaftTransport;
+import io.github.reactiveraft.api.spi.RequestHandler;
+import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.core.protocol.Binding;
+import io.github.reactiveraft.core.protocol.Event;
+import io.github.reactiveraft.core.protocol.Event.DiskStalled;
+import io.github.reactiveraft.core.protocol.Event.ElectionTimeout;
+import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.IoLane;
+import io.github.reactiveraft.core.runtime.internal.admin.OperatorRequests;
+import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
+import io.github.reactiveraft.core.runtime.internal.client.StaleWatchGuard;
+import io.github.reactiveraft.core.runtime.internal.client.WatchRegistry;
+import io.github.reactiveraft.core.runtime.internal.compat.ChecksWithoutId;
+import io.github.reactiveraft.core.runtime.internal.diagnosis.NodeDiagnosis;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.identity.NodeIdentity;
+import io.github.reactiveraft.core.runtime.internal.log.DiskHealth;
+import io.github.reactiveraft.core.runtime.internal.log.LogCache;
+import io.github.reactiveraft.core.runtime.internal.log.LogWriter;
+import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
+import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
+import io.github.reactiveraft.core.runtime.internal.loop.Stopwatch;
+import io.github.reactiveraft.core.runtime.internal.member.MemberParts;
+import io.github.reactiveraft.core.runtime.internal.member.MembershipRequests;
+import io.github.reactiveraft.core.runtime.internal.monitor.ListenerMetrics;
+import io.github.reactiveraft.core.runtime.internal.monitor.NodeHealth;
+import io.github.reactiveraft.core.runtime.internal.monitor.NodeMeters;
+import io.github.reactiveraft.core.runtime.internal.peer.ClusterSurvey;
+import io.github.reactiveraft.core.runtime.internal.peer.LogRepair;
+import io.github.reactiveraft.core.runtime.internal.peer.MissingTailProbe;
+import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
+import io.github.reactiveraft.core.runtime.internal.peer.RepairEntrySource;
+import io.github.reactiveraft.core.runtime.internal.role.RoleFlows;
+import io.github.reactiveraft.core.runtime.internal.state.Applier;
+import io.github.reactiveraft.core.runtime.internal.state.DivergenceDetector;
+import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
+import io.github.reactiveraft.core.runtime.internal.state.SnapshotFetcher;
+import io.github.reactiveraft.core.runtime.internal.state.SnapshotRequests;
+import java.util.Objects;
+import java.util.Optional;
+import org.slf4j.ILoggerFactory;
+import org.slf4j.Logger;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+/**
+ * Builds, starts and stops the parts of one Raft group. Only this class knows all of them. It uses the storage and the
+ * transport, but {@link NodeHost} starts and stops those.
+ */
+public final class NodeRuntime<C, Q, R> {
+
+    private final Logger logger;
+    private final GroupContext group;
+    private final GroupStorage storage;
+    private final Mono<Void> release;
+    private final Recovered recovered;
+    private final RaftLoop loop;
+    private final LogWriter writer;
+    private final DiskHealth disk;
+    private final StateParts<C, R> state;
+    private final StatusPublisher publisher;
+    private final ClientFrontend<C, Q, R> frontend;
+    private final InboundRpcs rpcs;
+    private final RoleFlows roles;
+    private final EffectRunner effects;
+    private final PeerClients peers;
+    private final PeerParts identity;
+    private final MemberParts members;
+    private final ClusterSurvey survey;
+    private final NodeDiagnosis diagnosis;
+    private final NodeHealth health;
+    private final NodeMeters meters;
+    private final NodeClientGateway<C, Q, R> clients;
+
+    private final SnapshotCatalog snapshots;
+
+    private final SnapshotFetcher fetcher;
+    private final GracefulShutdown shutdown;
+    private final OperatorRequests operators;
+    private final Sinks.One<Void> terminated = Sinks.one();
+    private boolean isStopping;
+
+    /**
+     * Builds the parts from what the storage held; nothing runs yet.
+     *
+     * @param release subscribed to once the parts have stopped; the group has ended when it completes
+     */
+    NodeRuntime(
+            GroupContext group,
+            GroupStorage storage,
+            RaftTransport transport,
+            Recovered recovered,
+            Binding binding,
+            StateMachine<C, Q, R> machine,
+            ILoggerFactory loggers,
+            Mono<Void> release) {
+        this.logger = loggers.getLogger(NodeRuntime.class.getName());
+        this.group = group;
+        this.storage = storage;
+        this.recovered = recovered;
+        this.release = release;
+        LoopParts base = new LoopParts(group, transport, recovered, binding, this::effects, this::heard, this::failed);
+        loop = base.loop;
+        peers = base.peers;
+        health = base.health;
+        meters = base.meters;
+        publisher = new StatusPublisher(loop.view(), loggers);
+        shutdown = new GracefulShutdown(group, loop, publisher, () -> stop(new RaftException.Closed(group.self())));
+
+        disk = new DiskHealth(group);
+        Stopwatch syncs = meters.stopwatch(NodeMetrics.Listener::synced);
+        writer = new LogWriter(storage.log(), new IoLane(storage.io()), group.loop(), syncs, this::full);
+        LogCache log = new LogCache(group, storage, group.limits().tailBytes());
+        snapshots = new SnapshotCatalog(group, storage, recovered.snapshot(), log.throttle());
+        fetcher = new SnapshotFetcher(group, storage, transport);
+
+        roles = new RoleFlows(group, peers, loop::view, loop.views(), loop.milestones(), log, snapshots, disk);
+        frontend = new ClientFrontend<>(
+                loop, machine, group, transport, publisher, base.logClock::now, Mono.defer(this::versions), meters);
+        state = new StateParts<>(group, storage, machine, base, log, snapshots, roles, frontend);
+
+        ChecksWithoutId withoutId = new ChecksWithoutId(group, transport, loop, log, recovered, publisher, peers);
+        NodeIdentity own = new NodeIdentity(group, storage, loop, peers, publisher, loggers);
+        identity = new PeerParts(storage, loop, base.handshaker, own, withoutId);
+        members = new MemberParts(group, loop, peers, roles, publisher, state.replica, frontend, withoutId.legacy());
+
+        survey = new ClusterSurvey(group, transport, peers::members, loop::view, publisher);
+        NodeDiagnosis.Problems problems = identity.problems(publisher::status, base.logClock::problem);
+        diagnosis = new NodeDiagnosis(group, transport, peers::members, loop::view, base.contacts, problems);
+        operators = newOperatorRequests();
+
+        var cluster = new NodeClientGateway.Cluster(members.requests().once(), survey, diagnosis, operators);
+        clients = new NodeClientGateway<>(machine, frontend, state.watches, publisher, group, meters, cluster);
+        rpcs = new InboundRpcs(loop, publisher, roles::preVoted, router(log));
+        effects = new EffectRunner(
+                group, loop, log, writer, disk, rpcs, roles, frontend, state.applier, state.taker, fetcher);
+    }
+
+    private RequestRouter router(LogCache log) {
+        return new RequestRouter(
+                loop,
+                roles,
+                members.answers(),
+                operators,
+                frontend,
+                snapshots,
+                new RepairEntrySource(group, loop::view, log),
+                state.digests,
+                meters,
+                clients);
+    }
+
+    private OperatorRequests newOperatorRequests() {
+        SnapshotRequests requests = new SnapshotRequests(group, loop, publisher, state.applier, state.taker, snapshots);
+        return new OperatorRequests(
+                group,
+                storage,
+                loop,
+                publisher,
+                peers,
+                roles::isReady,
+                frontend.reads().caughtUp(),
+                requests);
+    }
+
+    private Mono<CommandVersions> versions() {
+        return members.versionInForce();
+    }
+
+    private EffectRunner effects() {
+        return effects;
+    }
+
+    /** Emits the handler for the requests of peers and clients, as soon as they may come. */
+    Mono<RequestHandler> handler() {
+        return identity.withoutId().read().then(Mono.fromSupplier(() -> identity.gate(rpcs)));
+    }
+
+    /** Starts the timers and streams; the transport must be running. */
+    Mono<Void> start() {
+        return Mono.fromRunnable(this::locateInitialMembers)
+                .then(terminated()
+                        .or(Mono.create(sink -> loop.execute(() -> {
+                            run();
+                            sink.success();
+                        }))));
+    }
+
+    private void locateInitialMembers() {
+        peers.locate(loop.view());
+        if (loop.view().membership().isPlain() && !group.settings().isJoining()) {
+            // Nobody else will tell the address of an initial member, so this fails if the transport has none.
+            peers.requireAddresses();
+        }
+    }
+
+    private void run() {
+        loop.follow(writer.durable(), effects::durable);
+        loop.follow(loop.views(), publisher::stepped);
+        loop.follow(loop.milestones().distinctUntilChanged(RaftView::memberships), this::locate);
+        loop.follow(disk.changes(), publisher::disk);
+        loop.follow(frontend.reads().waiters().checks(loop, publisher), checked -> {});
+        SnapshotMeta snapshot = recovered.snapshot();
+        if (snapshot != null) {
+            frontend.reads().waiters().adopted(snapshot);
+        }
+        loop.follow(frontend.wakeups().run(), never -> {});
+        loop.follow(state.applier.applied(), this::applied);
+        loop.follow(state.taker.taken(), loop::emit);
+        loop.follow(snapshots.verifier().sound(), sound -> {});
+        loop.follow(fetcher.staged(), loop::emit);
+        loop.follow(
+                new DivergenceDetector(group, peers::members, loop::view).differences(state.digests.taken()),
+                warned -> {});
+        loop.follow(frontend.reads().answers(), answered -> {});
+        loop.follow(
+                new LogRepair(group, storage, peers::members, loop::view, recovered.stranded()).found(), loop::emit);
+        loop.follow(new MissingTailProbe(group, storage, peers::members, loop::view).answers(), loop::emit);
+        loop.follow(roles.events(), this::onRoleEvent);
+        loop.follow(members.run(identity::offerId).flux(), never -> {});
+        loop.follow(identity.events(), loop::emit);
+        loop.follow(diagnosis.reports(), report -> {});
+        roles.enter(loop.view());
+        logger.info(
+                "node={} term={} lastIndex={} started cluster={} id={} members={}",
+                group.self(),
+                loop.view().term(),
+                recovered.lastIndex(),
+                group.settings().cluster(),
+                Objects.toString(loop.view().binding().bound(), "none"),
+                loop.view().membership());
+    }
+
+    private void locate(RaftView view) {
+        peers.locate(view);
+        clients.located(view);
+    }
+
+    private void onRoleEvent(Event event) {
+        loop.emit(event instanceof ElectionTimeout timeout ? identity.checked(timeout) : event);
+        shutdown.onRoleEvent(event);
+    }
+
+    private void applied(Applier.Slice slice) {
+        state.applied(slice);
+        health.applied(state.applier.lastApplied(), loop.view());
+        publisher.applied(state.applier.lastApplied());
+    }
+
+    /** Also makes a leader step down at once; from any thread. */
+    private void full(StorageException cause) {
+        loop.execute(() -> {
+            disk.full(cause);
+            loop.step(new DiskStalled(loop.view().epoch()));
+        });
+    }
+
+    /** A peer answered with its status or a refusal, which tells what it knows about this node. */
+    private void heard(PeerReply reply) {
+        loop.execute(() -> {
+            if (!isStopping) {
+                identity.heard(reply);
+            }
+        });
+    }
+
+    private void failed(Throwable cause) {
+        if (!isStopping) {
+            logger.error("node={} term={} stops: {}", group.self(), loop.view().term(), cause, cause);
+            stop(new RaftException.Fatal(
+                    group.self() + " stopped: " + cause.getMessage() + "; restart it once that is fixed", cause));
+        }
+    }
+
+    /** Clients first, then the subscriptions, and last what the host holds. On the loop only. */
+    private void stop(RaftException cause) {
+        if (isStopping) {
+            return;
+        }
+        isStopping = true;
+        // First, because a client that gets its answer may ask again at once, and must see that the node has ended.
+        publisher.close(cause);
+        frontend.close(cause);
+        loop.close();
+        rpcs.close();
+        state.watches.close(cause);
+        loop.finish(release.doFinally(signal -> end(cause)));
+    }
+
+    private void end(RaftException cause) {
+        logger.info("node={} stopped", group.self());
+        if (cause instanceof RaftException.Closed) {
+            terminated.emitEmpty(FAIL_FAST);
+        } else {
+            terminated.emitError(cause, FAIL_FAST);
+        }
+    }
+
+    /** Hands over first if this node leads; completes when it has ended. */
+    public Mono<Void> close() {
+        return Mono.defer(() -> {
+            loop.execute(shutdown::begin);
+            return terminated().onErrorComplete(RaftException.Fatal.class);
+        });
+    }
+
+    /** Completes when the node was closed; fails with the cause if it ended otherwise. */
+    public Mono<Void> terminated() {
+        return terminated.asMono();
+    }
+
+    public ClientFrontend<C, Q, R> frontend() {
+        return frontend;
+    }
+
+    public WatchRegistry<R> watches() {
+        return state.watches;
+    }
+
+    public StaleWatchGuard staleWatches() {
+        return clients.staleWatches;
+    }
+
+    public StatusPublisher publisher() {
+        return publisher;
+    }
+
+    public MembershipRequests memberships() {
+        return members.requests();
+    }
+
+    public Optional<ClusterIdentity> cluster() {
+        return Optional.ofNullable(loop.view().binding().bound());
+    }
+
+    public ClusterSurvey survey() {
+        return survey;
+    }
+
+    public NodeDiagnosis diagnosis() {
+        return diagnosis;
+    }
+
+    public Health health() {
+        return health.conclude(publisher.status(), loop.view(), diagnosis.diagnose(), disk.sinceCheck());
+    }
+
+    public NodeMeters meters() {
+        return meters;
+    }
+
+    public NodeMetrics measure(NodeMetrics.Listener listener) {
+        return new ListenerMetrics(
+                new ListenerMetrics.Sources(meters, health, loop, writer, state.applier, state.watches), listener);
+    }
+
+    public OperatorRequests operators() {
+        return operators;
+    }
+}

@@ -1,0 +1,87 @@
+package io.github.reactiveraft.core.runtime.internal.node;
+
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.PeerMessage;
+import io.github.reactiveraft.api.model.RaftRequest;
+import io.github.reactiveraft.api.model.RaftRequest.FetchSnapshot;
+import io.github.reactiveraft.api.model.RaftRequest.Forward;
+import io.github.reactiveraft.api.model.RaftRequest.GetDigest;
+import io.github.reactiveraft.api.model.RaftRequest.GetEntries;
+import io.github.reactiveraft.api.model.RaftResponse;
+import io.github.reactiveraft.api.model.Sender;
+import io.github.reactiveraft.api.spi.ClientGateway;
+import io.github.reactiveraft.api.spi.RequestHandler;
+import io.github.reactiveraft.core.runtime.internal.admin.OperatorRequests;
+import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
+import io.github.reactiveraft.core.runtime.internal.client.LeaderForwarding;
+import io.github.reactiveraft.core.runtime.internal.compat.MissedAdmissions;
+import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
+import io.github.reactiveraft.core.runtime.internal.member.MembershipAnswers;
+import io.github.reactiveraft.core.runtime.internal.monitor.NodeMeters;
+import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
+import io.github.reactiveraft.core.runtime.internal.peer.RepairEntrySource;
+import io.github.reactiveraft.core.runtime.internal.role.RoleFlows;
+import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
+import io.github.reactiveraft.core.runtime.internal.state.StateDigests;
+import reactor.core.publisher.Mono;
+
+/** Leads each request that needs no step of the core to the part that answers it. */
+record RequestRouter(
+        RaftLoop loop,
+        RoleFlows roles,
+        MembershipAnswers memberships,
+        OperatorRequests operators,
+        ClientFrontend<?, ?, ?> frontend,
+        SnapshotCatalog snapshots,
+        RepairEntrySource repairSource,
+        StateDigests<?> digests,
+        NodeMeters meters,
+        ClientGateway clients)
+        implements RequestHandler {
+
+    @Override
+    public Mono<RaftResponse> handle(Sender from, RaftRequest request) {
+        if (request instanceof Forward forward) {
+            return forward.kind() == Forward.Kind.CHANGE_MEMBERS
+                    ? LeaderForwarding.answer(memberships.change(forward.payload()))
+                    : frontend.forwarded(forward);
+        }
+        if (request instanceof FetchSnapshot fetch) {
+            return snapshots.chunk(fetch).doOnNext(meters::fetchAnswered);
+        }
+        if (request instanceof GetEntries wanted) {
+            return repairSource.answer(wanted);
+        }
+        if (request instanceof GetDigest digest) {
+            return Mono.fromSupplier(() -> digests.answer(digest));
+        }
+        throw new IllegalArgumentException("Nobody answers " + request);
+    }
+
+    @Override
+    public Mono<RaftResponse> receive(Sender from, PeerMessage message) {
+        return LeaderForwarding.answer(Mono.defer(() -> answer(message)));
+    }
+
+    private Mono<Bytes> answer(PeerMessage message) {
+        MessageType type = MessageType.of(message);
+        if (type == null) {
+            throw new RaftException.Rejected(loop.view().self() + " does not know this question: upgrade it", null);
+        }
+        return switch (type) {
+            case MEMBERS_REPORT -> memberships.report();
+            case COMMITTED_MEMBERS -> Mono.just(MissedAdmissions.answer(loop.view()));
+            case UNDERSTOOD_VERSION -> memberships.understoodVersion();
+            case VERSIONS_IN_FORCE -> memberships.versionsInForce();
+            case CHECK_CHANGE -> memberships.check(message.payload());
+            case TRANSFER -> operators.answerTransfer(message.payload());
+            case HANDSHAKE -> throw new IllegalArgumentException("A handshake is answered before any check");
+        };
+    }
+
+    @Override
+    public void gone(Sender from) {
+        loop.execute(() -> roles.disconnected(from));
+    }
+}

@@ -1,0 +1,82 @@
+package io.github.reactiveraft.core.runtime.internal.node;
+
+import io.github.reactiveraft.api.NodeMetrics;
+import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.core.replicated.Applied;
+import io.github.reactiveraft.core.replicated.Replica;
+import io.github.reactiveraft.core.runtime.internal.client.ChangeRing;
+import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
+import io.github.reactiveraft.core.runtime.internal.client.WatchRegistry;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.log.LogCache;
+import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
+import io.github.reactiveraft.core.runtime.internal.loop.Stopwatch;
+import io.github.reactiveraft.core.runtime.internal.role.RoleFlows;
+import io.github.reactiveraft.core.runtime.internal.state.Applier;
+import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
+import io.github.reactiveraft.core.runtime.internal.state.SnapshotTaker;
+import io.github.reactiveraft.core.runtime.internal.state.StateDigests;
+
+/** Builds the parts around the state machine: they apply entries, tell watchers, and take snapshots. */
+final class StateParts<C, R> {
+
+    final WatchRegistry<R> watches;
+    final Replica<C, R> replica;
+    final StateDigests<R> digests;
+    final Applier<C, R> applier;
+    final SnapshotTaker taker;
+    private final ClientFrontend<C, ?, R> frontend;
+    private final SnapshotCatalog snapshots;
+    private final RoleFlows roles;
+
+    StateParts(
+            GroupContext group,
+            GroupStorage storage,
+            StateMachine<C, ?, R> machine,
+            LoopParts base,
+            LogCache log,
+            SnapshotCatalog snapshots,
+            RoleFlows roles,
+            ClientFrontend<C, ?, R> frontend) {
+        this.frontend = frontend;
+        this.snapshots = snapshots;
+        this.roles = roles;
+        RaftLoop loop = base.loop;
+        SnapshotMeta snapshot = snapshots.newest();
+        // The changes before this state are not told to anybody.
+        ChangeRing<R> changes = new ChangeRing<>(
+                machine.resultCodec(), group.limits().watchBytes(), snapshot == null ? 0 : snapshot.index());
+        watches = new WatchRegistry<>(
+                group.self(), changes, loop::execute, frontend.reads().caughtUp(), machine::topicOf, group.loop());
+        replica = new Replica<>(machine);
+        digests = new StateDigests<>(group, replica, machine.resultCodec());
+        Stopwatch stopwatch = base.meters.stopwatch(NodeMetrics.Listener::applied);
+        applier = new Applier<>(group, log, replica, snapshots, digests, stopwatch, this::publish);
+        taker = new SnapshotTaker(
+                group,
+                storage,
+                replica,
+                index -> loop.view().memberships().at(index),
+                roles::lowestOffer,
+                log.throttle());
+    }
+
+    /** Passes on what an applied entry produced: changes for watchers, and a result for its proposer. */
+    private void publish(Applied<R> applied, long index) {
+        watches.applied(index, applied.changes());
+        frontend.proposals().applied(index, applied);
+    }
+
+    /** Tells those that wait for the state that it has moved on. */
+    void applied(Applier.Slice slice) {
+        if (slice.isRestored()) {
+            watches.restored(applier.lastApplied(), snapshots.newest());
+        }
+        taker.applied(slice);
+        roles.announceCommit(watches.lastWithTopic());
+        frontend.wakeups().applied(slice.last().term());
+        frontend.reads().waiters().applied(applier.lastApplied());
+    }
+}

@@ -1,0 +1,103 @@
+package io.github.reactiveraft.core.runtime.internal.peer;
+
+import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.Member;
+import io.github.reactiveraft.core.protocol.Handshake;
+import io.github.reactiveraft.core.runtime.internal.log.LogClock;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * A {@link Handshake} on the wire, with what only the runtime needs. See {@code docs/internals/wire-format.md}.
+ *
+ * @param address where the sender can be reached; empty if it does not know. One that no member can have is not sent
+ * @param logTime the log's time as the sender keeps it
+ */
+record HandshakeMessage(Handshake handshake, String address, LogClock.Reading logTime) {
+
+    private static final int HAS_CLUSTER = 1;
+    private static final int BOUND = 2;
+    private static final int HAS_DATA = 4;
+    private static final int COMMITTED = 8;
+    private static final int MEMBER = 16;
+
+    /** More than the fields beside the names take. */
+    private static final int FIELDS_BYTES = 512;
+
+    private static final int NAME_BYTES = 65;
+
+    Bytes encode() {
+        Handshake.Listing receiver = handshake.receiver();
+        ClusterIdentity cluster = handshake.cluster();
+        int flags = (cluster == null ? 0 : HAS_CLUSTER)
+                | (handshake.isBound() ? BOUND : 0)
+                | (handshake.hasData() ? HAS_DATA : 0)
+                | (receiver.isCommitted() ? COMMITTED : 0)
+                | (receiver.isMember() ? MEMBER : 0);
+        ByteBuffer out = ByteBuffer.allocate(
+                        FIELDS_BYTES + NAME_BYTES * handshake.initialMembers().size())
+                .put((byte) flags)
+                .put((byte) handshake.supportedLevel())
+                .put((byte) handshake.allowedLevel())
+                .putLong(receiver.asOf())
+                .putLong(receiver.directory())
+                .putLong(logTime.millis())
+                .putLong(logTime.ageMillis());
+        if (cluster != null) {
+            cluster.writeTo(out);
+        }
+        putText(out, Member.isAddress(address) ? address : "");
+        out.put((byte) handshake.initialMembers().size());
+        handshake.initialMembers().forEach(node -> putText(out, node.value()));
+        return Bytes.copyOf(out.flip());
+    }
+
+    private static void putText(ByteBuffer out, String text) {
+        out.put((byte) text.length()).put(text.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /**
+     * Ignores flags and further bytes that only later releases know.
+     *
+     * @throws IllegalArgumentException if the bytes are no handshake
+     */
+    static HandshakeMessage decode(Bytes bytes) {
+        ByteBuffer in = bytes.buffer();
+        try {
+            int flags = in.get();
+            int supportedLevel = Byte.toUnsignedInt(in.get());
+            int allowedLevel = Byte.toUnsignedInt(in.get());
+            Handshake.Listing receiver =
+                    new Handshake.Listing(in.getLong(), (flags & COMMITTED) != 0, (flags & MEMBER) != 0, in.getLong());
+            LogClock.Reading logTime = new LogClock.Reading(in.getLong(), in.getLong());
+            ClusterIdentity cluster = (flags & HAS_CLUSTER) == 0 ? null : ClusterIdentity.readFrom(in);
+            String address = new Member(text(in), 0).address();
+            SortedSet<NodeId> initial = new TreeSet<>();
+            for (int count = Byte.toUnsignedInt(in.get()); count > 0; count--) {
+                initial.add(NodeId.of(text(in)));
+            }
+            Handshake handshake = new Handshake(
+                    cluster,
+                    (flags & BOUND) != 0,
+                    (flags & HAS_DATA) != 0,
+                    supportedLevel,
+                    allowedLevel,
+                    initial,
+                    receiver);
+            return new HandshakeMessage(handshake, address, logTime);
+        } catch (BufferUnderflowException e) {
+            throw new IllegalArgumentException("A handshake is cut off", e);
+        }
+    }
+
+    private static String text(ByteBuffer in) {
+        byte[] bytes = new byte[Byte.toUnsignedInt(in.get())];
+        in.get(bytes);
+        return new String(bytes, StandardCharsets.US_ASCII);
+    }
+}

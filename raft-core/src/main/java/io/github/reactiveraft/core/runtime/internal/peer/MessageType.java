@@ -1,0 +1,52 @@
+package io.github.reactiveraft.core.runtime.internal.peer;
+
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.PeerMessage;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** What members ask each other beside Raft's own requests. Codes are on the wire and never change. */
+public enum MessageType {
+    /** Asks the leader for the membership, and how much of the log each member has. */
+    MEMBERS_REPORT(0),
+
+    /** Asks any member of a cluster without an id for its committed membership. */
+    COMMITTED_MEMBERS(1),
+
+    /** Asks any member for the newest command version that it understands. */
+    UNDERSTOOD_VERSION(2),
+
+    /** Asks the leader for the command versions, after it has switched if it can. */
+    VERSIONS_IN_FORCE(3),
+
+    /** Tells which cluster the sender belongs to, and asks the same. */
+    HANDSHAKE(4),
+
+    /** Asks the leader whether it would refuse a change of the members. */
+    CHECK_CHANGE(5),
+
+    /** Asks the leader to hand over, perhaps to a member that the payload names. */
+    TRANSFER('T');
+
+    private final int code;
+
+    MessageType(int code) {
+        this.code = code;
+    }
+
+    /** The type of a message; null if only a later release knows it. */
+    public static @Nullable MessageType of(PeerMessage message) {
+        return Arrays.stream(values())
+                .filter(type -> type.code == message.type())
+                .findFirst()
+                .orElse(null);
+    }
+
+    public PeerMessage message() {
+        return message(Bytes.empty());
+    }
+
+    public PeerMessage message(Bytes payload) {
+        return new PeerMessage(code, payload);
+    }
+}

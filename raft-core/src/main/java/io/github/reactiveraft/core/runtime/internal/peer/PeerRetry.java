@@ -1,0 +1,43 @@
+package io.github.reactiveraft.core.runtime.internal.peer;
+
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import java.time.Duration;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Repeats questions that may be asked twice, because requests and answers get lost (§5.1, §5.5). */
+public final class PeerRetry {
+
+    private static final int QUESTIONS_IN_FLIGHT = 16;
+    private static final int DOUBLINGS = 10;
+
+    private PeerRetry() {}
+
+    /** Asks, and again after each heartbeat interval without an answer. The first answer or failure counts. */
+    public static <T> Mono<T> askAgain(GroupContext group, Mono<T> question) {
+        return Flux.interval(group.timing().heartbeat(), group.loop())
+                .onBackpressureDrop()
+                .startWith(0L)
+                .flatMap(attempt -> question, QUESTIONS_IN_FLIGHT)
+                .next();
+    }
+
+    /** Asks until there is an answer, with an election timeout between an attempt without one and the next. */
+    public static <T> Mono<T> askUntilAnswered(GroupContext group, Mono<T> question) {
+        Duration pause = group.timing().electionTimeoutMax();
+        return question.repeatWhenEmpty(empties -> empties.delayElements(pause, group.loop()));
+    }
+
+    /**
+     * Asks, and again after an election timeout without an answer, then after twice as long, and so on, so that a slow
+     * leader does not get even more to do. The first answer or failure counts.
+     */
+    public static <T> Mono<T> askWithBackoff(GroupContext group, Mono<T> question) {
+        Duration first = group.timing().electionTimeoutMax();
+        return Flux.range(0, DOUBLINGS)
+                .concatMap(times -> Mono.delay(first.multipliedBy(1L << times), group.loop()), 0)
+                .startWith(0L)
+                .flatMap(attempt -> question, DOUBLINGS + 1)
+                .next();
+    }
+}

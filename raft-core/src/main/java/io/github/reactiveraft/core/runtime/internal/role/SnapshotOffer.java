@@ -1,0 +1,77 @@
+package io.github.reactiveraft.core.runtime.internal.role;
+
+import io.github.reactiveraft.api.model.RaftRequest.InstallSnapshot;
+import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.api.spi.SnapshotReader;
+import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/**
+ * The snapshot that a leader offers to a peer whose next entries are gone (§7). It stays open, and the log behind it is
+ * kept, for as long as the peer answers. On the loop only.
+ */
+final class SnapshotOffer {
+
+    private final SnapshotCatalog snapshots;
+    private @Nullable SnapshotReader reader;
+    private boolean isOpening;
+    private boolean isEnded;
+
+    SnapshotOffer(SnapshotCatalog snapshots) {
+        this.snapshots = snapshots;
+    }
+
+    /** Announces the offered snapshot, or else the newest one; empty if there is none. */
+    Mono<InstallSnapshot> announcement(RaftView view) {
+        SnapshotReader open = reader;
+        if (open != null) {
+            return Mono.just(announcement(view, open));
+        }
+        SnapshotMeta newest = snapshots.newest();
+        if (newest == null || isOpening) {
+            return Mono.empty();
+        }
+        isOpening = true;
+        // With cache(), opening completes even if the subscriber cancels: so the reader is always closed.
+        return snapshots
+                .open(newest)
+                .doOnNext(this::opened)
+                .doFinally(signal -> isOpening = false)
+                .cache()
+                .map(opened -> announcement(view, opened));
+    }
+
+    private static InstallSnapshot announcement(RaftView view, SnapshotReader snapshot) {
+        return new InstallSnapshot(view.term(), view.self(), snapshot.meta(), snapshot.byteCount());
+    }
+
+    private void opened(SnapshotReader opened) {
+        if (isEnded) {
+            snapshots.close(opened);
+        } else {
+            reader = opened;
+        }
+    }
+
+    /** The log behind this index must be kept for the peer; a very high one if no snapshot is offered. */
+    long lastIndex() {
+        SnapshotReader open = reader;
+        return open == null ? Long.MAX_VALUE : open.meta().index();
+    }
+
+    /** The peer has the snapshot, or does not answer. The next announcement offers the newest one. */
+    void withdraw() {
+        SnapshotReader open = reader;
+        if (open != null) {
+            reader = null;
+            snapshots.close(open);
+        }
+    }
+
+    void end() {
+        isEnded = true;
+        withdraw();
+    }
+}

@@ -1,0 +1,187 @@
+package io.github.reactiveraft.core.runtime.internal.state;
+
+import io.github.reactiveraft.api.model.EntryBatch;
+import io.github.reactiveraft.api.model.EntryId;
+import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.core.replicated.Applied;
+import io.github.reactiveraft.core.replicated.Replica;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.log.LogCache;
+import io.github.reactiveraft.core.runtime.internal.loop.DrainLoop;
+import io.github.reactiveraft.core.runtime.internal.loop.Stopwatch;
+import java.time.Duration;
+import java.util.function.ObjLongConsumer;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * Applies committed entries in order, as a stream on the loop, in slices. After so many entries or so much time, other
+ * tasks of the loop run first, so that a heartbeat never waits for a long catch-up.
+ */
+public final class Applier<C, R> {
+
+    private static final int SLICE_COUNT = 256;
+    private static final long SLICE_NANOS = Duration.ofMillis(1).toNanos();
+    private static final int CLOCK_EVERY = 16;
+
+    private final GroupContext group;
+    private final LogCache log;
+    private final Replica<C, R> replica;
+    private final SnapshotCatalog snapshots;
+    private final StateDigests<R> digests;
+    private final Stopwatch stopwatch;
+    private final ObjLongConsumer<Applied<R>> output;
+    private final DrainLoop drain = new DrainLoop();
+    private EntryBatch loaded = EntryBatch.empty();
+    private long commitIndex;
+    private long lastApplied;
+
+    private volatile int sessionCount;
+    /** The last index of a snapshot that replaces the log: entries before it are not looked for. */
+    private long resetIndex;
+
+    /**
+     * @param stopwatch times each slice
+     * @param output receives the outcome of every entry, in order; on the loop
+     */
+    public Applier(
+            GroupContext group,
+            LogCache log,
+            Replica<C, R> replica,
+            SnapshotCatalog snapshots,
+            StateDigests<R> digests,
+            Stopwatch stopwatch,
+            ObjLongConsumer<Applied<R>> output) {
+        this.group = group;
+        this.log = log;
+        this.replica = replica;
+        this.snapshots = snapshots;
+        this.digests = digests;
+        this.stopwatch = stopwatch;
+        this.output = output;
+    }
+
+    /**
+     * Entries that were applied in one go.
+     *
+     * @param last the last of them, {@link EntryId#NONE} if a snapshot was restored instead
+     * @param timestamp of that entry, in milliseconds since the epoch
+     */
+    public record Slice(EntryId last, long timestamp, int count, long byteCount) {
+
+        static final Slice RESTORED = new Slice(EntryId.NONE, 0, 0, 0);
+
+        public boolean isRestored() {
+            return count == 0;
+        }
+    }
+
+    /** The sessions in the state after the latest slice; from any thread. */
+    public int sessionCount() {
+        return sessionCount;
+    }
+
+    public long lastApplied() {
+        return lastApplied;
+    }
+
+    /** Everything up to this index is committed, and on disk here; on the loop only. */
+    public void commit(long index) {
+        commitIndex = index;
+        drain.wake();
+    }
+
+    /** This snapshot replaces the log: nothing is applied until it is adopted and restored; on the loop only. */
+    public void suspend(SnapshotMeta snapshot) {
+        resetIndex = snapshot.index();
+    }
+
+    /** The snapshot replaces the state if it is later; on the loop only. */
+    public void adopted(SnapshotMeta snapshot) {
+        snapshots.adopted(snapshot);
+        drain.wake();
+    }
+
+    /** Applies entries, and emits each slice. Fails if the log cannot be read or the state machine throws. */
+    public Flux<Slice> applied() {
+        return drain.rounds(this::slice, this::hasMore).doOnNext(slice -> sessionCount = replica.sessionCount());
+    }
+
+    private boolean hasMore() {
+        return resetIndex <= lastApplied && lastApplied < commitIndex;
+    }
+
+    private Mono<Slice> slice() {
+        SnapshotMeta snapshot = snapshots.newest();
+        if (snapshot != null && snapshot.index() > lastApplied) {
+            return snapshots.restore(snapshot, replica).then(Mono.fromSupplier(() -> restored(snapshot)));
+        }
+        if (!hasMore()) {
+            return Mono.empty();
+        }
+        return available().map(entries -> stopwatch.time(() -> apply(entries)));
+    }
+
+    private Slice restored(SnapshotMeta snapshot) {
+        lastApplied = snapshot.index();
+        group.observer().onRestored(snapshot);
+        return Slice.RESTORED;
+    }
+
+    /** The next entries; empty if they have just left memory, and the next try reads them from disk. */
+    private Mono<EntryBatch> available() {
+        long next = lastApplied + 1;
+        if (log.hasInMemory(next)) {
+            loaded = EntryBatch.empty();
+            return Mono.<EntryBatch>fromSupplier(() -> log.hasInMemory(next) ? log.partFromMemory(next) : null)
+                    .subscribeOn(group.loop());
+        }
+        if (next >= loaded.firstIndex() && next <= loaded.lastIndex()) {
+            return Mono.fromSupplier(() -> loaded.from(next)).subscribeOn(group.loop());
+        }
+        // Later entries may be replaced before the batch arrives here, because they are not committed yet.
+        long committed = commitIndex;
+        return log.fromDisk(next, group.limits().windowBytes())
+                .map(batch -> batch.upTo(committed))
+                .doOnNext(batch -> loaded = batch);
+    }
+
+    /** Begins with these entries, and goes on with those in memory while the slice has room. */
+    private Slice apply(EntryBatch available) {
+        long deadline = group.time().nanos() + SLICE_NANOS;
+        int count = 0;
+        long byteCount = 0;
+        EntryBatch applied;
+        do {
+            EntryBatch next = count == 0 ? available : log.partFromMemory(lastApplied + 1);
+            applied = applyUntil(deadline, next.upTo(commitIndex).limit(SLICE_COUNT - count, Integer.MAX_VALUE));
+            count += applied.count();
+            byteCount += applied.byteCount();
+        } while (count < SLICE_COUNT
+                && hasMore()
+                && log.hasInMemory(lastApplied + 1)
+                && group.time().nanos() < deadline);
+        log.applied(count, byteCount);
+        return new Slice(applied.lastId(), applied.timestamp(lastApplied), count, byteCount);
+    }
+
+    private EntryBatch applyUntil(long deadline, EntryBatch batch) {
+        long index = batch.firstIndex();
+        do {
+            apply(batch, index);
+            lastApplied = index++;
+        } while (index <= batch.lastIndex()
+                && (index % CLOCK_EVERY != 0 || group.time().nanos() < deadline));
+        EntryBatch applied = batch.upTo(lastApplied);
+        group.observer().onApplied(applied);
+        return applied;
+    }
+
+    private void apply(EntryBatch batch, long index) {
+        Applied<R> applied = replica.apply(batch, index);
+        if (index >= digests.next()) {
+            digests.take(new EntryId(batch.term(index), index), applied);
+        }
+        output.accept(applied, index);
+    }
+}

@@ -1,0 +1,214 @@
+package io.github.reactiveraft.core.runtime.internal.state;
+
+import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
+
+import io.github.reactiveraft.api.model.RaftRequest.FetchSnapshot;
+import io.github.reactiveraft.api.model.RaftResponse.SnapshotPiece;
+import io.github.reactiveraft.api.spi.PeerException;
+import io.github.reactiveraft.api.spi.PeerReply;
+import io.github.reactiveraft.api.spi.RaftTransport;
+import io.github.reactiveraft.api.spi.SnapshotReceiver;
+import io.github.reactiveraft.core.protocol.Effect.Fetch;
+import io.github.reactiveraft.core.protocol.Event.SnapshotStaged;
+import io.github.reactiveraft.core.runtime.StorageFailures;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
+import io.github.reactiveraft.core.runtime.internal.peer.RequestSize;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+/**
+ * Fetches a snapshot for a follower as a stream of chunks, at the rate at which the disk takes them. Each chunk is
+ * checked. Only a few are under way at a time, so that nothing else waits long behind them. Any failure ends the fetch.
+ * It goes on with the leader's next announcement; or begins again after a pause, if the disk could not store the data.
+ */
+public final class SnapshotFetcher {
+
+    private static final int WINDOW = 2;
+    private static final int FIRST_BYTES = 1024;
+    private static final Duration PAUSE = Duration.ofSeconds(5);
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotFetcher.class);
+
+    private final GroupContext group;
+    private final GroupStorage storage;
+    private final RaftTransport transport;
+    private final Sinks.Many<Fetch> wanted = Sinks.many().unicast().onBackpressureBuffer();
+    private @Nullable Fetch current;
+    private boolean isStaged;
+    private boolean hasWarned;
+    private long notBefore;
+
+    public SnapshotFetcher(GroupContext group, GroupStorage storage, RaftTransport transport) {
+        this.group = group;
+        this.storage = storage;
+        this.transport = transport;
+        this.notBefore = group.time().nanos();
+    }
+
+    /**
+     * Fetches this snapshot and no other, unless it is under way already; on the loop only. Ignored while a staged
+     * snapshot waits for its adoption, because another one would replace it on the disk. The leader announces again.
+     */
+    public void fetch(Fetch fetch) {
+        if (!isStaged && !fetch.equals(current) && group.time().nanos() - notBefore >= 0) {
+            current = fetch;
+            wanted.emitNext(fetch, FAIL_FAST);
+        }
+    }
+
+    /** Emits every snapshot that has arrived completely; on the loop. */
+    public Flux<SnapshotStaged> staged() {
+        return wanted.asFlux().switchMap(this::stage);
+    }
+
+    /** The staged snapshot was adopted, or never will be: another may take its place on the disk. On the loop only. */
+    public void settled() {
+        isStaged = false;
+    }
+
+    private Mono<SnapshotStaged> stage(Fetch fetch) {
+        LOG.info("node={} fetches {} from {}", group.self(), fetch.snapshot(), fetch.from());
+        return storage.onIo(() -> storage.log().snapshots().receive(fetch.snapshot(), fetch.byteCount()))
+                .publishOn(group.loop())
+                .flatMap(receiver -> chunks(fetch, receiver.offset())
+                        .concatMap(
+                                chunk -> storage.runOnIo(() -> write(receiver, chunk))
+                                        .publishOn(group.loop()),
+                                0)
+                        .then(storage.runOnIo(receiver::finish))
+                        .thenReturn(new SnapshotStaged(fetch.snapshot())))
+                .publishOn(group.loop())
+                .doOnNext(staged -> {
+                    isStaged = true;
+                    hasWarned = false;
+                })
+                .onErrorResume(failure -> retryLater(fetch, failure))
+                .doFinally(signal -> {
+                    if (fetch.equals(current)) {
+                        current = null;
+                    }
+                });
+    }
+
+    private Mono<SnapshotStaged> retryLater(Fetch fetch, Throwable failure) {
+        // A damaged image is the sender's problem.
+        if (StorageFailures.costsOneSnapshot(failure) && !StorageFailures.isDamage(failure)) {
+            pause(fetch, failure);
+        } else {
+            LOG.info("node={} goes on later with {}: {}", group.self(), fetch, failure.toString());
+        }
+        return Mono.empty();
+    }
+
+    /** Logs once: the leader announces with every heartbeat, which must not fill the log files of a full disk. */
+    private void pause(Fetch fetch, Throwable failure) {
+        notBefore = group.time().nanos() + PAUSE.toNanos();
+        if (!hasWarned) {
+            hasWarned = true;
+            LOG.warn("node={} cannot keep {}; it tries again every {}", group.self(), fetch, PAUSE, failure);
+        }
+    }
+
+    /** A chunk that another attempt has brought meanwhile must not be added twice. */
+    private static void write(SnapshotReceiver receiver, SnapshotPiece chunk) {
+        if (receiver.offset() != chunk.offset()) {
+            throw new IllegalStateException("What comes next is at " + receiver.offset() + ", not " + chunk.offset());
+        }
+        receiver.write(chunk.bytes());
+    }
+
+    private record Taken(FetchSnapshot request, SnapshotPiece chunk) {
+
+        long end() {
+            return chunk.offset() + chunk.bytes().length();
+        }
+
+        boolean isTooShort() {
+            return chunk.bytes().length() < request.maxBytes();
+        }
+    }
+
+    /**
+     * The chunks from an offset to the end. They are as long as the connection carries in a moment, so that heartbeats
+     * get through in between. The first one is short and comes alone, to measure how long an answer takes. The sender
+     * may be configured to send less at a time than this node accepts: what follows a chunk that is too short is
+     * requested again.
+     */
+    private Flux<SnapshotPiece> chunks(Fetch fetch, long from) {
+        if (from >= fetch.byteCount()) {
+            return Flux.empty();
+        }
+        RequestSize size = new RequestSize(group.limits().batchBytes(), WINDOW, group.timing(), group.time());
+        AtomicLong next = new AtomicLong(from);
+        return Flux.defer(() -> next.get() == from ? first(fetch, from, size) : following(fetch, next.get(), size))
+                .doOnNext(taken -> next.set(taken.end()))
+                .repeat(() -> next.get() < fetch.byteCount())
+                .map(Taken::chunk);
+    }
+
+    private Flux<Taken> first(Fetch fetch, long from, RequestSize size) {
+        long askedAt = group.time().nanos();
+        return chunk(fetch, request(fetch, from, FIRST_BYTES), size)
+                .doOnNext(taken -> size.answeredAlone(askedAt))
+                .flux();
+    }
+
+    private Flux<Taken> following(Fetch fetch, long from, RequestSize size) {
+        return Flux.<FetchSnapshot, Long>generate(() -> from, (offset, sink) -> {
+                    if (offset >= fetch.byteCount()) {
+                        sink.complete();
+                        return offset;
+                    }
+                    FetchSnapshot request = request(fetch, offset, size.bytes());
+                    sink.next(request);
+                    return offset + request.maxBytes();
+                })
+                .flatMapSequential(request -> chunk(fetch, request, size), WINDOW, 1)
+                .takeUntil(Taken::isTooShort);
+    }
+
+    private static FetchSnapshot request(Fetch fetch, long offset, int chunkBytes) {
+        int length = (int) Math.min(chunkBytes, fetch.byteCount() - offset);
+        return new FetchSnapshot(fetch.snapshot().lastIncluded(), offset, length);
+    }
+
+    private Mono<Taken> chunk(Fetch fetch, FetchSnapshot request, RequestSize size) {
+        return Mono.defer(() -> {
+            long askedAt = group.time().nanos();
+            return new PeerClient(group, transport, fetch.from().node(), verdict -> {})
+                    .call(request, RequestSize.timeout(group.timing(), (long) WINDOW * request.maxBytes()))
+                    .map(reply -> new Taken(request, checked(fetch, request, reply)))
+                    .doOnNext(taken -> arrived(taken, askedAt, size));
+        });
+    }
+
+    private static void arrived(Taken taken, long askedAt, RequestSize size) {
+        int length = taken.chunk().bytes().length();
+        if (taken.isTooShort()) {
+            size.limit(length);
+        }
+        size.answered(length, askedAt);
+        if (size.needsProbe()) {
+            size.delayed(askedAt);
+        }
+    }
+
+    private static SnapshotPiece checked(Fetch fetch, FetchSnapshot request, PeerReply reply) {
+        if (reply.from().equals(fetch.from())
+                && reply.response() instanceof SnapshotPiece chunk
+                && chunk.lastIncluded().equals(request.lastIncluded())
+                && chunk.offset() == request.offset()
+                && chunk.bytes().length() > 0
+                && chunk.bytes().length() <= request.maxBytes()) {
+            return chunk;
+        }
+        throw new PeerException(request + " was answered with " + reply, true, null);
+    }
+}

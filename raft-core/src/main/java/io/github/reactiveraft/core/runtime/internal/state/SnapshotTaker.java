@@ -1,0 +1,191 @@
+package io.github.reactiveraft.core.runtime.internal.state;
+
+import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
+
+import io.github.reactiveraft.api.SnapshotPolicy;
+import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.api.spi.SnapshotWriter;
+import io.github.reactiveraft.core.protocol.Event.SnapshotTaken;
+import io.github.reactiveraft.core.replicated.Replica;
+import io.github.reactiveraft.core.runtime.StorageFailures;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.loop.Throttle;
+import java.nio.ByteBuffer;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+/**
+ * Takes snapshots of this node's state as a stream (§7), one at a time: captured on the loop between two commands, when
+ * the policy says so, and written on the io thread in slices, between the log's writes. To be called on the loop only.
+ */
+public final class SnapshotTaker {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotTaker.class);
+    private static final int SLICE_BYTES = 256 * 1024;
+
+    private final GroupContext group;
+    private final GroupStorage storage;
+    private final Replica<?, ?> replica;
+    private final LongFunction<Membership> memberships;
+    private final LongSupplier lowestOffer;
+    private final Throttle throttle;
+    private final Sinks.Many<Capture> captures = Sinks.many().unicast().onBackpressureBuffer();
+    private long entryCount;
+    private long byteCount;
+    private boolean isTaking;
+    private Applier.Slice latest = Applier.Slice.RESTORED;
+    private long failureCount;
+    private String lastFailure = "";
+
+    /** @param lowestOffer the index behind which the log must stay for peers that catch up, or a very high one */
+    public SnapshotTaker(
+            GroupContext group,
+            GroupStorage storage,
+            Replica<?, ?> replica,
+            LongFunction<Membership> memberships,
+            LongSupplier lowestOffer,
+            Throttle throttle) {
+        this.group = group;
+        this.storage = storage;
+        this.replica = replica;
+        this.memberships = memberships;
+        this.lowestOffer = lowestOffer;
+        this.throttle = throttle;
+    }
+
+    /** These commands were applied last; none if a snapshot was restored. No other is applied before this returns. */
+    public void applied(Applier.Slice slice) {
+        latest = slice;
+        if (slice.isRestored()) {
+            resetCounts();
+            return;
+        }
+        entryCount += slice.count();
+        byteCount += slice.byteCount();
+        SnapshotPolicy policy = group.settings().snapshots();
+        if (!isTaking && (entryCount >= policy.entryCount() || byteCount >= policy.byteCount())) {
+            capture(slice);
+        }
+    }
+
+    /** Takes a snapshot whatever the policy says, if none is under way and this is the index that was applied last. */
+    void takeAt(long index) {
+        if (!isTaking && latest.last().index() == index) {
+            capture(latest);
+        }
+    }
+
+    /** How many snapshots were given up. */
+    long failureCount() {
+        return failureCount;
+    }
+
+    String lastFailure() {
+        return lastFailure;
+    }
+
+    private void capture(Applier.Slice slice) {
+        Membership members = memberships.apply(slice.last().index());
+        // The initial members are not in the log, so a node that joins knows no members before the first change.
+        if (members.equals(Membership.NONE)) {
+            return;
+        }
+        isTaking = true;
+        resetCounts();
+        SnapshotMeta meta = new SnapshotMeta(slice.last(), slice.timestamp(), members);
+        captures.emitNext(new Capture(meta, Flux.from(replica.snapshot())), FAIL_FAST);
+    }
+
+    private void resetCounts() {
+        entryCount = 0;
+        byteCount = 0;
+    }
+
+    /** Emits each staged snapshot, on the loop. If the disk has no room or fails, another snapshot is tried later. */
+    public Flux<SnapshotTaken> taken() {
+        return captures.asFlux().concatMap(this::write, 1);
+    }
+
+    private Mono<SnapshotTaken> write(Capture capture) {
+        return storage.onIo(() -> storage.log().snapshots().create(capture.meta()))
+                .flatMap(writer -> write(capture, writer))
+                .publishOn(group.loop())
+                .map(meta -> new SnapshotTaken(meta, keepFrom(meta)))
+                .onErrorResume(CaptureException.class, failure -> giveUp(capture, "capture", failure.getCause()))
+                .onErrorResume(StorageFailures::costsOneSnapshot, failure -> giveUp(capture, "keep", failure));
+    }
+
+    /** Nothing depends on this snapshot yet; the next one is due when the policy says so again. */
+    private Mono<SnapshotTaken> giveUp(Capture capture, String what, @Nullable Throwable cause) {
+        LOG.warn(
+                "node={} could not {} its state at {}; it tries again later, and the log grows until then",
+                group.self(),
+                what,
+                capture.meta().lastIncluded(),
+                cause);
+        failureCount++;
+        lastFailure = String.valueOf(cause);
+        isTaking = false;
+        return Mono.empty();
+    }
+
+    private Mono<SnapshotMeta> write(Capture capture, SnapshotWriter writer) {
+        // The chunks are requested on the io thread. Not by subscribeOn: a cancellation would interrupt the thread.
+        return storage.onIo(() -> true)
+                .flux()
+                .concatMap(ready -> capture.chunks(), 0)
+                .onErrorMap(CaptureException::new)
+                .concatMap(chunk -> inSlices(chunk.duplicate(), writer), 0)
+                .then(storage.runOnIo(writer::finish))
+                .thenReturn(capture.meta())
+                .onErrorResume(
+                        SnapshotTaker::isSurvivable,
+                        failure -> storage.runOnIo(writer::discard).then(Mono.error(failure)));
+    }
+
+    /** However large a chunk is, a write of the log waits for one slice only. */
+    private Flux<Void> inSlices(ByteBuffer chunk, SnapshotWriter writer) {
+        return storage.onIo(() -> {
+                    int length = Math.min(chunk.remaining(), SLICE_BYTES);
+                    writer.write(chunk.slice(chunk.position(), length));
+                    chunk.position(chunk.position() + length);
+                    return length;
+                })
+                .flatMap(throttle::pauseAfter)
+                .repeat(chunk::hasRemaining);
+    }
+
+    /** Any other failure is a bug, and stops the node. */
+    private static boolean isSurvivable(Throwable failure) {
+        return failure instanceof CaptureException || StorageFailures.costsOneSnapshot(failure);
+    }
+
+    private long keepFrom(SnapshotMeta snapshot) {
+        long trailing = snapshot.index() - group.settings().snapshots().trailingCount();
+        return Math.max(0, Math.min(trailing, lowestOffer.getAsLong())) + 1;
+    }
+
+    /** The snapshot was adopted, or never will be: another one may take its place on the disk. */
+    public void settled() {
+        isTaking = false;
+    }
+
+    private record Capture(SnapshotMeta meta, Flux<ByteBuffer> chunks) {}
+
+    /** The state machine failed, not the disk. */
+    private static final class CaptureException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        CaptureException(Throwable cause) {
+            super(cause);
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package io.github.reactiveraft.core.runtime.internal.state;
+
+import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
+
+import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.model.EntryId;
+import io.github.reactiveraft.api.model.RaftRequest.GetDigest;
+import io.github.reactiveraft.api.model.RaftResponse.Digest;
+import io.github.reactiveraft.core.replicated.Applied;
+import io.github.reactiveraft.core.replicated.Replica;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.CRC32C;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Sinks;
+
+/**
+ * Takes a digest of this node's state every so many entries, on the loop between two commands, and keeps the newest
+ * ones for peers that ask. No digest depends on an earlier one, so a replica whose state came from a snapshot has the
+ * same digests as the others from the next one on.
+ */
+public final class StateDigests<R> {
+
+    /** A peer can be this many digests behind, and still be compared. */
+    static final int KEPT = 16;
+
+    private static final Logger LOG = LoggerFactory.getLogger(StateDigests.class);
+
+    private final GroupContext group;
+    private final Replica<?, R> replica;
+    private final Codec<R> results;
+    private final Sinks.Many<Digest> taken = Sinks.many().multicast().directBestEffort();
+    /** The newest last; replaced, never changed. */
+    private volatile List<Digest> kept = List.of();
+
+    private long next;
+
+    public StateDigests(GroupContext group, Replica<?, R> replica, Codec<R> results) {
+        this.group = group;
+        this.replica = replica;
+        this.results = results;
+        this.next = dueAfter(0);
+    }
+
+    /** The index that the next digest is due at, unless a snapshot replaces that entry; on the loop only. */
+    long next() {
+        return next;
+    }
+
+    /** The first index after another one that a digest is due at; a very high one if none ever is. */
+    private long dueAfter(long index) {
+        long every = group.settings().digestEntryCount();
+        return every == 0 ? Long.MAX_VALUE : (index / every + 1) * every;
+    }
+
+    /**
+     * Takes the digest that is due after this entry, before anything else is applied; on the loop only. Takes none if a
+     * snapshot has replaced the entry that {@link #next} named.
+     */
+    void take(EntryId entry, Applied<R> applied) {
+        next = dueAfter(entry.index());
+        if (dueAfter(entry.index() - 1) != entry.index()) {
+            return;
+        }
+        long value;
+        try {
+            value = value(entry, applied);
+        } catch (Throwable thrown) {
+            LOG.warn(
+                    "node={} index={} has no digest of its state, and cannot tell whether it is that of the others",
+                    group.self(),
+                    entry.index(),
+                    thrown);
+            return;
+        }
+        keep(new Digest(entry.index(), true, value));
+    }
+
+    /** Leaves out the result of a repeated command, because replicas that did not execute it need not know it. */
+    private long value(EntryId entry, Applied<R> applied) {
+        Value digest = new Value().add(entry.index()).add(entry.term());
+        replica.digest(digest::add);
+        R result = applied.result();
+        if (applied.kind() == Applied.Kind.EXECUTED && result != null) {
+            digest.add(results.encode(result));
+        }
+        applied.changes().forEach(change -> digest.add(results.encode(change.value())));
+        return digest.value();
+    }
+
+    private void keep(Digest digest) {
+        List<Digest> newest = new ArrayList<>(kept.subList(Math.max(0, kept.size() - KEPT + 1), kept.size()));
+        newest.add(digest);
+        kept = List.copyOf(newest);
+        taken.emitNext(digest, FAIL_FAST);
+    }
+
+    /** Every digest from now on; on the loop. */
+    public Flux<Digest> taken() {
+        return taken.asFlux();
+    }
+
+    /** Answers a peer; from any thread. */
+    public Digest answer(GetDigest request) {
+        return kept.stream()
+                .filter(digest -> digest.index() == request.index())
+                .findFirst()
+                .orElse(new Digest(request.index(), false, 0));
+    }
+
+    /**
+     * Computes a digest from one number after the other. The way is part of the wire format, because members of
+     * different releases compare the results.
+     */
+    private static final class Value {
+
+        private static final long FACTOR = 0x9E37_79B9_7F4A_7C15L;
+
+        private long value;
+
+        Value add(long number) {
+            long product = (value ^ number) * FACTOR;
+            value = product ^ (product >>> Integer.SIZE);
+            return this;
+        }
+
+        /** Adds the length and the checksum. */
+        Value add(byte[] bytes) {
+            CRC32C checksum = new CRC32C();
+            checksum.update(bytes);
+            return add(bytes.length).add(checksum.getValue());
+        }
+
+        long value() {
+            return value;
+        }
+    }
+}

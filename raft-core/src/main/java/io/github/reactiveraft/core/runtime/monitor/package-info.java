@@ -1,5 +1,0 @@
-/** Health and metrics: watches the other parts, and changes nothing that they do. Internal. */
-@NullMarked
-package io.github.reactiveraft.core.runtime.monitor;
-
-import org.jspecify.annotations.NullMarked;

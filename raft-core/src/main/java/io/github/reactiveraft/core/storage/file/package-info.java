@@ -1,5 +1,0 @@
-/** Small files that are written as a whole, and what all files share: checksums, owner, errors. Internal. */
-@NullMarked
-package io.github.reactiveraft.core.storage.file;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,141 @@
+package io.github.reactiveraft.core.storage.internal.file;
+
+import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.api.spi.StorageException.Reason;
+import io.github.reactiveraft.core.storage.DiskFullException;
+import java.io.IOException;
+import java.util.List;
+
+/** Builds all error messages of the storage: what is wrong, where, and what an operator can do. */
+public final class StorageErrors {
+
+    private static final String ADVICE = ". Nothing was changed. If the other members have a leader, move this"
+            + " directory aside, start the node empty, and re-add it. Do not start it from an older copy, which would"
+            + " forget votes and entries";
+
+    private static final String SNAPSHOT_ADVICE =
+            ". The node puts the file aside and stops. Check the device and start the node again:"
+                    + " it uses the previous snapshot and the log, or fetches what is missing from other members";
+
+    private static final String AT = "is damaged at byte ";
+
+    private StorageErrors() {}
+
+    public static StorageException corrupt(String path, long offset, String what) {
+        return new StorageException(Reason.CORRUPT, path + " " + AT + offset + ": " + what + ADVICE, null);
+    }
+
+    /** A message without path and advice, for lists. */
+    public static String what(StorageException refusal, String path) {
+        String message = String.valueOf(refusal.getMessage());
+        if (!message.startsWith(path + " ")) {
+            return message;
+        }
+        String rest = message.substring(path.length() + 1);
+        for (String advice : List.of(ADVICE, SNAPSHOT_ADVICE)) {
+            if (rest.startsWith(AT) && rest.endsWith(advice)) {
+                return rest.substring(rest.indexOf(": ") + 2, rest.length() - advice.length());
+            }
+        }
+        return rest;
+    }
+
+    /** The position that a message names, 0 if it is about a whole file. */
+    public static long offset(StorageException refusal, String path) {
+        String message = String.valueOf(refusal.getMessage());
+        String start = path + " " + AT;
+        return message.startsWith(start)
+                ? Long.parseLong(message.substring(start.length(), message.indexOf(": ", start.length())))
+                : 0;
+    }
+
+    public static StorageException noStorage(String directory) {
+        return new StorageException(
+                Reason.IO,
+                directory + " holds no storage: there is neither identity nor state, log or snapshot in it",
+                null);
+    }
+
+    public static StorageException unreadable(String directory, IOException cause) {
+        return new StorageException(
+                Reason.IO, "Reading " + directory + " failed: " + cause + ". Check permissions and the device", cause);
+    }
+
+    public static StorageException snapshot(String path, long offset, String what) {
+        return new StorageException(Reason.CORRUPT, path + " " + AT + offset + ": " + what + SNAPSHOT_ADVICE, null);
+    }
+
+    public static StorageException received(SnapshotMeta meta, long byteCount, long offset, String what) {
+        return new StorageException(
+                Reason.CORRUPT,
+                "The received data is not the image of " + byteCount + " bytes that was announced as snapshot "
+                        + meta.lastIncluded() + ": at byte " + offset + ", " + what
+                        + ". It was discarded; perhaps the sender's file is damaged, or in another format version",
+                null);
+    }
+
+    static StorageException version(String path, int version, int newest) {
+        return new StorageException(
+                Reason.VERSION,
+                path + " has format version " + Integer.toUnsignedString(version) + ", but this release reads only "
+                        + (newest == 1 ? "1" : "1 to " + newest) + ". Start the release that wrote it, or a newer one",
+                null);
+    }
+
+    public static StorageException duplicateSegment(String path) {
+        return corrupt(path, 0, "there is another segment with the same number");
+    }
+
+    public static StorageException tooLarge(String path, long index, int byteCount, int entryBytes) {
+        return new StorageException(
+                Reason.IO,
+                path + " holds entry " + index + " with " + byteCount + " bytes of payload, but " + entryBytes
+                        + " are allowed. Start the node with at least the limit for commands that it had before",
+                null);
+    }
+
+    public static StorageException identity(String what) {
+        return new StorageException(Reason.IDENTITY, what, null);
+    }
+
+    public static StorageException superseded(String directory) {
+        return new StorageException(
+                Reason.SUPERSEDED,
+                directory
+                        + " was superseded: other members know this node with a later start of the same data, so this is"
+                        + " an older copy of it, or the copy of a running node; or they lost their majority for good and"
+                        + " went on without this node. Start the node with the directory it had"
+                        + " last, if that is still there; else start it with an empty one, and add it again. This directory"
+                        + " would forget votes and entries",
+                null);
+    }
+
+    public static StorageException inUse(String directory) {
+        return new StorageException(
+                Reason.IN_USE,
+                directory + " is in use by another node or process. Stop that one, or give this node its own directory",
+                null);
+    }
+
+    public static StorageException full(String path, DiskFullException cause) {
+        return new StorageException(
+                Reason.FULL,
+                "There is no room for more in " + path + ", or no file can be opened: " + cause.getMessage()
+                        + ". Free some space, or raise the quota or the limit of open files; nothing is lost",
+                cause);
+    }
+
+    /** A failure at a start or while writing a snapshot, which leaves the log intact: a full disk, or {@link #io}. */
+    public static StorageException unfinished(String path, String what, IOException cause) {
+        return cause instanceof DiskFullException full ? full(path, full) : io(path, what, cause);
+    }
+
+    public static StorageException io(String directory, String what, IOException cause) {
+        return new StorageException(
+                Reason.IO,
+                what + " " + directory + " failed: " + cause
+                        + ". Check free space, permissions and the device, then start" + " the node again",
+                cause);
+    }
+}

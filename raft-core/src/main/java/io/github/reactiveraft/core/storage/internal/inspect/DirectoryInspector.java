@@ -1,0 +1,305 @@
+package io.github.reactiveraft.core.storage.internal.inspect;
+
+import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.model.EntryId;
+import io.github.reactiveraft.api.model.Era;
+import io.github.reactiveraft.api.model.HardState;
+import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.core.storage.Disk;
+import io.github.reactiveraft.core.storage.InspectedIdentity;
+import io.github.reactiveraft.core.storage.InspectedLog;
+import io.github.reactiveraft.core.storage.StorageInspection;
+import io.github.reactiveraft.core.storage.StorageVerdict;
+import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
+import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
+import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
+import io.github.reactiveraft.core.storage.internal.file.MissingTailFile;
+import io.github.reactiveraft.core.storage.internal.file.OwnerStamp;
+import io.github.reactiveraft.core.storage.internal.file.ReadOnlyDisk;
+import io.github.reactiveraft.core.storage.internal.file.RecoveryFile;
+import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
+import io.github.reactiveraft.core.storage.internal.log.FrameRun;
+import io.github.reactiveraft.core.storage.internal.log.LogIndex;
+import io.github.reactiveraft.core.storage.internal.log.Segment;
+import io.github.reactiveraft.core.storage.internal.recovery.DirectoryInitializer;
+import io.github.reactiveraft.core.storage.internal.recovery.RestoredDirectory;
+import io.github.reactiveraft.core.storage.internal.recovery.SegmentedLog;
+import io.github.reactiveraft.core.storage.internal.snapshot.SnapshotName;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Inspects a directory with the code that recovers it, and without writing. Holds the same lock as a node. */
+public final class DirectoryInspector implements Closeable {
+
+    private final Disk disk;
+    private final @Nullable Closeable lock;
+    private final InspectionFindings findings;
+    private final SnapshotInspector snapshots;
+    private final LogInspector log;
+    private @Nullable StorageInspection inspection;
+    private Membership membership = Membership.NONE;
+    private @Nullable OwnerStamp owner;
+    private @Nullable ClusterIdentity cluster;
+    private boolean isChosen;
+
+    private DirectoryInspector(Disk disk, @Nullable Closeable lock) {
+        this.disk = disk;
+        this.lock = lock;
+        this.findings = new InspectionFindings(disk);
+        this.snapshots = new SnapshotInspector(disk, findings);
+        this.log = new LogInspector(disk, findings);
+    }
+
+    /** Locks the directory and reads everything once. The caller must close the result. */
+    public static DirectoryInspector open(Disk writable) throws IOException {
+        Disk disk = new ReadOnlyDisk(writable);
+        DirectoryInspector inspector = new DirectoryInspector(disk, lock(disk));
+        boolean opened = false;
+        try {
+            inspector.inspect();
+            opened = true;
+            return inspector;
+        } finally {
+            if (!opened) {
+                inspector.close();
+            }
+        }
+    }
+
+    /** Null if there is no lock file: then no node uses the directory, and creating the file would be a change. */
+    private static @Nullable Closeable lock(Disk disk) throws IOException {
+        return disk.list("").contains(SegmentedLog.LOCK)
+                ? disk.lock(SegmentedLog.LOCK).orElseThrow(() -> StorageErrors.inUse(disk.locate("")))
+                : null;
+    }
+
+    public StorageInspection inspection() {
+        if (inspection == null) {
+            throw new IllegalStateException("The inspection is not complete");
+        }
+        return inspection;
+    }
+
+    /** The log as the next start would recover it. */
+    LogIndex index() {
+        return log.index();
+    }
+
+    /** The positions of all readable entries, in order. */
+    List<FrameRun> extents() {
+        return log.extents();
+    }
+
+    /** Why a node cannot start with everything that was acknowledged, or null if it can. */
+    @Nullable
+    StorageException refusal() {
+        return findings.refusal();
+    }
+
+    /** The same, but null for an outdated copy that is sound in itself. */
+    @Nullable
+    public StorageException damage() {
+        return findings.damage();
+    }
+
+    /** The membership that counts in the log as the next start would recover it. */
+    public Membership membership() {
+        return membership;
+    }
+
+    /** The cluster that the directory is bound to; null if there is none, or if the identity file is lost. */
+    public @Nullable ClusterIdentity cluster() {
+        return cluster;
+    }
+
+    /** Whether the next start makes the node the only voter, see {@link RecoveryFile}. */
+    public boolean isChosen() {
+        return isChosen;
+    }
+
+    /**
+     * Decides that the cluster goes on from this directory alone.
+     *
+     * @param writable the disk that is inspected
+     * @param term the first one of the new era
+     * @param first the first membership of the new cluster; null for this node alone
+     */
+    public void choose(Disk writable, long term, @Nullable Membership first) throws IOException {
+        if (owner == null) {
+            throw new IllegalStateException("Nobody owns " + disk.locate(""));
+        }
+        new RecoveryFile(owner, log.index().lastEntry(), term, first).create(writable);
+    }
+
+    private void inspect() throws IOException {
+        List<String> names = disk.list("");
+        RestoredDirectory.requireFinished(disk, names);
+        if (names.stream().noneMatch(DirectoryInspector::isData)) {
+            throw StorageErrors.noStorage(disk.locate(""));
+        }
+        boolean begun = !names.contains(IdentityFile.NAME) && isUntouched(names);
+        inspection = begun ? unfinished() : inspectAll(names);
+        requireUndisturbed();
+    }
+
+    private static boolean isData(String name) {
+        return name.equals(IdentityFile.NAME)
+                || name.equals(HardStateFile.NAME)
+                || name.equals(MissingTailFile.NAME)
+                || Segment.number(name) >= 0
+                || SnapshotName.id(name).isPresent();
+    }
+
+    private boolean isUntouched(List<String> names) throws IOException {
+        try {
+            return DirectoryInitializer.isUntouched(disk, names);
+        } catch (StorageException damaged) {
+            return false;
+        }
+    }
+
+    private StorageInspection unfinished() {
+        String what = "it is missing, because the first start was interrupted; the next one begins again";
+        findings.note(StorageVerdict.CLEAN, IdentityFile.NAME, 0, 0, what);
+        return new StorageInspection(disk.locate(""), null, null, List.of(), InspectedLog.EMPTY, findings.all());
+    }
+
+    private StorageInspection inspectAll(List<String> names) throws IOException {
+        IdentityFile identity = identity(names);
+        owner = identity == null ? null : identity.owner();
+        cluster = identity == null ? null : identity.cluster();
+        HardState state = new HardStateInspector(disk, findings).inspect(names, owner);
+        long term = state == null ? Long.MAX_VALUE : state.term();
+        snapshots.read(names, owner);
+        log.inspect(names, owner, snapshots.newest(), snapshots.isAnyDamaged());
+        boolean isAlone = identity != null
+                && log.isAlone(identity.owner().node(), snapshots.membership(identity.initialMembers()));
+        StorageVerdict loss = isAlone ? StorageVerdict.CORRUPT : StorageVerdict.DOUBTFUL;
+        EntryId lacking = snapshots.judge(log.index(), log.start(), loss);
+        EntryId stored = readStored(names, term);
+        EntryId lastKnown = MissingTailFile.latestMissing(
+                List.of(lacking, stored == null ? EntryId.NONE : stored, log.lastKnown(term)),
+                log.index().lastEntry(),
+                snapshots.newest());
+        log.judge(lastKnown.equals(EntryId.NONE) ? StorageVerdict.CLEAN : loss);
+        if (lastKnown.equals(EntryId.NONE)) {
+            log.dropStranded();
+        }
+        if (stored != null && names.contains(MissingTailFile.NAME)) {
+            noteMissingTail(lastKnown, loss);
+        }
+        if (findings.damage() == null) {
+            log.startBehindSnapshot(snapshots.newest());
+        }
+        if (identity != null) {
+            Map.Entry<Long, Membership> last = log.index().memberships().lastEntry();
+            membership = last == null || last.getKey() <= snapshots.newest().index()
+                    ? snapshots.membership(identity.initialMembers())
+                    : last.getValue();
+            noteDecision(names, identity.owner(), state);
+        }
+        noteTemporaries(names);
+        return new StorageInspection(
+                disk.locate(""),
+                identity == null ? null : describe(identity),
+                state,
+                snapshots.snapshots(),
+                log.log(lastKnown),
+                findings.all());
+    }
+
+    /** The entry that an earlier start has recorded, or null if the file has another format version. */
+    private @Nullable EntryId readStored(List<String> names, long term) throws IOException {
+        try {
+            return MissingTailFile.read(disk, names, term);
+        } catch (StorageException refusal) {
+            if (refusal.reason() == StorageException.Reason.IO) {
+                throw refusal;
+            }
+            findings.refuse(MissingTailFile.NAME, 0, findings.size(MissingTailFile.NAME), refusal);
+            return null;
+        }
+    }
+
+    private void noteMissingTail(EntryId lastKnown, StorageVerdict loss) {
+        String name = MissingTailFile.NAME;
+        if (lastKnown.equals(EntryId.NONE)) {
+            String what = "obsolete, because the log is complete again; the next start deletes it";
+            findings.note(StorageVerdict.CLEAN, name, 0, 0, what);
+        } else {
+            String what = "an earlier start found damage, and entries up to " + lastKnown + " are still missing";
+            findings.refuse(loss, name, 0, 0, StorageErrors.corrupt(disk.locate(name), 0, what));
+        }
+    }
+
+    private void noteDecision(List<String> names, OwnerStamp expected, @Nullable HardState state) throws IOException {
+        String name = RecoveryFile.NAME;
+        try {
+            RecoveryFile decision = RecoveryFile.read(disk, names, expected);
+            if (decision != null) {
+                isChosen = state != null
+                        && decision.isDue(state.term(), log.index().lastTerm());
+                String what = decision + (isChosen ? "; the next start makes the node the only voter" : "");
+                findings.note(StorageVerdict.CLEAN, name, 0, 0, what);
+            }
+        } catch (StorageException refusal) {
+            boolean isCarriedOut = state != null && Era.of(state.term()).number() > 0;
+            if (refusal.reason() != StorageException.Reason.CORRUPT || !isCarriedOut) {
+                findings.refuse(StorageVerdict.UNUSABLE, name, 0, findings.size(name), refusal);
+            } else {
+                String what = "damaged, but it only recorded that the cluster went on from this directory alone";
+                findings.note(StorageVerdict.CLEAN, name, 0, findings.size(name), what);
+            }
+        }
+    }
+
+    private void noteTemporaries(List<String> names) throws IOException {
+        for (String name : names) {
+            if (name.endsWith(AtomicFile.TEMPORARY)) {
+                String what = "left over from an interrupted write; the next start deletes it";
+                findings.note(StorageVerdict.CLEAN, name, 0, findings.size(name), what);
+            }
+        }
+    }
+
+    private @Nullable IdentityFile identity(List<String> names) throws IOException {
+        String name = IdentityFile.NAME;
+        if (!names.contains(name)) {
+            StorageException why = StorageErrors.corrupt(
+                    disk.locate(name), 0, "it is missing, though there are votes or entries beside it");
+            findings.refuse(StorageVerdict.UNUSABLE, name, 0, 0, why);
+            return null;
+        }
+        try {
+            return IdentityFile.read(disk);
+        } catch (StorageException refusal) {
+            findings.refuse(StorageVerdict.UNUSABLE, name, 0, findings.size(name), refusal);
+            return null;
+        }
+    }
+
+    /** Fails if a node has started meanwhile. That is possible only if there was no lock file. */
+    void requireUndisturbed() throws IOException {
+        if (lock == null && disk.list("").contains(SegmentedLog.LOCK)) {
+            throw StorageErrors.inUse(disk.locate(""));
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (lock) {
+            log.close();
+        }
+    }
+
+    private static InspectedIdentity describe(IdentityFile file) {
+        OwnerStamp owner = file.owner();
+        return new InspectedIdentity(
+                owner.cluster(), owner.group(), NodeId.of(owner.node()), owner.incarnation(), file.initialMembers());
+    }
+}

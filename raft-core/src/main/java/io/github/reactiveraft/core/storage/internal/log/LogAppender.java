@@ -1,0 +1,237 @@
+package io.github.reactiveraft.core.storage.internal.log;
+
+import io.github.reactiveraft.api.model.EntryBatch;
+import io.github.reactiveraft.api.model.EntryId;
+import io.github.reactiveraft.core.storage.Disk;
+import io.github.reactiveraft.core.storage.DiskFullException;
+import io.github.reactiveraft.core.storage.internal.file.BackgroundWork;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.zip.CRC32C;
+
+/**
+ * Writes the log. Frames are collected in one direct buffer, and normally written and synced once for each group.
+ *
+ * <p>Nothing that was synced is ever overwritten. A truncation is a frame, too, which removes the entries before it
+ * from an index on. The same sync makes it and the entries that replace them durable, so a power cut leaves the log as
+ * it was before or after it. Old bytes behind the end of the log are never taken for its continuation. There are either
+ * zeros, written when the file was created or when a torn write was removed; or frames from an earlier use of the file.
+ * Those have another magic, and each group is followed by some zeros.
+ */
+public final class LogAppender {
+
+    private static final int BUFFER_BYTES = 256 * 1024;
+
+    private final Disk disk;
+    private final LogIndex index;
+    private final FrameSizes sizes;
+    private final SpareSegments spares;
+    private final CRC32C crc = new CRC32C();
+    private final byte[] frameHeader = new byte[Frame.OVERHEAD];
+    private final byte[] blank = new byte[SegmentHeader.MAX_BLANK_BYTES];
+    private final List<Segment> segments;
+    private ByteBuffer buffer;
+    private Segment segment;
+    private long position;
+    private long groupStart;
+    private boolean isMarkedSynced;
+
+    /** @param end everything up to there is durable */
+    public LogAppender(
+            Disk disk,
+            BackgroundWork background,
+            LogIndex index,
+            List<Segment> segments,
+            SegmentScan.End end,
+            int segmentBytes) {
+        this.disk = disk;
+        this.index = index;
+        this.segments = segments;
+        this.spares = new SpareSegments(disk, background, segmentBytes);
+        this.buffer = buffer(Math.min(BUFFER_BYTES, segmentBytes));
+        this.segment = segments.get(segments.size() - 1);
+        this.sizes = new FrameSizes(segmentBytes, segment.dataStart());
+        this.position = end.position();
+        this.groupStart = end.position();
+        this.isMarkedSynced = end.isMarkedSynced();
+    }
+
+    /** An empty plan of the next writes, for {@link #prepare}. */
+    public SegmentPlan plan() {
+        return new SegmentPlan(sizes, segment.size() - position);
+    }
+
+    /**
+     * Creates all segments that the planned writes need.
+     *
+     * @throws DiskFullException if there is no room for them; then nothing has changed
+     */
+    public void prepare(SegmentPlan plan) throws IOException {
+        spares.prepare(plan.files());
+    }
+
+    /** Extends the next segment twice as fast as this one fills, so that it is complete at half of this one. */
+    public void prepareAhead() {
+        spares.grow(2 * (position - segment.dataStart()));
+    }
+
+    /** Keeps an obsolete segment for reuse, or deletes it. */
+    public void retire(Segment gone) {
+        spares.retire(gone);
+    }
+
+    /** Deletes the files that are kept for reuse, to make room for something else. */
+    public void freeRetired() {
+        spares.freeRetired();
+    }
+
+    /** Closes the spare files. Background work must have ended. */
+    public void closeSpares() throws IOException {
+        spares.close();
+    }
+
+    /** Deletes the spare files. Background work must have ended. */
+    public void discardSpares() throws IOException {
+        spares.discard();
+    }
+
+    /** Appends entries, for which {@link #prepare} has made room. They are durable after {@link #force}. */
+    public void append(EntryBatch entries) throws IOException {
+        EntryBatch rest = entries;
+        while (!rest.isEmpty()) {
+            EntryBatch part = sizes.first(rest);
+            reserve(part.byteCount());
+            long at = position;
+            put(Frame.ENTRIES, part.firstIndex(), index.lastTerm(), part);
+            index.append(segment, at, part);
+            rest = rest.from(part.lastIndex() + 1);
+        }
+    }
+
+    /** Removes this index and everything after it; durable after {@link #force}. */
+    public void truncateFrom(long from) throws IOException {
+        reserve(0);
+        long termBefore = index.termAt(from - 1);
+        put(Frame.TRUNCATION, from, termBefore, EntryBatch.empty());
+        index.truncateFrom(from, termBefore);
+    }
+
+    /**
+     * Starts a new log behind a snapshot's last entry; durable at once. Everything that must survive in the old log
+     * must have been synced before.
+     */
+    public void startNewLog(EntryId last) throws IOException {
+        switchTo(segment.header().newLogBehind(last, sizes.segmentBytes()));
+        index.startBehind(last.index(), last.term());
+    }
+
+    public void force() throws IOException {
+        if (position > groupStart && !isMarkedSynced) {
+            sync();
+        }
+    }
+
+    private void sync() throws IOException {
+        flush();
+        segment.file().force();
+        groupStart = position;
+    }
+
+    /**
+     * Makes everything durable, and writes a {@link Frame#SYNCED} frame, so that later damage to the last write is not
+     * taken for a torn write. Does not sync that frame: the next group does, or the operating system soon.
+     */
+    public void markSynced() throws IOException {
+        force();
+        if (!isMarkedSynced && position > segment.dataStart() && segment.size() - position >= Frame.OVERHEAD) {
+            put(Frame.SYNCED, index.lastIndex() + 1, index.lastTerm(), EntryBatch.empty());
+            flush();
+            isMarkedSynced = true;
+        }
+    }
+
+    /** Like {@link #markSynced}, but syncs that frame, too. */
+    public void finish() throws IOException {
+        markSynced();
+        syncAll();
+    }
+
+    private void syncAll() throws IOException {
+        if (position > groupStart) {
+            sync();
+        }
+    }
+
+    /** Makes room for a frame, in a new segment if necessary. */
+    private void reserve(int payloadBytes) throws IOException {
+        long needed = FrameSizes.needed(payloadBytes);
+        if (segment.size() - position < needed) {
+            roll(needed);
+        }
+        if (buffer.remaining() < needed) {
+            flush();
+        }
+        if (buffer.remaining() < needed) {
+            buffer = buffer(Math.toIntExact(needed));
+        }
+    }
+
+    /** Has extra room for the zeros behind the frames. */
+    private static ByteBuffer buffer(int bytes) {
+        return ByteBuffer.allocateDirect(bytes + SegmentHeader.MAX_BLANK_BYTES).limit(bytes);
+    }
+
+    /**
+     * Switches to a new segment. First syncs the old one, including its {@link Frame#SYNCED} frame, because recovery
+     * treats anything invalid before another segment as damage. The new name is durable before anybody waits for a
+     * write to the file.
+     */
+    private void roll(long needed) throws IOException {
+        syncAll();
+        SegmentHeader before = segment.header();
+        long size = sizes.fileFor(needed);
+        switchTo(new SegmentHeader(
+                before.number() + 1, index.lastIndex() + 1, index.lastTerm(), size, false, before.owner()));
+    }
+
+    private void switchTo(SegmentHeader header) throws IOException {
+        segment = spares.take(header);
+        segments.add(segment);
+        disk.forceDirectory("");
+        position = segment.dataStart();
+        groupStart = position;
+        isMarkedSynced = false;
+    }
+
+    private void put(int kind, long firstIndex, long previousTerm, EntryBatch entries) {
+        int start = buffer.position();
+        buffer.position(start + Frame.OVERHEAD).put(entries.bytes());
+        int end = buffer.position();
+        crc.reset();
+        crc.update(buffer.duplicate().position(start + Frame.OVERHEAD).limit(end));
+        Frame frame = new Frame(
+                position,
+                kind,
+                entries.byteCount(),
+                entries.count(),
+                (int) crc.getValue(),
+                firstIndex,
+                groupStart,
+                previousTerm);
+        frame.write(frameHeader, segment);
+        buffer.put(start, frameHeader);
+        position = frame.end();
+        isMarkedSynced = false;
+    }
+
+    private void flush() throws IOException {
+        int length = buffer.position();
+        if (length > 0) {
+            buffer.limit(buffer.capacity());
+            buffer.put(blank, 0, (int) (segment.header().blankEnd(position) - position));
+            segment.file().write(position - length, buffer.flip());
+        }
+        buffer.clear().limit(buffer.capacity() - blank.length);
+    }
+}

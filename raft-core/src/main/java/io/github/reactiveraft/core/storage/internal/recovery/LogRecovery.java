@@ -1,0 +1,198 @@
+package io.github.reactiveraft.core.storage.internal.recovery;
+
+import io.github.reactiveraft.api.model.EntryId;
+import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.core.storage.Disk;
+import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
+import io.github.reactiveraft.core.storage.internal.file.MissingTailFile;
+import io.github.reactiveraft.core.storage.internal.log.LogIndex;
+import io.github.reactiveraft.core.storage.internal.log.Segment;
+import io.github.reactiveraft.core.storage.internal.log.SegmentHeader;
+import io.github.reactiveraft.core.storage.internal.log.SegmentReadBuffer;
+import io.github.reactiveraft.core.storage.internal.log.SegmentScan;
+import io.github.reactiveraft.core.storage.internal.log.SegmentSequence;
+import io.github.reactiveraft.core.storage.internal.snapshot.SnapshotName;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Recovers one consistent log and its snapshot from the files of a directory, after any power cut and any damage. If
+ * damage may have removed acknowledged entries, the log ends before the damage, and {@link #lastKnown} is the entry
+ * that it had reached. That is made durable before anything else is changed.
+ *
+ * <p>Adopting a snapshot takes several steps. The first one, renaming its file, decides; recovery completes the others.
+ * Deletions come last, and each may be missing after a power cut. {@link SegmentSequence} finds out which segments are
+ * still valid.
+ */
+final class LogRecovery {
+
+    static final int SCAN_BYTES = 1024 * 1024;
+
+    private final Disk disk;
+    private final OpenFiles files;
+    private final LogIndex index;
+    private final int entryBytes;
+    private final EntryId snapshot;
+    private final RecoveryReport report = new RecoveryReport();
+    private EntryId lastKnown = EntryId.NONE;
+    private List<LogIndex> stranded = List.of();
+
+    /** @param index empty; receives the recovered log */
+    LogRecovery(Disk disk, OpenFiles files, LogIndex index, int entryBytes) {
+        this.disk = disk;
+        this.files = files;
+        this.index = index;
+        this.entryBytes = entryBytes;
+        this.snapshot = files.snapshots().newest();
+    }
+
+    /**
+     * Recovers the log and makes it durable. Afterwards there is no gap between the newest snapshot and the log.
+     *
+     * @param segmentBytes the length of a new segment, if one is needed
+     */
+    SegmentScan.End run(int segmentBytes) throws IOException {
+        List<SegmentSequence> sequences = files.segments().stream()
+                .map(segment -> SegmentSequence.of(segment.header()))
+                .toList();
+        int leftOverCount = SegmentSequence.firstOf(sequences, snapshot);
+        LogScan scan = new LogScan(index, snapshot, files.segments().get(leftOverCount), entryBytes, report);
+        boolean isSuspect = !files.snapshots().damaged().isEmpty();
+        if (isSuspect) {
+            scan.suspect();
+        }
+        scan.read(files.segments().subList(leftOverCount, files.segments().size()));
+        SegmentScan.End end = scan.end();
+        findLastKnown(scan);
+        // Comes first, because later steps may need the space.
+        deleteTemporary();
+        report.dropTornTail();
+        makeDurable(end);
+        if (isSuspect && isDamagedAtItsEnd(end)) {
+            end = continueInNewSegment(segmentBytes);
+        }
+        files.snapshots().putAside(disk);
+        if (!index.contains(snapshot)) {
+            end = replaceLog(segmentBytes);
+            leftOverCount = files.segments().size() - 1;
+        }
+        for (Segment leftOver : files.release(leftOverCount)) {
+            disk.delete(leftOver.name());
+        }
+        if (lastKnown.equals(EntryId.NONE)) {
+            // Only now, because the entries that make it obsolete are durable only now.
+            MissingTailFile.delete(disk);
+        }
+        return end;
+    }
+
+    /** The last entry that the log had, or a later one, if damage removed any; else {@link EntryId#NONE}. */
+    EntryId lastKnown() {
+        return lastKnown;
+    }
+
+    /** Readable entries behind damage, if the log lacks some. */
+    List<LogIndex> stranded() {
+        return stranded;
+    }
+
+    /**
+     * Determines whether the log may lack entries, and makes that durable.
+     *
+     * @throws StorageException the first damage found, if no other member can replace the entries
+     */
+    private void findLastKnown(LogScan scan) throws IOException {
+        long term = files.state().state().term();
+        List<EntryId> candidates = new ArrayList<>();
+        candidates.add(MissingTailFile.read(disk, disk.list(""), term));
+        candidates.add(scan.log().lastKnown(term));
+        for (Map.Entry<EntryId, StorageException> each :
+                files.snapshots().damagedAfterNewest().entrySet()) {
+            if (!files.snapshots().isDispensable(each.getKey(), index)) {
+                report.damaged(disk.locate(SnapshotName.of(each.getKey())), each.getValue());
+                candidates.add(each.getKey());
+            }
+        }
+        EntryId missing = MissingTailFile.latestMissing(candidates, index.lastEntry(), snapshot);
+        if (!missing.equals(EntryId.NONE)) {
+            requireOthers(scan.log());
+            MissingTailFile.write(disk, missing);
+            lastKnown = missing;
+            stranded = scan.log().stranded();
+            report.recovering(disk.locate(""), index.lastEntry(), missing);
+        }
+    }
+
+    private void requireOthers(ScannedLog log) {
+        StorageException damage = report.firstDamage();
+        Membership before = files.snapshots().membership(files.identity().initialMembers());
+        if (damage != null && log.isAlone(files.identity().owner().node(), before)) {
+            throw damage;
+        }
+    }
+
+    /**
+     * Makes the recovered log durable before anything depends on it. After a crash without a power cut, it may be in
+     * the page cache only. After a failed sync, the cache may even consider such pages clean, and another sync would
+     * skip them. So the last group, the only one that can be affected, is written again. File names are synced first:
+     * state and log must not be durable while the identity can still disappear.
+     */
+    private void makeDurable(SegmentScan.End end) throws IOException {
+        disk.forceDirectory("");
+        Segment last = files.lastSegment();
+        SegmentReadBuffer buffer = new SegmentReadBuffer(last, SCAN_BYTES);
+        long upTo = last.header().blankEnd(end.position());
+        for (long position = end.groupStart(); position < upTo; ) {
+            int length = (int) Math.min(SCAN_BYTES, upTo - position);
+            int at = buffer.at(position, length);
+            last.file().write(position, ByteBuffer.wrap(buffer.bytes(), at, length));
+            position += length;
+        }
+        last.file().force();
+        files.state().renew();
+    }
+
+    /** Whether the last segment has valid entries, but no room behind them, because its end is damaged. */
+    private boolean isDamagedAtItsEnd(SegmentScan.End end) {
+        Segment last = files.lastSegment();
+        return end.position() == last.size()
+                && index.contains(snapshot)
+                && index.extents().stream().anyMatch(extent -> extent.segment().equals(last));
+    }
+
+    /**
+     * Continues in a new segment. The last one ends in damage that would look like a torn write, if there were no
+     * damaged snapshot. That snapshot is about to be put aside; from then on, the following segment proves the damage.
+     */
+    private SegmentScan.End continueInNewSegment(int segmentBytes) throws IOException {
+        SegmentHeader before = files.lastSegment().header();
+        return create(new SegmentHeader(
+                before.number() + 1, index.lastIndex() + 1, index.lastTerm(), segmentBytes, false, before.owner()));
+    }
+
+    /** Starts a new log behind the snapshot, because the old one lacks the snapshot's last entry. */
+    private SegmentScan.End replaceLog(int segmentBytes) throws IOException {
+        SegmentScan.End end = create(files.lastSegment().header().newLogBehind(snapshot, segmentBytes));
+        index.startBehind(snapshot.index(), snapshot.term());
+        return end;
+    }
+
+    private SegmentScan.End create(SegmentHeader header) throws IOException {
+        Segment created = Segment.create(disk, header);
+        files.segments().add(created);
+        disk.forceDirectory("");
+        return new SegmentScan.End(created.dataStart(), created.dataStart(), false);
+    }
+
+    private void deleteTemporary() throws IOException {
+        for (String name : disk.list("")) {
+            if (name.endsWith(AtomicFile.TEMPORARY)) {
+                disk.delete(name);
+            }
+        }
+    }
+}

@@ -1,0 +1,245 @@
+package io.github.reactiveraft.core.storage.internal.recovery;
+
+import io.github.reactiveraft.api.model.EntryBatch;
+import io.github.reactiveraft.api.model.EntryId;
+import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.api.spi.StorageException.Reason;
+import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
+import io.github.reactiveraft.core.storage.internal.log.Frame;
+import io.github.reactiveraft.core.storage.internal.log.LogIndex;
+import io.github.reactiveraft.core.storage.internal.log.Segment;
+import io.github.reactiveraft.core.storage.internal.log.SegmentDamage;
+import io.github.reactiveraft.core.storage.internal.log.SegmentHeader;
+import io.github.reactiveraft.core.storage.internal.log.SegmentReadBuffer;
+import io.github.reactiveraft.core.storage.internal.log.SegmentScan;
+import io.github.reactiveraft.core.storage.internal.log.SegmentSequence;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a log from its first segment to its last, and continues behind damage; for starts and inspections.
+ * {@link ScannedLog} decides which entries are valid.
+ */
+public final class LogScan {
+
+    private final ScannedLog log;
+    private final EntryId snapshot;
+    private final SegmentScan frames;
+    private final Report report;
+    private boolean isDamaged;
+    private boolean isLossUnknown;
+    private SegmentScan.End end;
+
+    /** Receives everything unusual. */
+    public interface Report {
+        /**
+         * The log ends with a torn write, which was never acknowledged.
+         *
+         * @param from the first byte of it
+         */
+        void torn(Segment segment, long from, long upTo, long lastIndex);
+
+        void damaged(Segment segment, long offset, long byteCount, StorageException why);
+
+        /**
+         * The entries lost by all damage that was reported since the last call. None if {@code firstIndex} is 0; all
+         * later ones if {@code lastIndex} is 0.
+         */
+        void lost(long firstIndex, long lastIndex);
+
+        /** A segment was read; behind {@code usedBytes} it has only zeros. */
+        void read(Segment segment, long usedBytes);
+    }
+
+    /**
+     * @param snapshot the last entry of the newest undamaged snapshot, {@link EntryId#NONE} if there is none
+     * @param any one of the segments to read
+     * @param entryBytes the maximum length of a payload
+     */
+    public LogScan(LogIndex index, EntryId snapshot, Segment any, int entryBytes, Report report) {
+        this.log = new ScannedLog(index, snapshot);
+        this.snapshot = snapshot;
+        this.frames = new SegmentScan(new SegmentReadBuffer(any, LogRecovery.SCAN_BYTES), entryBytes);
+        this.report = report;
+        this.end = new SegmentScan.End(any.dataStart(), any.dataStart(), false);
+    }
+
+    public ScannedLog log() {
+        return log;
+    }
+
+    /** The end of the last segment; if damaged, the end of its file, so that nothing is written behind damage. */
+    SegmentScan.End end() {
+        return end;
+    }
+
+    /** Call if other files on the disk are damaged: then an apparent torn write may be damage, too. */
+    public void suspect() {
+        isDamaged = true;
+    }
+
+    public void read(List<Segment> segments) throws IOException {
+        SegmentSequence before = SegmentSequence.of(segments.get(0).header());
+        start(segments.get(0), before.missing(segments.get(0).path(), snapshot));
+        read(segments.get(0), segments.size() == 1);
+        for (int at = 1; at < segments.size(); at++) {
+            SegmentSequence next = SegmentSequence.of(segments.get(at).header());
+            if (!next.continues(before)) {
+                disconnect(segments.get(at), 0, 0, next.missing(segments.get(at).path()));
+            }
+            read(segments.get(at), at == segments.size() - 1);
+            before = next;
+        }
+    }
+
+    /** @param missing why the log cannot start with this segment, or null if it can */
+    private void start(Segment first, @Nullable StorageException missing) {
+        SegmentHeader header = first.header();
+        boolean isBaseKnown = missing == null && (!first.isHeaderLost() || header.firstIndex() == 1);
+        EntryId base = isBaseKnown ? header.before() : snapshot;
+        log.startBehind(base);
+        if (missing != null) {
+            disconnect(first, 0, 0, missing);
+        } else if (!isBaseKnown) {
+            log.disconnect();
+        }
+    }
+
+    private void read(Segment segment, boolean last) throws IOException {
+        frames.switchTo(segment);
+        SegmentDamage damage = segment.damage();
+        if (damage == null || !damage.isHeaderLost()) {
+            checkHeader(segment);
+        } else {
+            reportDamage(segment, damage.offset(), damage.byteCount(), damage.why());
+        }
+        long position = readFrames(segment, last);
+        if (damage != null && !damage.isHeaderLost()) {
+            disconnect(segment, damage.offset(), damage.byteCount(), damage.why());
+        } else if (damage != null && position == segment.dataStart()) {
+            log.disconnect();
+        }
+        report.read(segment, Math.min(position, segment.size()));
+        if (last) {
+            finish(segment);
+        }
+    }
+
+    private void finish(Segment segment) {
+        if (isLossUnknown) {
+            report.lost(log.isConnected() ? 0 : log.expectedIndex(), 0);
+        }
+        if (!log.isConnected() || segment.damage() != null) {
+            end = new SegmentScan.End(segment.size(), segment.size(), false);
+        }
+    }
+
+    /** Compares a segment's header with the log before it. */
+    private void checkHeader(Segment segment) {
+        SegmentHeader header = segment.header();
+        EntryId before = header.before();
+        EntryId last = log.lastEntry();
+        boolean isNext =
+                last == null ? isLossUnknown || log.expectedIndex() == header.firstIndex() : last.equals(before);
+        if (!isNext) {
+            String what = "it continues after index " + before.index() + " of term " + before.term()
+                    + ", but the files before it end with index " + (log.expectedIndex() - 1)
+                    + (last == null ? "" : " of term " + last.term());
+            disconnect(segment, 0, 0, StorageErrors.corrupt(segment.path(), 0, what));
+        }
+        log.reconnect(before);
+        endedWith(before);
+    }
+
+    private long readFrames(Segment segment, boolean last) throws IOException {
+        long position = segment.dataStart();
+        end = new SegmentScan.End(position, position, false);
+        long garbageEnd = -1;
+        while (true) {
+            Frame frame = frames.frameAt(position);
+            if (frame != null && end.isFollowedBy(frame)) {
+                take(segment, frame);
+                position = frame.end();
+                garbageEnd = position < garbageEnd ? garbageEnd : -1;
+                end = new SegmentScan.End(position, frame.groupStart(), frame.kind() == Frame.SYNCED);
+                continue;
+            }
+            garbageEnd = garbageEnd < 0 ? frames.endOfWritten(position) : garbageEnd;
+            if (garbageEnd <= position) {
+                return position;
+            }
+            StorageException why = frames.provenDamage(position, garbageEnd, last);
+            if (why == null && isDamaged) {
+                // On a damaged disk, this may be damage as well.
+                why = StorageErrors.corrupt(segment.path(), position, "no valid frame, behind other damage");
+            }
+            if (why == null) {
+                long blankEnd = Math.max(garbageEnd, segment.header().blankEnd(position));
+                report.torn(segment, position, blankEnd, log.index().lastIndex());
+                return blankEnd;
+            }
+            position = skip(segment, position, garbageEnd, why);
+        }
+    }
+
+    /** Skips a damaged place, up to the next frame or the end of the written bytes. */
+    private long skip(Segment segment, long position, long garbageEnd, StorageException why) throws IOException {
+        Frame frameHeader = frames.headerAt(position);
+        if (frameHeader != null) {
+            // Only the entries are lost, and the header still says which ones.
+            endedWith(frameHeader.before());
+            disconnect(segment, position, frameHeader.end() - position, why);
+            report.lost(frameHeader.index(), frameHeader.lastIndex());
+            isLossUnknown = false;
+            log.skip(frameHeader.lastIndex());
+            return frameHeader.end();
+        }
+        Frame behind = frames.nextHeader(position + 1, garbageEnd);
+        long next = behind == null ? garbageEnd : behind.position();
+        disconnect(segment, position, next - position, why);
+        return next;
+    }
+
+    private void take(Segment segment, Frame frame) throws IOException {
+        EntryBatch entries;
+        try {
+            entries = frames.decode(frame);
+        } catch (StorageException refusal) {
+            if (refusal.reason() != Reason.CORRUPT) {
+                throw refusal;
+            }
+            disconnect(segment, frame.position(), frame.end() - frame.position(), refusal);
+            return;
+        }
+        StorageException mismatch = log.isConnected() ? frames.mismatch(frame, entries, log.index()) : null;
+        if (mismatch != null) {
+            disconnect(segment, frame.position(), 0, mismatch);
+        }
+        log.reconnect(frame.before());
+        log.reconnectWithin(entries);
+        endedWith(frame.before());
+        log.take(segment, frame, entries);
+    }
+
+    private void disconnect(Segment segment, long offset, long byteCount, StorageException why) {
+        log.disconnect();
+        reportDamage(segment, offset, byteCount, why);
+    }
+
+    private void reportDamage(Segment segment, long offset, long byteCount, StorageException why) {
+        report.damaged(segment, offset, byteCount, why);
+        isDamaged = true;
+        isLossUnknown = true;
+    }
+
+    /** The log ended with this entry here. So it is now known which entries the damage before it has removed. */
+    private void endedWith(EntryId before) {
+        if (isLossUnknown) {
+            boolean isLoss = log.expectedIndex() <= before.index();
+            report.lost(isLoss ? log.expectedIndex() : 0, isLoss ? before.index() : 0);
+            isLossUnknown = false;
+        }
+        log.endedWith(before);
+    }
+}

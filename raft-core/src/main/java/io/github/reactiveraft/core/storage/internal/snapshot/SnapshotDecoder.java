@@ -1,0 +1,172 @@
+package io.github.reactiveraft.core.storage.internal.snapshot;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks an image and extracts its payloads while its bytes arrive in parts of any size. Checks each part as soon as it
+ * is complete, and a length before using it. Must not be used after an error.
+ */
+final class SnapshotDecoder {
+
+    /** Creates the exception for an error at a position. */
+    interface ErrorFactory {
+        RuntimeException error(long position, String what);
+    }
+
+    private enum Part {
+        HEADER,
+        RECORD_HEADER,
+        PAYLOAD,
+        END,
+        DONE
+    }
+
+    private final ByteBuffer header;
+    private final long byteCount;
+    private final ErrorFactory errors;
+    private final ByteBuffer record;
+    private final CRC32C crc = new CRC32C();
+    private Part part = Part.HEADER;
+    private long position;
+    private long payloadBytes;
+
+    /**
+     * @param header the expected header
+     * @param byteCount the expected length of the image
+     */
+    SnapshotDecoder(ByteBuffer header, long byteCount, ErrorFactory errors) {
+        this.header = header;
+        this.byteCount = byteCount;
+        this.errors = errors;
+        int longest = SnapshotRecord.OVERHEAD + SnapshotRecord.MAX_PAYLOAD_BYTES;
+        int size = (int) Math.max(SnapshotRecord.END_BYTES, Math.min(longest, byteCount));
+        this.record = ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /**
+     * Reads from a part until it is used up or a record ends.
+     *
+     * @return the payload of that record, valid until the next call, or null if more bytes are needed
+     */
+    @Nullable
+    ByteBuffer next(ByteBuffer chunk) {
+        while (chunk.hasRemaining()) {
+            switch (part) {
+                case HEADER -> takeHeader(chunk);
+                case DONE -> throw error("there are bytes after its end");
+                default -> {
+                    take(chunk);
+                    if (!record.hasRemaining()) {
+                        ByteBuffer payload = onPartComplete();
+                        if (payload != null) {
+                            return payload;
+                        }
+                    }
+                }
+            }
+        }
+        return null;
+    }
+
+    /** Whether the whole image was read and is undamaged. */
+    boolean isComplete() {
+        return part == Part.DONE;
+    }
+
+    /** The error for an image that ends too early. */
+    RuntimeException truncated() {
+        return error("it ends too early");
+    }
+
+    private void takeHeader(ByteBuffer chunk) {
+        int from = Math.toIntExact(position);
+        int length = Math.min(chunk.remaining(), header.limit() - from);
+        int mismatch = header.slice(from, length).mismatch(chunk.slice(chunk.position(), length));
+        if (mismatch >= 0) {
+            throw errors.error(from + (long) mismatch, "its header is not the expected one");
+        }
+        chunk.position(chunk.position() + length);
+        position += length;
+        if (position == header.limit()) {
+            expect(Part.RECORD_HEADER, 0, SnapshotRecord.OVERHEAD);
+        }
+    }
+
+    private void take(ByteBuffer chunk) {
+        int length = Math.min(chunk.remaining(), record.remaining());
+        record.put(record.position(), chunk, chunk.position(), length);
+        record.position(record.position() + length);
+        chunk.position(chunk.position() + length);
+        position += length;
+    }
+
+    private @Nullable ByteBuffer onPartComplete() {
+        switch (part) {
+            case RECORD_HEADER -> onRecordHeader();
+            case PAYLOAD -> {
+                return onPayload();
+            }
+            default -> onEnd();
+        }
+        return null;
+    }
+
+    private void onRecordHeader() {
+        int length = record.getInt(0);
+        if (length < 0 || length > SnapshotRecord.MAX_PAYLOAD_BYTES) {
+            throw errors.error(
+                    position - SnapshotRecord.OVERHEAD,
+                    "a record of " + Integer.toUnsignedString(length) + " bytes, but at most "
+                            + SnapshotRecord.MAX_PAYLOAD_BYTES + " are allowed");
+        }
+        boolean isEnd = length == 0;
+        long left = byteCount - position;
+        if (isEnd ? left != SnapshotRecord.END_PAYLOAD_BYTES : left < (long) length + SnapshotRecord.END_BYTES) {
+            throw errors.error(
+                    position - SnapshotRecord.OVERHEAD,
+                    (isEnd ? "the last record" : "a record of " + length + " bytes") + ", where " + left
+                            + " bytes are left");
+        }
+        if (isEnd) {
+            expect(Part.END, SnapshotRecord.OVERHEAD, SnapshotRecord.END_PAYLOAD_BYTES);
+        } else {
+            expect(Part.PAYLOAD, SnapshotRecord.OVERHEAD, length);
+        }
+    }
+
+    private ByteBuffer onPayload() {
+        requireSound();
+        ByteBuffer payload = record.slice(SnapshotRecord.OVERHEAD, record.limit() - SnapshotRecord.OVERHEAD);
+        crc.update(payload.duplicate());
+        payloadBytes += payload.remaining();
+        expect(Part.RECORD_HEADER, 0, SnapshotRecord.OVERHEAD);
+        return payload;
+    }
+
+    private void onEnd() {
+        requireSound();
+        if (record.getLong(8) != payloadBytes || record.getInt(16) != (int) crc.getValue()) {
+            throw error("its content does not match its last record");
+        }
+        part = Part.DONE;
+    }
+
+    private void requireSound() {
+        long start = position - record.limit();
+        if (!SnapshotRecord.isSound(record, start, header)) {
+            throw errors.error(start, "the checksum does not match");
+        }
+    }
+
+    private void expect(Part next, int at, int length) {
+        part = next;
+        record.limit(at + length).position(at);
+    }
+
+    private RuntimeException error(String what) {
+        return errors.error(position, what);
+    }
+}

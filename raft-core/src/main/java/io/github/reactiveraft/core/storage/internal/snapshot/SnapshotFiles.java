@@ -1,0 +1,230 @@
+package io.github.reactiveraft.core.storage.internal.snapshot;
+
+import io.github.reactiveraft.api.model.EntryId;
+import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.api.spi.SnapshotReader;
+import io.github.reactiveraft.api.spi.SnapshotReceiver;
+import io.github.reactiveraft.api.spi.SnapshotStorage;
+import io.github.reactiveraft.api.spi.SnapshotWriter;
+import io.github.reactiveraft.core.storage.Disk;
+import io.github.reactiveraft.core.storage.DiskFile;
+import io.github.reactiveraft.core.storage.DiskFullException;
+import io.github.reactiveraft.core.storage.internal.file.BackgroundWork;
+import io.github.reactiveraft.core.storage.internal.file.OwnerStamp;
+import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The snapshots of an open directory: at most one staged of its own state and one from another member, the newest two
+ * adopted ones, and those being read.
+ */
+public final class SnapshotFiles implements SnapshotStorage {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotFiles.class);
+    private static final int KEPT_COUNT = 2;
+
+    private final Disk disk;
+    private final BackgroundWork background;
+    private final OwnerStamp owner;
+    private final Runnable onFull;
+    private final NavigableMap<EntryId, SnapshotFile> adopted;
+    private final List<SnapshotFileReader> readers = new ArrayList<>();
+    private @Nullable StagedSnapshotWriter own;
+    private @Nullable StagedSnapshotReceiver received;
+
+    /** @param onFull runs if the disk has no room for a snapshot */
+    public SnapshotFiles(
+            Disk disk,
+            BackgroundWork background,
+            OwnerStamp owner,
+            NavigableMap<EntryId, SnapshotFile> adopted,
+            Runnable onFull) {
+        this.disk = disk;
+        this.background = background;
+        this.owner = owner;
+        this.adopted = new TreeMap<>(adopted);
+        this.onFull = onFull;
+    }
+
+    @Override
+    public SnapshotWriter create(SnapshotMeta meta) {
+        if (own != null) {
+            own.discard();
+        }
+        StagedSnapshotWriter writer =
+                new StagedSnapshotWriter(staged(SnapshotName.own(meta.lastIncluded()), meta), header(meta));
+        own = writer;
+        writer.start();
+        return writer;
+    }
+
+    @Override
+    public SnapshotReceiver receive(SnapshotMeta meta, long byteCount) {
+        if (byteCount < 1) {
+            throw new IllegalArgumentException("No image has " + byteCount + " bytes");
+        }
+        StagedSnapshotReceiver last = received;
+        if (last != null && last.isOf(meta, byteCount)) {
+            return last;
+        }
+        if (last != null) {
+            last.file().discard();
+        }
+        StagedSnapshotReceiver receiver = new StagedSnapshotReceiver(
+                staged(SnapshotName.received(meta.lastIncluded()), meta), header(meta), byteCount);
+        received = receiver;
+        return receiver;
+    }
+
+    @Override
+    public Optional<SnapshotReader> open(EntryId lastIncluded) {
+        SnapshotFile snapshot = adopted.get(lastIncluded);
+        if (snapshot == null) {
+            return Optional.empty();
+        }
+        String path = disk.locate(snapshot.name());
+        try {
+            DiskFile file = disk.open(snapshot.name(), false);
+            SnapshotFileReader reader = new SnapshotFileReader(snapshot, path, file, this::onClosed);
+            snapshot.onOpened();
+            readers.add(reader);
+            return Optional.of(reader);
+        } catch (IOException e) {
+            throw StorageErrors.unfinished(path, "Opening", e);
+        }
+    }
+
+    @Override
+    public void putAside(EntryId lastIncluded) {
+        if (adopted.remove(lastIncluded) == null) {
+            return;
+        }
+        String name = SnapshotName.of(lastIncluded);
+        try {
+            disk.rename(name, SnapshotName.damaged(lastIncluded));
+            disk.forceDirectory("");
+        } catch (IOException e) {
+            throw StorageErrors.io(disk.locate(name), "Renaming", e);
+        }
+    }
+
+    /** The newest adopted snapshot, or null if there is none. */
+    @Nullable
+    public SnapshotMeta newest() {
+        return adopted.isEmpty() ? null : adopted.lastEntry().getValue().meta();
+    }
+
+    /** The last index of the newest snapshot, 0 if there is none. */
+    public long newestIndex() {
+        return adopted.isEmpty() ? 0 : adopted.lastKey().index();
+    }
+
+    /** The log's base, at most this one, with which the older of two snapshots can replace a damaged newest one. */
+    public EntryId baseToKeep(EntryId base) {
+        EntryId older = adopted.size() < KEPT_COUNT ? EntryId.NONE : adopted.lowerKey(adopted.lastKey());
+        return older.index() < base.index() ? older : base;
+    }
+
+    /** Adopts a staged snapshot, durably. */
+    public void adopt(SnapshotMeta meta) throws IOException {
+        StagedSnapshot file = requireStaged(meta);
+        file.adopt();
+        disk.forceDirectory("");
+        adopted.put(
+                meta.lastIncluded(),
+                new SnapshotFile(new SnapshotHeader(owner.cluster(), owner.group(), meta), file.size()));
+        dropStaged();
+    }
+
+    /** Discards complete staged snapshots that an adopted one covers. */
+    public void dropStaged() {
+        if (own != null && own.file().isComplete() && own.file().meta().index() <= newestIndex()) {
+            own.discard();
+            own = null;
+        }
+        if (received != null
+                && received.file().isComplete()
+                && received.file().meta().index() <= newestIndex()) {
+            received.file().discard();
+            received = null;
+        }
+    }
+
+    /**
+     * Deletes adopted snapshots that are neither among the newest two nor being read; in the background, because that
+     * takes long for large files.
+     */
+    public void retire() {
+        List<EntryId> ids = new ArrayList<>(adopted.keySet());
+        for (EntryId id : ids.subList(0, Math.max(0, ids.size() - KEPT_COUNT))) {
+            SnapshotFile snapshot = adopted.get(id);
+            if (snapshot != null && !snapshot.isRead()) {
+                background.run(() -> delete(snapshot.name()));
+                adopted.remove(id);
+            }
+        }
+    }
+
+    private void delete(String name) {
+        try {
+            disk.delete(name);
+        } catch (IOException e) {
+            LOG.warn("{} could not be deleted; the next start deletes it", disk.locate(name), e);
+        }
+    }
+
+    /** Closes all files, without changing them. */
+    public void close() {
+        for (SnapshotFileReader reader : List.copyOf(readers)) {
+            readers.remove(reader);
+            reader.close();
+        }
+        if (own != null) {
+            own.file().close();
+        }
+        if (received != null) {
+            received.file().close();
+        }
+    }
+
+    private void onClosed(SnapshotFileReader reader) {
+        reader.snapshot().onClosed();
+        if (readers.remove(reader)) {
+            retire();
+        }
+    }
+
+    private StagedSnapshot requireStaged(SnapshotMeta meta) {
+        if (own != null && own.file().isComplete(meta)) {
+            return own.file();
+        }
+        if (received != null && received.file().isComplete(meta)) {
+            return received.file();
+        }
+        throw new IllegalArgumentException("No complete snapshot is staged for " + meta);
+    }
+
+    private StagedSnapshot staged(String name, SnapshotMeta meta) {
+        try {
+            return StagedSnapshot.create(disk, name, meta, onFull);
+        } catch (IOException e) {
+            if (e instanceof DiskFullException) {
+                onFull.run();
+            }
+            throw StorageErrors.unfinished(disk.locate(name), "Creating", e);
+        }
+    }
+
+    private ByteBuffer header(SnapshotMeta meta) {
+        return new SnapshotHeader(owner.cluster(), owner.group(), meta).encode();
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * The segments of the write-ahead log. {@code LogAppender} writes frames at the end, {@code LogReader} reads them, and
- * {@code LogIndex} knows their positions. Internal.
- */
-@NullMarked
-package io.github.reactiveraft.core.storage.log;
-
-import org.jspecify.annotations.NullMarked;

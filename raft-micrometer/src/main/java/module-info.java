@@ -1,0 +1,10 @@
+/** Meters and observations of a node, for Micrometer. */
+@SuppressWarnings({"requires-automatic", "requires-transitive-automatic"})
+open module io.github.reactiveraft.micrometer {
+    requires transitive io.github.reactiveraft.api;
+    requires transitive micrometer.core;
+    requires transitive micrometer.observation;
+    requires static io.github.reactiveraft.transport.rsocket;
+
+    exports io.github.reactiveraft.micrometer;
+}

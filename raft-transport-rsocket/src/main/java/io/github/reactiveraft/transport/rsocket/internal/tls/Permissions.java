@@ -1,0 +1,21 @@
+package io.github.reactiveraft.transport.rsocket.internal.tls;
+
+import io.github.reactiveraft.api.RaftException.Denied;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the other side of an accepted connection may do.
+ *
+ * @param <T> what a request claims: for a client what it asks for, for a member the sender
+ */
+public interface Permissions<T> {
+
+    /** Null if it is allowed. A refusal is counted and logged already. */
+    @Nullable
+    Denied refusalOf(T claim);
+
+    /** Of a plain connection, whose other side is unknown. */
+    static <T> Permissions<T> all() {
+        return claim -> null;
+    }
+}

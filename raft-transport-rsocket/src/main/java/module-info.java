@@ -1,0 +1,23 @@
+/** Connects members and remote clients with RSocket over TCP, with or without TLS. */
+@SuppressWarnings({"requires-automatic", "requires-transitive-automatic"})
+open module io.github.reactiveraft.transport.rsocket {
+    requires transitive io.github.reactiveraft.api;
+    requires transitive reactor.netty.core;
+    requires io.netty.buffer;
+    requires io.netty.codec;
+    requires io.netty.common;
+    requires io.netty.handler;
+    requires io.netty.resolver;
+    requires io.netty.transport;
+    requires io.netty.transport.classes.epoll;
+    requires java.management;
+    requires java.naming;
+    requires org.slf4j;
+    requires rsocket.core;
+
+    // Reactor Netty needs these, but cannot say so, because it is an automatic module.
+    requires io.netty.handler.proxy;
+    requires io.netty.resolver.dns;
+
+    exports io.github.reactiveraft.transport.rsocket;
+}
