@@ -641,7 +641,7 @@
                 <version>3.12.0</version>
                 <configuration>
                     <doclint>none</doclint>
-                    <excludePackageNames>*.internal:*.internal.*:*.compat</excludePackageNames>
+                    <excludePackageNames>*.internal:*.internal.*:*.compat:*.api.session:*.core.protocol:*.core.replicated</excludePackageNames>
                     <detectJavaApiLink>false</detectJavaApiLink>
                     <notimestamp>true</notimestamp>
                     <quiet>true</quiet>
