@@ -158,10 +158,10 @@
                         <configuration>
                             <excludes>
                                 <!-- Spring makes beans on a thread that may block, and probes and watches wait in real time. -->
-                                <exclude>io/github/reactiveraft/spring/StartChecks.class</exclude>
+                                <exclude>io/github/reactiveraft/spring/StartFailureTranslator.class</exclude>
                                 <exclude>io/github/reactiveraft/spring/SliceConfiguration.class</exclude>
                                 <exclude>io/github/reactiveraft/spring/HealthChecks.class</exclude>
-                                <exclude>io/github/reactiveraft/spring/OpenWatches.class</exclude>
+                                <exclude>io/github/reactiveraft/spring/WatchShutdown.class</exclude>
                             </excludes>
                         </configuration>
                     </execution>

@@ -2,8 +2,9 @@
 @SuppressWarnings({"requires-automatic", "requires-transitive-automatic"})
 open module io.github.reactiveraft.micrometer {
     requires transitive io.github.reactiveraft.api;
-    requires transitive micrometer.core;
-    requires transitive micrometer.observation;
+    // The starter brings this module also to applications without Micrometer.
+    requires static micrometer.core;
+    requires static micrometer.observation;
     requires static io.github.reactiveraft.transport.rsocket;
 
     exports io.github.reactiveraft.micrometer;

@@ -1,7 +1,8 @@
 /** Locks, leader election, maps, queues and more, and adapters for libraries that need them. */
 @SuppressWarnings({"requires-automatic", "requires-transitive-automatic"})
 open module io.github.reactiveraft.recipes {
-    requires transitive io.github.reactiveraft.api;
+    requires transitive io.github.reactiveraft.core;
+    requires transitive io.github.reactiveraft.transport.rsocket;
     requires org.slf4j;
 
     // An application that uses an adapter requires its library.

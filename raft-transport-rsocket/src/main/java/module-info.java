@@ -15,9 +15,10 @@ open module io.github.reactiveraft.transport.rsocket {
     requires org.slf4j;
     requires rsocket.core;
 
-    // Reactor Netty needs these, but cannot say so, because it is an automatic module.
+    // Reactor Netty and Netty 4.1 need these, but cannot say so, because they are automatic modules.
     requires io.netty.handler.proxy;
     requires io.netty.resolver.dns;
+    requires jdk.unsupported;
 
     exports io.github.reactiveraft.transport.rsocket;
 }

@@ -29,21 +29,21 @@ public interface Codec<T> {
 
     /** A codec made of two functions. */
     static <T> Codec<T> of(Function<T, byte[]> encode, Function<ByteBuffer, T> decode) {
-        return new ReadyCodecs.FunctionCodec<>(encode, decode);
+        return new BuiltInCodecs.FunctionCodec<>(encode, decode);
     }
 
     /** A {@code long} in eight bytes, big-endian. */
     static Codec<Long> int64() {
-        return ReadyCodecs.INT64;
+        return BuiltInCodecs.INT64;
     }
 
     /** A string in UTF-8; malformed bytes are refused, not replaced. */
     static Codec<String> utf8() {
-        return ReadyCodecs.UTF8;
+        return BuiltInCodecs.UTF8;
     }
 
     /** Bytes as they are. */
     static Codec<byte[]> bytes() {
-        return ReadyCodecs.BYTES;
+        return BuiltInCodecs.BYTES;
     }
 }

@@ -5,8 +5,8 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.cli.option.DurationConverter;
-import io.github.reactiveraft.cli.report.BackupLine;
 import io.github.reactiveraft.cli.report.ExitCodes;
+import io.github.reactiveraft.cli.report.PrintedBackup;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
 import java.io.InputStream;
@@ -71,8 +71,8 @@ final class BackupCommand extends ClusterCommand {
         Flux<ByteBuffer> source = source(client);
         if (isOutputData()) {
             InputStream content =
-                    StreamedBackup.joined(source.toIterable(CHUNKS_AHEAD).iterator());
-            StreamedBackup.verify(content, program(RaftApp.class).out(), progress("Saving"))
+                    PipedBackupVerifier.joined(source.toIterable(CHUNKS_AHEAD).iterator());
+            PipedBackupVerifier.verify(content, program(RaftApp.class).out(), progress("Saving"))
                     .printTo(this);
             return ExitCodes.DONE;
         }
@@ -86,7 +86,7 @@ final class BackupCommand extends ClusterCommand {
                         schedule.keepCount,
                         failure -> report(failure, "No backup this time: " + failure.getMessage()));
         for (Backup backup : saved.toIterable()) {
-            BackupLine.of(backup).printTo(this);
+            PrintedBackup.of(backup).printTo(this);
         }
         return ExitCodes.DONE;
     }

@@ -5,7 +5,7 @@ import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.cli.access.TokenFiles;
 import io.github.reactiveraft.cli.option.DurationConverter;
 import io.github.reactiveraft.cli.option.TlsOptions;
-import io.github.reactiveraft.config.internal.Syntax;
+import io.github.reactiveraft.config.internal.ValueParser;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -59,7 +59,7 @@ final class ConnectionOptions {
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "With TLS, show the token in this file. Or set RAFT_TOKEN_FILE.")
+            description = "With TLS, send the token in this file. Or set RAFT_TOKEN_FILE.")
     private @Nullable String tokenFile;
 
     /** Throws {@link IllegalArgumentException} or {@link UncheckedIOException} for what is missing or wrong. */
@@ -69,7 +69,7 @@ final class ConnectionOptions {
         String name = given(cluster, "RAFT_CLUSTER", app).orElseThrow(() -> missing("--cluster NAME", "RAFT_CLUSTER"));
         RSocketRaftClient<C, Q, R> any = RSocketRaftClient.of(codecs, name.strip())
                 .group(group)
-                .seeds(Syntax.items(addresses).stream()
+                .seeds(ValueParser.items(addresses).stream()
                         // People copy them from the --members of a node, or write them as URLs.
                         .map(seed -> seed.replaceFirst("^([^=:]+=)?(tcp://)?", ""))
                         .toArray(String[]::new))

@@ -1,7 +1,7 @@
 package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.cli.report.ExitCodes;
-import io.github.reactiveraft.cli.report.Table;
+import io.github.reactiveraft.cli.report.TextTable;
 import io.github.reactiveraft.recipes.ClaimInfo;
 import io.github.reactiveraft.recipes.Claims;
 import io.github.reactiveraft.recipes.RecipeName;
@@ -32,7 +32,7 @@ final class HoldersCommand extends RecipeCommand {
             boolean exclusive,
             int permits,
             @Nullable String owner,
-            SessionLine session) {
+            PrintedSession session) {
 
         static Row of(ClaimInfo claim) {
             String holding = claim.isRevoked() ? "revoked" : "holds";
@@ -42,7 +42,7 @@ final class HoldersCommand extends RecipeCommand {
                     claim.isExclusive(),
                     claim.permits(),
                     claim.owner().isEmpty() ? null : claim.owner(),
-                    SessionLine.of(claim.session()));
+                    PrintedSession.of(claim.session()));
         }
     }
 
@@ -57,7 +57,7 @@ final class HoldersCommand extends RecipeCommand {
             tell(nobodyHolds(recipe));
             return ExitCodes.DONE;
         }
-        Table table = new Table("STATE", "TOKEN", "MODE", "SESSION", "OWNER", "CLIENT");
+        TextTable table = new TextTable("STATE", "TOKEN", "MODE", "SESSION", "OWNER", "CLIENT");
         for (Row row : rows) {
             String share = kind.equals("semaphore") ? "permits=" + row.permits() : "shared";
             printRow(

@@ -2,7 +2,7 @@ package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.cli.option.DurationConverter;
 import io.github.reactiveraft.cli.process.ChildCommand;
-import io.github.reactiveraft.cli.process.Signals;
+import io.github.reactiveraft.cli.process.SignalCatcher;
 import io.github.reactiveraft.recipes.FencedLock;
 import io.github.reactiveraft.recipes.Lease;
 import io.github.reactiveraft.recipes.Recipes;
@@ -111,9 +111,9 @@ final class LockCommand extends RecipeCommand {
     @Override
     int run(Recipes recipes) {
         FencedLock lock = isShared ? recipes.readWriteLock(name).readLock() : recipes.lock(name);
-        try (Signals signals = new Signals(this::tell)) {
+        try (SignalCatcher signals = new SignalCatcher(this::tell)) {
             Lease lease = acquire(lock).takeUntilOther(signals.received()).block();
-            Signals.Kind signal = signals.latest();
+            SignalCatcher.Kind signal = signals.latest();
             if (signal != null) {
                 return signal.exitCode();
             }
@@ -134,7 +134,7 @@ final class LockCommand extends RecipeCommand {
                 .switchIfEmpty(lock.acquire().doFirst(() -> tell("Waiting for the lock " + DisplayFormat.name(name))));
     }
 
-    private int runHolding(Lease lease, Signals signals) {
+    private int runHolding(Lease lease, SignalCatcher signals) {
         ChildCommand child;
         try {
             child = new ChildCommand(

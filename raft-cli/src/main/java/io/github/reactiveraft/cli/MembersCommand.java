@@ -6,8 +6,8 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.cli.report.ExitCodes;
-import io.github.reactiveraft.cli.report.Table;
-import io.github.reactiveraft.config.internal.Syntax;
+import io.github.reactiveraft.cli.report.TextTable;
+import io.github.reactiveraft.config.internal.ValueParser;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,7 +41,7 @@ final class MembersCommand extends ClusterCommand {
             split = ",",
             paramLabel = "NODE[=HOST:PORT]",
             description =
-                    "Begin with these voters alone: other members go, learners too, and nobody is preferred. Cancels a change that is under way.")
+                    "Make these the only voters: other members are removed, learners too, and nobody is preferred. Cancels a change that is under way.")
     private List<String> voters = new ArrayList<>();
 
     @Option(
@@ -103,12 +103,14 @@ final class MembersCommand extends ClusterCommand {
             }
             wanted = wanted.without(member);
         }
-        return preferred == null ? wanted : wanted.ledBy(Syntax.items(preferred).toArray(String[]::new));
+        return preferred == null
+                ? wanted
+                : wanted.ledBy(ValueParser.items(preferred).toArray(String[]::new));
     }
 
     /** An empty value, as of a variable that is not set, must not pass for no option at all. */
     private static List<String> listed(List<String> values) {
-        List<String> items = Syntax.items(values);
+        List<String> items = ValueParser.items(values);
         if (items.isEmpty() && !values.isEmpty()) {
             throw new IllegalArgumentException("An option names no member: give it one or more, or leave it out");
         }
@@ -144,7 +146,7 @@ final class MembersCommand extends ClusterCommand {
                         members.preferred().contains(node),
                         addresses.get(node)))
                 .toList();
-        Table table = new Table("NODE", "KIND", "ADDRESS");
+        TextTable table = new TextTable("NODE", "KIND", "ADDRESS");
         rows.forEach(row -> table.add(
                 row.node(),
                 (row.voter() ? "voter" : "learner") + (row.preferred() ? ", preferred" : ""),

@@ -2,7 +2,7 @@ package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.cli.report.ReportingCommand;
-import io.github.reactiveraft.cli.report.Table;
+import io.github.reactiveraft.cli.report.TextTable;
 import io.github.reactiveraft.recipes.NameInfo;
 import io.github.reactiveraft.recipes.RecipeUsage;
 import io.github.reactiveraft.recipes.Recipes;
@@ -37,7 +37,7 @@ final class NamesCommand extends RecipeCommand {
     }
 
     static int show(Flux<NameInfo> names, Recipes recipes, ReportingCommand command) {
-        Table table = new Table("KIND", "NAME", "ENTRIES", "BYTES");
+        TextTable table = new TextTable("KIND", "NAME", "ENTRIES", "BYTES");
         for (NameInfo info : names.toIterable()) {
             Row row = new Row(info.name().kind(), info.name().name(), info.entryCount(), info.byteCount());
             command.printRow(row, table, row.kind(), DisplayFormat.name(row.name()), row.entries(), row.bytes());

@@ -1,7 +1,8 @@
 package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.cli.log.LogCommand;
-import io.github.reactiveraft.cli.option.Version;
+import io.github.reactiveraft.cli.option.ShortUsageErrorHandler;
+import io.github.reactiveraft.cli.option.VersionProvider;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.cli.report.RestoreCommand;
 import java.io.FileDescriptor;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -26,7 +28,7 @@ import picocli.CommandLine.ScopeType;
         name = "raft",
         description = "Looks at a cluster and changes it, whatever its state machine is; and uses the locks and maps of"
                 + " the recipes.",
-        versionProvider = Version.class,
+        versionProvider = VersionProvider.class,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             StatusCommand.class,
@@ -49,7 +51,8 @@ import picocli.CommandLine.ScopeType;
             PutCommand.class,
             DelCommand.class,
             LogCommand.class,
-            CompletionCommand.class
+            CompletionCommand.class,
+            HelpCommand.class
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -78,7 +81,7 @@ public final class RaftApp {
 
     private final Map<String, String> environment;
     private final InputStream in;
-    private final StandardOutput out;
+    private final FailureTrackingOutput out;
 
     private RaftApp() {
         // Not System.out: it hides that a pipe was closed.
@@ -88,7 +91,7 @@ public final class RaftApp {
     RaftApp(Map<String, String> environment, InputStream in, OutputStream out) {
         this.environment = environment;
         this.in = in;
-        this.out = new StandardOutput(out);
+        this.out = new FailureTrackingOutput(out);
     }
 
     /** Runs the command line and ends the process with its exit code. */
@@ -98,7 +101,7 @@ public final class RaftApp {
 
     int execute(PrintWriter err, String... arguments) {
         CommandLine line = new CommandLine(this);
-        IParameterExceptionHandler usual = line.getParameterExceptionHandler();
+        IParameterExceptionHandler usual = new ShortUsageErrorHandler();
         // Otherwise a name, a value or an argument for another program that begins with @ would be read as a file.
         CommandLine named = arguments.length == 0 ? null : line.getSubcommands().get(arguments[0]);
         Object command = named == null ? null : named.getCommand();

@@ -1,7 +1,7 @@
 package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.cli.report.ExitCodes;
-import io.github.reactiveraft.cli.report.Table;
+import io.github.reactiveraft.cli.report.TextTable;
 import io.github.reactiveraft.recipes.Recipes;
 import io.github.reactiveraft.recipes.SessionInfo;
 import picocli.CommandLine.Command;
@@ -11,9 +11,9 @@ final class SessionsCommand extends RecipeCommand {
 
     @Override
     int run(Recipes recipes) {
-        Table table = new Table("SESSION", "STATE", "HOLDS", "WAITS", "TIMEOUT", "OPENED", "CLIENT");
+        TextTable table = new TextTable("SESSION", "STATE", "HOLDS", "WAITS", "TIMEOUT", "OPENED", "CLIENT");
         for (SessionInfo info : recipes.admin().sessions().toIterable()) {
-            SessionLine line = SessionLine.of(info);
+            PrintedSession line = PrintedSession.of(info);
             printRow(
                     line,
                     table,

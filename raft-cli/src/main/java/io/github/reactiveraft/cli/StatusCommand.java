@@ -4,7 +4,7 @@ import io.github.reactiveraft.api.MemberStatus;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.cli.report.ExitCodes;
-import io.github.reactiveraft.cli.report.Table;
+import io.github.reactiveraft.cli.report.TextTable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -56,7 +56,7 @@ final class StatusCommand extends ClusterCommand {
     int run(RaftClient<?, ?, byte[]> client) {
         List<Row> rows =
                 await(client.admin().memberStatuses()).stream().map(Row::of).toList();
-        Table table = new Table("NODE", "ADDRESS", "ROLE", "TERM", "LAST", "COMMITTED", "APPLIED", "PROBLEM");
+        TextTable table = new TextTable("NODE", "ADDRESS", "ROLE", "TERM", "LAST", "COMMITTED", "APPLIED", "PROBLEM");
         rows.forEach(row -> table.add(
                 row.node(),
                 row.address(),

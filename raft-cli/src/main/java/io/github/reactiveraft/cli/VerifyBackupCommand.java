@@ -1,7 +1,7 @@
 package io.github.reactiveraft.cli;
 
-import io.github.reactiveraft.cli.report.BackupLine;
 import io.github.reactiveraft.cli.report.ExitCodes;
+import io.github.reactiveraft.cli.report.PrintedBackup;
 import io.github.reactiveraft.cli.report.ReportingCommand;
 import io.github.reactiveraft.core.Backups;
 import java.io.OutputStream;
@@ -17,10 +17,10 @@ final class VerifyBackupCommand extends ReportingCommand {
 
     @Override
     protected int run() {
-        BackupLine line = file.equals(PIPE)
-                ? StreamedBackup.verify(
+        PrintedBackup line = file.equals(PIPE)
+                ? PipedBackupVerifier.verify(
                         program(RaftApp.class).in(), OutputStream.nullOutputStream(), progress("Verifying"))
-                : BackupLine.of(Backups.verify(file, progress("Verifying")));
+                : PrintedBackup.of(Backups.verify(file, progress("Verifying")));
         line.printTo(this);
         return ExitCodes.DONE;
     }

@@ -3,7 +3,7 @@ package io.github.reactiveraft.cli;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.cli.report.ExitCodes;
-import io.github.reactiveraft.cli.report.Table;
+import io.github.reactiveraft.cli.report.TextTable;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -14,7 +14,7 @@ final class VersionsCommand extends ClusterCommand {
     @Override
     int run(RaftClient<?, ?, byte[]> client) {
         CommandVersions versions = await(client.admin().commandVersions());
-        Table table = new Table("NODE", "UNDERSTANDS");
+        TextTable table = new TextTable("NODE", "UNDERSTANDS");
         versions.understood().forEach((node, version) -> table.add(node, version == 0 ? "no answer" : version));
         print(versions, "Version " + versions.inForce() + " is in force" + System.lineSeparator() + table);
         return ExitCodes.DONE;

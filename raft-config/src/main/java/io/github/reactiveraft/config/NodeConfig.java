@@ -19,8 +19,8 @@ import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.config.internal.DataDirectory;
 import io.github.reactiveraft.config.internal.Setting;
-import io.github.reactiveraft.config.internal.Syntax;
-import io.github.reactiveraft.config.internal.Values;
+import io.github.reactiveraft.config.internal.SettingValues;
+import io.github.reactiveraft.config.internal.ValueParser;
 import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
@@ -59,14 +59,14 @@ public final class NodeConfig {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeConfig.class);
 
-    private final Values values;
-    private final Tuning tuning;
+    private final SettingValues values;
+    private final TuningSettings tuning;
     private final @Nullable Tls tls;
     private final Consumer<RaftSettings.Spec> changes;
 
-    private NodeConfig(Values values, @Nullable Tls tls, Consumer<RaftSettings.Spec> changes) {
+    private NodeConfig(SettingValues values, @Nullable Tls tls, Consumer<RaftSettings.Spec> changes) {
         this.values = values;
-        this.tuning = new Tuning(values);
+        this.tuning = new TuningSettings(values);
         this.tls = tls;
         this.changes = changes;
     }
@@ -94,7 +94,7 @@ public final class NodeConfig {
      * @param labels gives what messages call a setting, as in {@code name -> "--" + name}
      */
     public static NodeConfig of(Map<String, String> settings, UnaryOperator<String> labels) {
-        return new NodeConfig(new Values(settings, labels), null, spec -> {});
+        return new NodeConfig(new SettingValues(settings, labels), null, spec -> {});
     }
 
     /** Secures the node's connections with these keys. */
@@ -162,7 +162,7 @@ public final class NodeConfig {
     /** Where the node listens, as {@code host:port}. */
     public String listenAddress() {
         if (values.has(LISTEN)) {
-            return values.parsed(LISTEN, Syntax::address);
+            return values.parsed(LISTEN, ValueParser::address);
         }
         String own = members().get(node());
         if (own == null) {
@@ -212,7 +212,7 @@ public final class NodeConfig {
     }
 
     private SortedMap<NodeId, String> members() {
-        return values.parsed(MEMBERS, Syntax::members);
+        return values.parsed(MEMBERS, ValueParser::members);
     }
 
     private static NodeId name(String text) {

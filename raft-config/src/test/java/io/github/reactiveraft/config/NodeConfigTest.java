@@ -121,6 +121,7 @@ class NodeConfigTest {
     @ParameterizedTest
     @CsvSource({
         "election-timeout=2s, 400, 2000, 4000",
+        "election-timeout=20ms, 5, 20, 40",
         "heartbeat=1s, 1000, 5000, 10000",
         "heartbeat=20ms, 20, 500, 1000",
         "election-timeout=1m, 10000, 60000, 120000"

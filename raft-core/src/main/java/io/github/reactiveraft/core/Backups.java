@@ -9,8 +9,8 @@ import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
 import io.github.reactiveraft.core.backup.internal.file.BackupFiles;
+import io.github.reactiveraft.core.backup.internal.file.BackupRestorer;
 import io.github.reactiveraft.core.backup.internal.file.BackupSchedule;
-import io.github.reactiveraft.core.backup.internal.file.Restore;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import java.nio.ByteBuffer;
@@ -132,7 +132,7 @@ public final class Backups {
      */
     public static ClusterIdentity restore(
             Backup backup, NodeId node, Members members, Path directory, BackupProgress progress) {
-        return Restore.onOneNode(backup, node, members, now(), new SecureRandom())
+        return BackupRestorer.onOneNode(backup, node, members, now(), new SecureRandom())
                 .into(Disk.in(directory), progress);
     }
 
@@ -170,7 +170,8 @@ public final class Backups {
      */
     public static ClusterIdentity restore(
             Backup backup, Instant moment, NodeId node, Members members, Path directory, BackupProgress progress) {
-        return Restore.onEveryMember(backup, node, members, moment, now()).into(Disk.in(directory), progress);
+        return BackupRestorer.onEveryMember(backup, node, members, moment, now())
+                .into(Disk.in(directory), progress);
     }
 
     private static Instant now() {

@@ -14,7 +14,7 @@ import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.api.spi.StorageIdentity;
 import io.github.reactiveraft.core.internal.history.ForcedRecovery;
 import io.github.reactiveraft.core.internal.warmup.FailOverWarmUp;
-import io.github.reactiveraft.core.protocol.Binding;
+import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.runtime.StepObserver;
@@ -31,6 +31,8 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
@@ -50,6 +52,8 @@ import reactor.core.scheduler.Scheduler;
  * @param <R> results, answers and change events
  */
 public final class RaftServer<C, Q, R> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RaftServer.class);
 
     private final StateMachine<C, Q, R> machine;
     private final RaftSettings settings;
@@ -159,7 +163,7 @@ public final class RaftServer<C, Q, R> {
 
     /**
      * Starts the node: opens the storage, then the transport, and last the streams. Cancelling closes what is open by
-     * then.
+     * then. The first start in a JVM loads libraries on the subscribing thread, which can take a second.
      *
      * @return the running node; or {@link RaftException.Fatal} with one clear line (directory in use or not ours,
      *     damaged file, busy port), after everything was closed again
@@ -217,7 +221,7 @@ public final class RaftServer<C, Q, R> {
     }
 
     /** Catches Throwable: the state machine's codecs may throw an Error, which not all operators handle. */
-    private Mono<RaftNode<C, Q, R>> start(NodeParts parts, Recovered recovered, Binding binding) {
+    private Mono<RaftNode<C, Q, R>> start(NodeParts parts, Recovered recovered, ClusterBindingState binding) {
         try {
             return new RunningNode<>(parts, recovered, binding, machine).start();
         } catch (Throwable thrown) {
@@ -231,6 +235,9 @@ public final class RaftServer<C, Q, R> {
                 ? parts.runOnIo(() -> {})
                         .then(FailOverWarmUp.ONCE)
                         .thenEmpty(UserCodeGuard.from(Mono.defer(parts.transport()::warmUp)))
+                        .doOnError(failure -> LOG.warn(
+                                "The first fail-over may be slower, because the transport's warm-up failed", failure))
+                        .onErrorComplete()
                 : Mono.empty();
     }
 

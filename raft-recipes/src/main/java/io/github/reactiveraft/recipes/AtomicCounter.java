@@ -1,7 +1,7 @@
 package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.recipes.Messages.Numeric;
+import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import reactor.core.publisher.Mono;
 
 /** A 64-bit counter. */

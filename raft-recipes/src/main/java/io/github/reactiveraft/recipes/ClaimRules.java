@@ -1,8 +1,8 @@
 package io.github.reactiveraft.recipes;
 
-import io.github.reactiveraft.recipes.Messages.Command;
-import io.github.reactiveraft.recipes.Messages.Event;
-import io.github.reactiveraft.recipes.Messages.Numeric;
+import io.github.reactiveraft.recipes.MessageTypes.Command;
+import io.github.reactiveraft.recipes.MessageTypes.Event;
+import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -27,8 +27,8 @@ final class ClaimRules {
             return "";
         }
 
-        /** Throws {@link Store#refusal} if the claim could never be granted. */
-        default void check(Store store, Claim claim) {}
+        /** Throws {@link RecipeState#refusal} if the claim could never be granted. */
+        default void check(RecipeState store, Claim claim) {}
 
         /**
          * Takes the resource if it can.
@@ -36,9 +36,9 @@ final class ClaimRules {
          * @param isFirst whether nobody has waited longer
          * @return the fencing token; 0 if the claim has to wait
          */
-        long take(Store store, Claim claim, boolean isFirst);
+        long take(RecipeState store, Claim claim, boolean isFirst);
 
-        void giveBack(Store store, Claim claim);
+        void giveBack(RecipeState store, Claim claim);
 
         default int byteCount() {
             return 2 * name().length();
@@ -52,8 +52,8 @@ final class ClaimRules {
      */
     record Claim(long session, long id, Resource resource, long arrival, long token) implements Row {
         @Override
-        public Key key() {
-            return Key.of(session, id);
+        public RowKey key() {
+            return RowKey.of(session, id);
         }
 
         @Override
@@ -74,8 +74,8 @@ final class ClaimRules {
 
     record Waiter(String name, String owner, long arrival, long session, long claim) implements Row {
         @Override
-        public Key key() {
-            return new Key(name, owner, arrival, 0);
+        public RowKey key() {
+            return new RowKey(name, owner, arrival, 0);
         }
     }
 
@@ -111,7 +111,7 @@ final class ClaimRules {
         }
 
         @Override
-        public Numeric apply(Store store) {
+        public Numeric apply(RecipeState store) {
             if (session.usableIn(store).isEmpty()) {
                 return NO_SESSION;
             }
@@ -141,7 +141,7 @@ final class ClaimRules {
 
     record Release(SessionRules.Id session, long id) implements Command<Numeric> {
         @Override
-        public Numeric apply(Store store) {
+        public Numeric apply(RecipeState store) {
             session.in(store).ifPresent(live -> RevocationRules.acknowledge(store, live.id(), id));
             // A revoked claim stays until its time, so that the cancelled work can stop.
             find(store, session, id)
@@ -156,26 +156,26 @@ final class ClaimRules {
         }
     }
 
-    static Optional<Claim> find(Store store, SessionRules.Id session, long id) {
-        return session.in(store).flatMap(live -> store.table(Claim.class).get(Key.of(live.id(), id)));
+    static Optional<Claim> find(RecipeState store, SessionRules.Id session, long id) {
+        return session.in(store).flatMap(live -> store.table(Claim.class).get(RowKey.of(live.id(), id)));
     }
 
-    static List<Granted> heldBy(Store store, long session) {
+    static List<Granted> heldBy(RecipeState store, long session) {
         return claimsOf(store, session).stream()
                 .filter(claim -> claim.token() > 0 && !RevocationRules.isEvicted(store, claim.key()))
                 .map(claim -> new Granted(session, claim.id(), claim.token()))
                 .toList();
     }
 
-    static void releaseAll(Store store, long session) {
+    static void releaseAll(RecipeState store, long session) {
         List.copyOf(claimsOf(store, session)).forEach(claim -> release(store, claim));
     }
 
-    static Collection<Claim> claimsOf(Store store, long session) {
-        return store.table(Claim.class).between(Key.of(session, 0), Key.of(session + 1, 0));
+    static Collection<Claim> claimsOf(RecipeState store, long session) {
+        return store.table(Claim.class).between(RowKey.of(session, 0), RowKey.of(session + 1, 0));
     }
 
-    static void release(Store store, Claim claim) {
+    static void release(RecipeState store, Claim claim) {
         store.remove(claim);
         if (claim.token() > 0) {
             claim.resource().giveBack(store, claim);
@@ -186,11 +186,11 @@ final class ClaimRules {
     }
 
     /** Grants waiting claims in their order. It stops at one whose session is ending: the release of that goes on. */
-    static void handOver(Store store, String name) {
+    static void handOver(RecipeState store, String name) {
         handOver(store, name, "");
     }
 
-    private static void handOver(Store store, String name, String owner) {
+    private static void handOver(RecipeState store, String name, String owner) {
         while (true) {
             Optional<Claim> next = firstInLine(store, name, owner)
                     .filter(claim -> SessionRules.find(store, claim.session()).isPresent());
@@ -210,9 +210,9 @@ final class ClaimRules {
     }
 
     /** The claims that hold this name, the oldest first. */
-    static List<Claim> holders(Store store, String name) {
+    static List<Claim> holders(RecipeState store, String name) {
         return Stream.concat(
-                        store.table(PermitRules.Holder.class).named(Key.of(name)).stream()
+                        store.table(PermitRules.Holder.class).named(RowKey.of(name)).stream()
                                 .map(PermitRules.Holder::claimKey),
                         QueueRules.taken(store, name).map(Row::key))
                 .flatMap(key -> store.table(Claim.class).get(key).stream())
@@ -221,15 +221,15 @@ final class ClaimRules {
     }
 
     /** The claims that wait for this name, in their order. */
-    static Stream<Claim> waiters(Store store, String name) {
-        return store.table(Waiter.class).between(Key.of(name), Key.of(name, "\0")).stream()
-                .flatMap(waiter -> store.table(Claim.class).get(Key.of(waiter.session(), waiter.claim())).stream());
+    static Stream<Claim> waiters(RecipeState store, String name) {
+        return store.table(Waiter.class).between(RowKey.of(name), RowKey.of(name, "\0")).stream()
+                .flatMap(waiter -> store.table(Claim.class).get(RowKey.of(waiter.session(), waiter.claim())).stream());
     }
 
     /** @param owner empty for the line of all */
-    static Optional<Claim> firstInLine(Store store, String name, String owner) {
+    static Optional<Claim> firstInLine(RecipeState store, String name, String owner) {
         return store.table(Waiter.class)
-                .first(Key.of(name, owner))
-                .flatMap(waiter -> store.table(Claim.class).get(Key.of(waiter.session(), waiter.claim())));
+                .first(RowKey.of(name, owner))
+                .flatMap(waiter -> store.table(Claim.class).get(RowKey.of(waiter.session(), waiter.claim())));
     }
 }

@@ -1,8 +1,8 @@
 package io.github.reactiveraft.recipes;
 
-import io.github.reactiveraft.recipes.Messages.Command;
-import io.github.reactiveraft.recipes.Messages.Numeric;
-import io.github.reactiveraft.recipes.Messages.Query;
+import io.github.reactiveraft.recipes.MessageTypes.Command;
+import io.github.reactiveraft.recipes.MessageTypes.Numeric;
+import io.github.reactiveraft.recipes.MessageTypes.Query;
 import java.util.List;
 
 /** Counters in the replicated state; id ranges are counters too. A counter at 0 takes no room. */
@@ -12,8 +12,8 @@ final class CounterRules {
 
     record Count(String name, long value) implements Row {
         @Override
-        public Key key() {
-            return Key.of(name);
+        public RowKey key() {
+            return RowKey.of(name);
         }
     }
 
@@ -24,10 +24,10 @@ final class CounterRules {
         }
 
         @Override
-        public Numeric apply(Store store) {
+        public Numeric apply(RecipeState store) {
             long old = valueOf(store, name);
             if (delta > 0 ? old > Long.MAX_VALUE - delta : old < Long.MIN_VALUE - delta) {
-                throw Store.refusal(name + " is " + old + ": adding " + delta + " would overflow");
+                throw RecipeState.refusal(name + " is " + old + ": adding " + delta + " would overflow");
             }
             if (old == 0) {
                 QuotaRules.requireSpaceForData(store);
@@ -49,7 +49,7 @@ final class CounterRules {
 
     record Get(String name) implements Query<Numeric> {
         @Override
-        public Numeric answer(Store store) {
+        public Numeric answer(RecipeState store) {
             return new Numeric(valueOf(store, name));
         }
 
@@ -59,7 +59,7 @@ final class CounterRules {
         }
     }
 
-    private static long valueOf(Store store, String name) {
-        return store.table(Count.class).get(Key.of(name)).map(Count::value).orElse(0L);
+    private static long valueOf(RecipeState store, String name) {
+        return store.table(Count.class).get(RowKey.of(name)).map(Count::value).orElse(0L);
     }
 }

@@ -2,8 +2,8 @@ package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.recipes.Messages.Numeric;
-import io.github.reactiveraft.recipes.internal.Texts;
+import io.github.reactiveraft.recipes.MessageTypes.Numeric;
+import io.github.reactiveraft.recipes.internal.LogSanitizer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
@@ -28,19 +28,24 @@ public final class DelayedQueue<T> {
     private static final long LEAST_MILLIS_BETWEEN_MOVES = 5_000;
 
     private final RecipeClient client;
-    private final Leases leases;
+    private final LeaseAcquirer leases;
     private final String name;
     private final Codec<T> codec;
 
     private final long deliveryLimit;
     private final String deadLetters;
 
-    DelayedQueue(RecipeClient client, Leases leases, String name, Codec<T> codec) {
+    DelayedQueue(RecipeClient client, LeaseAcquirer leases, String name, Codec<T> codec) {
         this(client, leases, name, codec, Long.MAX_VALUE, name);
     }
 
     private DelayedQueue(
-            RecipeClient client, Leases leases, String name, Codec<T> codec, long deliveryLimit, String deadLetters) {
+            RecipeClient client,
+            LeaseAcquirer leases,
+            String name,
+            Codec<T> codec,
+            long deliveryLimit,
+            String deadLetters) {
         this.deliveryLimit = deliveryLimit;
         this.deadLetters = deadLetters;
         this.client = client;
@@ -56,13 +61,15 @@ public final class DelayedQueue<T> {
 
     /** Adds an item that is ready after this much of the log's time, up to 3,650 days; returns its id. */
     public Mono<Long> offer(T value, Duration delay) {
-        return client.submit(() -> new QueueRules.Offer(name, Blob.of(codec, value), Limits.millis("The delay", delay)))
+        return client.submit(() ->
+                        new QueueRules.Offer(name, EncodedValue.of(codec, value), Limits.millis("The delay", delay)))
                 .map(Numeric::value);
     }
 
     /** Removes an item that is ready or delayed. Returns false if a consumer has it at the moment, or it is gone. */
     public Mono<Boolean> cancel(long id) {
-        return client.submit(() -> new QueueUpkeepRules.Cancel(name, id)).map(removed -> removed.value() > 0);
+        return client.submit(() -> new QueueSizeAndRemovalRules.Cancel(name, id))
+                .map(removed -> removed.value() > 0);
     }
 
     /**
@@ -70,16 +77,16 @@ public final class DelayedQueue<T> {
      * so items that are offered meanwhile may be removed too.
      */
     public Mono<Long> clear() {
-        return client.submit(() -> new QueueUpkeepRules.Clear(name))
+        return client.submit(() -> new QueueSizeAndRemovalRules.Clear(name))
                 .map(Numeric::value)
                 .repeat()
-                .takeUntil(count -> count < QueueUpkeepRules.MOST_CLEARED)
+                .takeUntil(count -> count < QueueSizeAndRemovalRules.MOST_CLEARED)
                 .reduce(Long::sum);
     }
 
     /** How many items it has. */
     public Mono<QueueSize> size() {
-        return client.read(() -> new QueueUpkeepRules.Count(name)).cast(QueueSize.class);
+        return client.read(() -> new QueueSizeAndRemovalRules.Count(name)).cast(QueueSize.class);
     }
 
     /**
@@ -94,7 +101,7 @@ public final class DelayedQueue<T> {
         Limits.check("The number of attempts", attempts, 1, Integer.MAX_VALUE);
         if (deadLetters.name.equals(name)) {
             throw new IllegalArgumentException(
-                    Texts.printable(name) + " cannot take its own dead letters: name another queue");
+                    LogSanitizer.printable(name) + " cannot take its own dead letters: name another queue");
         }
         return new DelayedQueue<>(client, leases, name, codec, attempts, deadLetters.name);
     }
@@ -155,7 +162,7 @@ public final class DelayedQueue<T> {
                 .onErrorResume(failure -> {
                     LOG.warn(
                             "{} item={} attempt={} has failed",
-                            Texts.printable(name),
+                            LogSanitizer.printable(name),
                             item.id(),
                             item.attempts(),
                             failure);
@@ -181,20 +188,20 @@ public final class DelayedQueue<T> {
     }
 
     private Mono<Numeric> giveUp(Lease lease, QueueRules.Item item, Mono<Numeric> otherwise) {
-        String queue = Texts.printable(name);
+        String queue = LogSanitizer.printable(name);
         return lease.session()
-                .insist(new QueueUpkeepRules.Move(lease.session().id(), lease.claim(), deadLetters))
+                .insist(new QueueSizeAndRemovalRules.Move(lease.session().id(), lease.claim(), deadLetters))
                 .doOnNext(moved -> LOG.warn(
                         "{} item={} has had its attempts, and goes to {}",
                         queue,
                         item.id(),
-                        Texts.printable(deadLetters)))
+                        LogSanitizer.printable(deadLetters)))
                 .onErrorResume(RaftException.Rejected.class, refused -> {
                     LOG.warn(
                             "{} item={} has had its attempts, but stays: {}",
                             queue,
                             item.id(),
-                            Texts.printable(refused.getMessage()));
+                            LogSanitizer.printable(refused.getMessage()));
                     return otherwise;
                 });
     }

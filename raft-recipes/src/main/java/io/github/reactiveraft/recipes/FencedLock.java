@@ -22,14 +22,14 @@ public final class FencedLock {
 
     private static final String NAMED = "named/";
 
-    private final Leases leases;
+    private final LeaseAcquirer leases;
     private final PermitRules.Permits permits;
     private final boolean isReentrant;
 
     /** Finds the owner in the context. It is one for each lock, so branches of guarded work compete for other locks. */
-    private record OwnerKey(Leases leases, String name) {}
+    private record OwnerKey(LeaseAcquirer leases, String name) {}
 
-    FencedLock(Leases leases, PermitRules.Permits permits, boolean isReentrant) {
+    FencedLock(LeaseAcquirer leases, PermitRules.Permits permits, boolean isReentrant) {
         this.leases = leases;
         this.permits = permits;
         this.isReentrant = isReentrant;
@@ -91,7 +91,7 @@ public final class FencedLock {
                 guarded(() -> leases.atMost(longestWait), work).singleOrEmpty());
     }
 
-    private <T> Flux<T> guarded(Supplier<Leases.Waiting> waiting, Function<Lease, ? extends Publisher<T>> work) {
+    private <T> Flux<T> guarded(Supplier<LeaseAcquirer.Waiting> waiting, Function<Lease, ? extends Publisher<T>> work) {
         return Flux.deferContextual(context -> {
             String known = ownerIn(context);
             String owner = known.isEmpty() && isReentrant ? leases.newOwner() : known;
@@ -127,7 +127,7 @@ public final class FencedLock {
         return acquired(() -> leases.atMost(longestWait));
     }
 
-    private Mono<Lease> acquired(Supplier<Leases.Waiting> waiting) {
+    private Mono<Lease> acquired(Supplier<LeaseAcquirer.Waiting> waiting) {
         Mono<Lease> acquired = Mono.deferContextual(context -> {
             String owner = ownerIn(context);
             return leases.acquire(withOwner(owner), unlessDeadlocked(waiting.get(), owner, context));
@@ -136,8 +136,8 @@ public final class FencedLock {
     }
 
     /** A blocking call starts with an empty context, so it is not the owner that its caller is. */
-    private Leases.Waiting unlessDeadlocked(Leases.Waiting waiting, String owner, ContextView context) {
-        WorkScope caller = waiting.isInLine() ? WorkScope.ofCaller(context) : null;
+    private LeaseAcquirer.Waiting unlessDeadlocked(LeaseAcquirer.Waiting waiting, String owner, ContextView context) {
+        GuardedWorkScope caller = waiting.isInLine() ? GuardedWorkScope.ofCaller(context) : null;
         for (Lease outer : caller == null ? List.<Lease>of() : caller.blockedLeases()) {
             if (leases.isOwn(outer) && outer.resource() instanceof PermitRules.Permits held && excludes(held, owner)) {
                 throw new IllegalStateException("Work that holds " + outer + " blocks to take it again, and would"

@@ -10,10 +10,10 @@ public final class FencedReadWriteLock {
 
     private static final int ALL = Integer.MAX_VALUE;
 
-    private final Leases leases;
+    private final LeaseAcquirer leases;
     private final String name;
 
-    FencedReadWriteLock(Leases leases, String name) {
+    FencedReadWriteLock(LeaseAcquirer leases, String name) {
         this.leases = leases;
         this.name = name;
     }

@@ -8,11 +8,11 @@ import reactor.core.publisher.Mono;
 public final class FencedSemaphore {
 
     private final RecipeClient client;
-    private final Leases leases;
+    private final LeaseAcquirer leases;
     private final String name;
     private final int capacity;
 
-    FencedSemaphore(RecipeClient client, Leases leases, String name, int capacity) {
+    FencedSemaphore(RecipeClient client, LeaseAcquirer leases, String name, int capacity) {
         Limits.check("The number of permits", capacity, 1, Integer.MAX_VALUE);
         this.client = client;
         this.leases = leases;

@@ -10,10 +10,10 @@ import reactor.core.publisher.Mono;
 /** Elects one of the application's processes: the one that has waited longest. It is not the cluster's own leader. */
 public final class LeaderLatch {
 
-    private final Leases leases;
+    private final LeaseAcquirer leases;
     private final String name;
 
-    LeaderLatch(Leases leases, String name) {
+    LeaderLatch(LeaseAcquirer leases, String name) {
         this.leases = leases;
         this.name = name;
     }
@@ -28,7 +28,7 @@ public final class LeaderLatch {
      */
     public <T> Flux<T> lead(String candidate, Function<Lease, ? extends Publisher<T>> work) {
         return Flux.defer(() ->
-                leases.keep(PermitRules.Permits.listed(name, 1, Blob.of(Codec.utf8(), candidate)), work));
+                leases.keep(PermitRules.Permits.listed(name, 1, EncodedValue.of(Codec.utf8(), candidate)), work));
     }
 
     /** The candidate that leads; empty if none does. To act as the leader, use {@link #lead} instead. */

@@ -2,7 +2,7 @@ package io.github.reactiveraft.recipes;
 
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
-import io.github.reactiveraft.recipes.internal.Texts;
+import io.github.reactiveraft.recipes.internal.LogSanitizer;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -155,6 +155,6 @@ public final class Lease {
 
     @Override
     public String toString() {
-        return Texts.printable(resource.name()) + " with token " + token.get();
+        return LogSanitizer.printable(resource.name()) + " with token " + token.get();
     }
 }

@@ -1,6 +1,6 @@
 package io.github.reactiveraft.recipes;
 
-import io.github.reactiveraft.recipes.internal.Texts;
+import io.github.reactiveraft.recipes.internal.LogSanitizer;
 import java.time.Duration;
 
 /** The limits of the recipes. They are constants because all replicas must refuse the same commands. */
@@ -55,7 +55,7 @@ final class Limits {
         check("The length of a name, key or owner", text.length(), 0, TEXT_LENGTH);
         if (text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)) {
             throw new IllegalArgumentException(
-                    "'" + Texts.printable(text) + "' is not valid Unicode: it has half a surrogate pair");
+                    "'" + LogSanitizer.printable(text) + "' is not valid Unicode: it has half a surrogate pair");
         }
     }
 

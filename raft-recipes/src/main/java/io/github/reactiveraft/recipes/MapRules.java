@@ -1,9 +1,9 @@
 package io.github.reactiveraft.recipes;
 
-import io.github.reactiveraft.recipes.Messages.Command;
-import io.github.reactiveraft.recipes.Messages.Event;
-import io.github.reactiveraft.recipes.Messages.Numeric;
-import io.github.reactiveraft.recipes.Messages.Query;
+import io.github.reactiveraft.recipes.MessageTypes.Command;
+import io.github.reactiveraft.recipes.MessageTypes.Event;
+import io.github.reactiveraft.recipes.MessageTypes.Numeric;
+import io.github.reactiveraft.recipes.MessageTypes.Query;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -23,10 +23,10 @@ final class MapRules {
     private MapRules() {}
 
     /** @param version the index of the command that wrote it */
-    record Stored(String map, String text, Blob value, long version, long expiresAt) implements Row, Event {
+    record Stored(String map, String text, EncodedValue value, long version, long expiresAt) implements Row, Event {
         @Override
-        public Key key() {
-            return Key.of(map, text);
+        public RowKey key() {
+            return RowKey.of(map, text);
         }
 
         @Override
@@ -35,7 +35,7 @@ final class MapRules {
         }
 
         @Override
-        public void expired(Store store) {
+        public void expired(RecipeState store) {
             store.emit(new Removed(map, text, true));
         }
 
@@ -45,7 +45,7 @@ final class MapRules {
         }
 
         /** Keys are removed in portions, so a row may outlast its time. */
-        boolean isLive(Store store) {
+        boolean isLive(RecipeState store) {
             return expiresAt > store.now();
         }
     }
@@ -57,7 +57,7 @@ final class MapRules {
      *
      * @param timeToLive in milliseconds; 0 for ever
      */
-    record Put(String map, String key, long expected, Blob value, long timeToLive) implements Command<Numeric> {
+    record Put(String map, String key, long expected, EncodedValue value, long timeToLive) implements Command<Numeric> {
         Put {
             Limits.checkName(map);
             Limits.checkText(key);
@@ -65,7 +65,7 @@ final class MapRules {
         }
 
         @Override
-        public Numeric apply(Store store) {
+        public Numeric apply(RecipeState store) {
             Optional<Stored> old = find(store, map, key);
             if (expected != ANY && expected != old.map(Stored::version).orElse(ABSENT)) {
                 return Numeric.NONE;
@@ -92,9 +92,9 @@ final class MapRules {
     }
 
     /** Puts only if the key has a value with these bytes. */
-    record PutIfEqual(Blob expected, Put put) implements Command<Numeric> {
+    record PutIfEqual(EncodedValue expected, Put put) implements Command<Numeric> {
         @Override
-        public Numeric apply(Store store) {
+        public Numeric apply(RecipeState store) {
             return find(store, put.map(), put.key())
                             .filter(old -> old.value().equals(expected))
                             .isPresent()
@@ -120,7 +120,7 @@ final class MapRules {
         }
 
         @Override
-        public Numeric apply(Store store) {
+        public Numeric apply(RecipeState store) {
             Optional<Stored> old =
                     find(store, map, key).filter(stored -> expected == ANY || expected == stored.version());
             if (old.isEmpty()) {
@@ -143,11 +143,11 @@ final class MapRules {
         }
 
         @Override
-        public Page answer(Store store) {
+        public Page answer(RecipeState store) {
             return new Page(
                     store.index(),
                     key,
-                    store.table(Stored.class).get(Key.of(map, key)).stream()
+                    store.table(Stored.class).get(RowKey.of(map, key)).stream()
                             .filter(found -> found.isLive(store))
                             .toList(),
                     false);
@@ -161,9 +161,9 @@ final class MapRules {
 
     record Scan(String map, String from) implements Query<Page> {
         @Override
-        public Page answer(Store store) {
+        public Page answer(RecipeState store) {
             Iterator<Stored> rest =
-                    store.table(Stored.class).named(Key.of(map, from)).iterator();
+                    store.table(Stored.class).named(RowKey.of(map, from)).iterator();
             List<Stored> entries = new ArrayList<>();
             long byteCount = 0;
             while (rest.hasNext() && byteCount < PAGE_BYTES) {
@@ -191,8 +191,8 @@ final class MapRules {
     }
 
     /** For commands. From version 2 on, a key whose time is over expires now, also if many others are due before it. */
-    private static Optional<Stored> find(Store store, String map, String key) {
-        Optional<Stored> found = store.table(Stored.class).get(Key.of(map, key));
+    private static Optional<Stored> find(RecipeState store, String map, String key) {
+        Optional<Stored> found = store.table(Stored.class).get(RowKey.of(map, key));
         if (found.isEmpty() || found.get().isLive(store) || store.version() == 1) {
             return found;
         }

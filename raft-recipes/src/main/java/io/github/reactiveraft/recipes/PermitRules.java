@@ -1,9 +1,9 @@
 package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.Codec;
-import io.github.reactiveraft.recipes.Messages.Event;
-import io.github.reactiveraft.recipes.Messages.Numeric;
-import io.github.reactiveraft.recipes.Messages.Query;
+import io.github.reactiveraft.recipes.MessageTypes.Event;
+import io.github.reactiveraft.recipes.MessageTypes.Numeric;
+import io.github.reactiveraft.recipes.MessageTypes.Query;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -22,7 +22,7 @@ final class PermitRules {
      * @param owner claims of one session and owner are reentrant; empty for none
      * @param isListed whether {@link ListHolders} and watchers learn of the holder and its note
      */
-    record Permits(String name, int capacity, int count, String owner, boolean isListed, Blob note)
+    record Permits(String name, int capacity, int count, String owner, boolean isListed, EncodedValue note)
             implements ClaimRules.Resource {
         Permits {
             Limits.checkName(name);
@@ -32,10 +32,10 @@ final class PermitRules {
         }
 
         static Permits of(String name, int capacity, int count, String owner) {
-            return new Permits(name, capacity, count, owner, false, Blob.EMPTY);
+            return new Permits(name, capacity, count, owner, false, EncodedValue.EMPTY);
         }
 
-        static Permits listed(String name, int capacity, Blob note) {
+        static Permits listed(String name, int capacity, EncodedValue note) {
             return new Permits(name, capacity, 1, "", true, note);
         }
 
@@ -44,15 +44,15 @@ final class PermitRules {
         }
 
         @Override
-        public void check(Store store, ClaimRules.Claim claim) {
+        public void check(RecipeState store, ClaimRules.Claim claim) {
             Optional<Size> size = size(store, name);
             if (size.isPresent() && count > size.get().permits()) {
-                throw Store.refusal(name + " was resized to " + size.get().permits() + " permits, so " + count
+                throw RecipeState.refusal(name + " was resized to " + size.get().permits() + " permits, so " + count
                         + " are never free: ask for fewer");
             }
             int inUse = usage(store).capacity();
             if (size.isEmpty() && inUse != capacity) {
-                throw Store.refusal(name + " is in use with " + inUse + " permits, not " + capacity
+                throw RecipeState.refusal(name + " is in use with " + inUse + " permits, not " + capacity
                         + ": give all clients the same number");
             }
             if (!owner.isEmpty()
@@ -61,13 +61,13 @@ final class PermitRules {
                                     .or(() -> ownWish(store, claim))
                                     .orElse(count)
                             < count) {
-                throw Store.refusal(
+                throw RecipeState.refusal(
                         "The owner reads under " + name + ", and would wait for itself: release the read lock first");
             }
         }
 
         @Override
-        public long take(Store store, ClaimRules.Claim claim, boolean isFirst) {
+        public long take(RecipeState store, ClaimRules.Claim claim, boolean isFirst) {
             Optional<Holder> own = ownHold(store, claim).filter(holder -> holder.count() >= count);
             Usage usage = usage(store);
 
@@ -82,7 +82,7 @@ final class PermitRules {
         }
 
         @Override
-        public void giveBack(Store store, ClaimRules.Claim claim) {
+        public void giveBack(RecipeState store, ClaimRules.Claim claim) {
             store.remove(holder(claim, claim.token()));
             update(store, usage(store).taken() - count);
         }
@@ -92,15 +92,15 @@ final class PermitRules {
             return 2 * (name.length() + owner.length()) + note.length();
         }
 
-        int limit(Store store) {
+        int limit(RecipeState store) {
             return size(store, name).map(Size::permits).orElse(capacity);
         }
 
-        private Usage usage(Store store) {
-            return store.table(Usage.class).get(Key.of(name)).orElse(new Usage(name, capacity, 0));
+        private Usage usage(RecipeState store) {
+            return store.table(Usage.class).get(RowKey.of(name)).orElse(new Usage(name, capacity, 0));
         }
 
-        private void update(Store store, long taken) {
+        private void update(RecipeState store, long taken) {
             Usage usage = new Usage(name, capacity, taken);
             if (taken == 0) {
                 store.remove(usage);
@@ -113,21 +113,21 @@ final class PermitRules {
         }
 
         /** A revoked hold lets nobody in, or its owner could escape the revocation. */
-        private Optional<Holder> ownHold(Store store, ClaimRules.Claim claim) {
+        private Optional<Holder> ownHold(RecipeState store, ClaimRules.Claim claim) {
             String own = ownerOf(claim);
             if (own.isEmpty()) {
                 return Optional.empty();
             }
             // No stream, because that would first count all holds of the owner.
-            for (Holder holder : store.table(Holder.class).between(Key.of(name, own), Key.of(name, own + '\0'))) {
-                if (!RevocationRules.isEvicted(store, Key.of(claim.session(), holder.claim()))) {
+            for (Holder holder : store.table(Holder.class).between(RowKey.of(name, own), RowKey.of(name, own + '\0'))) {
+                if (!RevocationRules.isEvicted(store, RowKey.of(claim.session(), holder.claim()))) {
                     return Optional.of(holder);
                 }
             }
             return Optional.empty();
         }
 
-        private Optional<Integer> ownWish(Store store, ClaimRules.Claim claim) {
+        private Optional<Integer> ownWish(RecipeState store, ClaimRules.Claim claim) {
             return ClaimRules.firstInLine(store, name, ownerOf(claim))
                     .map(waiting -> ((Permits) waiting.resource()).count());
         }
@@ -145,14 +145,14 @@ final class PermitRules {
     /** @param taken may exceed the capacity, because reentrant holds count too */
     record Usage(String name, int capacity, long taken) implements Row {
         @Override
-        public Key key() {
-            return Key.of(name);
+        public RowKey key() {
+            return RowKey.of(name);
         }
     }
 
-    record Holder(String name, String owner, int count, long claim, long token, Blob note) implements Row {
-        Key claimKey() {
-            return Key.of(Long.parseLong(owner.substring(0, owner.indexOf('/'))), claim);
+    record Holder(String name, String owner, int count, long claim, long token, EncodedValue note) implements Row {
+        RowKey claimKey() {
+            return RowKey.of(Long.parseLong(owner.substring(0, owner.indexOf('/'))), claim);
         }
 
         /** Equal for the holds of one registration, in whichever session. */
@@ -163,8 +163,8 @@ final class PermitRules {
 
         /** An owner's largest hold comes first. */
         @Override
-        public Key key() {
-            return new Key(name, owner, (long) Integer.MAX_VALUE - count, claim);
+        public RowKey key() {
+            return new RowKey(name, owner, (long) Integer.MAX_VALUE - count, claim);
         }
 
         @Override
@@ -176,31 +176,31 @@ final class PermitRules {
     /** The permits of a semaphore that was resized. It overrules the number that clients name. */
     record Size(String name, int permits) implements Row {
         @Override
-        public Key key() {
-            return Key.of(name);
+        public RowKey key() {
+            return RowKey.of(name);
         }
     }
 
     /** @param permits 0 removes the size */
-    record Resize(String name, int permits) implements Messages.SecondVersion<Numeric> {
+    record Resize(String name, int permits) implements MessageTypes.SecondVersion<Numeric> {
         Resize {
             Limits.checkName(name);
             Limits.check("The number of permits", permits, 0, Integer.MAX_VALUE);
         }
 
         @Override
-        public Numeric apply(Store store) {
+        public Numeric apply(RecipeState store) {
             boolean isResized = size(store, name).isPresent();
             if (permits == 0) {
-                if (isResized && store.table(Usage.class).get(Key.of(name)).isPresent()) {
-                    throw Store.refusal(name + " is in use: reset its size when nobody holds a permit");
+                if (isResized && store.table(Usage.class).get(RowKey.of(name)).isPresent()) {
+                    throw RecipeState.refusal(name + " is in use: reset its size when nobody holds a permit");
                 }
-                store.table(Size.class).remove(Key.of(name));
+                store.table(Size.class).remove(RowKey.of(name));
                 return Numeric.NONE;
             }
             if (ClaimRules.waiters(store, name)
                     .anyMatch(claim -> claim.resource() instanceof Permits wish && wish.count() > permits)) {
-                throw Store.refusal("A claim waits for more than " + permits + " permits of " + name
+                throw RecipeState.refusal("A claim waits for more than " + permits + " permits of " + name
                         + ": resize it when that claim is granted or cancelled");
             }
             if (!isResized) {
@@ -217,18 +217,18 @@ final class PermitRules {
         }
     }
 
-    private static Optional<Size> size(Store store, String name) {
-        return store.table(Size.class).get(Key.of(name));
+    private static Optional<Size> size(RecipeState store, String name) {
+        return store.table(Size.class).get(RowKey.of(name));
     }
 
     record HoldersChanged(String topic) implements Event {}
 
     record ListHolders(String name) implements Query<Notes> {
         @Override
-        public Notes answer(Store store) {
+        public Notes answer(RecipeState store) {
             // A lost session lasts a while, and its instance may have registered again meanwhile.
             Set<Object> listed = new HashSet<>();
-            return new Notes(store.table(Holder.class).named(Key.of(name)).stream()
+            return new Notes(store.table(Holder.class).named(RowKey.of(name)).stream()
                     .sorted(Comparator.comparingLong(Holder::token))
                     .filter(holder -> listed.add(holder.identity()))
                     .map(Holder::note)
@@ -242,7 +242,7 @@ final class PermitRules {
     }
 
     /** Of the holders, the oldest first. */
-    record Notes(List<Blob> notes) implements RecipeMessage {
+    record Notes(List<EncodedValue> notes) implements RecipeMessage {
         <T> List<T> decode(Codec<T> codec) {
             return notes.stream().map(note -> codec.decode(note.buffer())).toList();
         }

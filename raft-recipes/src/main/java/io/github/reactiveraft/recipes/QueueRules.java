@@ -1,8 +1,8 @@
 package io.github.reactiveraft.recipes;
 
-import io.github.reactiveraft.recipes.Messages.Command;
-import io.github.reactiveraft.recipes.Messages.Numeric;
-import io.github.reactiveraft.recipes.Messages.Query;
+import io.github.reactiveraft.recipes.MessageTypes.Command;
+import io.github.reactiveraft.recipes.MessageTypes.Numeric;
+import io.github.reactiveraft.recipes.MessageTypes.Query;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,10 +21,10 @@ final class QueueRules {
      * @param id the index of the command that offered it
      * @param attempts how often it was taken
      */
-    record Item(String queue, long due, long id, long attempts, Blob value) implements Row {
+    record Item(String queue, long due, long id, long attempts, EncodedValue value) implements Row {
         @Override
-        public Key key() {
-            return new Key(queue, "", due, id);
+        public RowKey key() {
+            return new RowKey(queue, "", due, id);
         }
 
         @Override
@@ -40,7 +40,7 @@ final class QueueRules {
 
     record Delayed(Item item) implements Row {
         @Override
-        public Key key() {
+        public RowKey key() {
             return item.key();
         }
 
@@ -55,7 +55,7 @@ final class QueueRules {
         }
 
         @Override
-        public void expired(Store store) {
+        public void expired(RecipeState store) {
             enqueue(store, item);
         }
 
@@ -67,8 +67,8 @@ final class QueueRules {
 
     record Taken(long session, long claim, Item item) implements Row {
         @Override
-        public Key key() {
-            return Key.of(session, claim);
+        public RowKey key() {
+            return RowKey.of(session, claim);
         }
 
         @Override
@@ -83,8 +83,8 @@ final class QueueRules {
         }
 
         @Override
-        public long take(Store store, ClaimRules.Claim claim, boolean isFirst) {
-            Optional<Item> next = store.table(Item.class).first(Key.of(name));
+        public long take(RecipeState store, ClaimRules.Claim claim, boolean isFirst) {
+            Optional<Item> next = store.table(Item.class).first(RowKey.of(name));
             if (next.isEmpty() || !isFirst) {
                 return 0;
             }
@@ -99,20 +99,20 @@ final class QueueRules {
 
         /** The item gets its old place. */
         @Override
-        public void giveBack(Store store, ClaimRules.Claim claim) {
+        public void giveBack(RecipeState store, ClaimRules.Claim claim) {
             store.table(Taken.class).remove(claim.key()).ifPresent(taken -> store.put(taken.item()));
         }
     }
 
     /** Answers with the item's id. */
-    record Offer(String queue, Blob value, long delay) implements Command<Numeric> {
+    record Offer(String queue, EncodedValue value, long delay) implements Command<Numeric> {
         Offer {
             Limits.checkName(queue);
             Limits.checkMillis(delay);
         }
 
         @Override
-        public Numeric apply(Store store) {
+        public Numeric apply(RecipeState store) {
             QuotaRules.requireSpaceForData(store);
             enqueue(store, new Item(queue, store.now() + delay, store.index(), 0, value));
             return new Numeric(store.index());
@@ -139,7 +139,7 @@ final class QueueRules {
         }
 
         @Override
-        public Numeric apply(Store store) {
+        public Numeric apply(RecipeState store) {
             Optional<Taken> taken = find(store, session, claim);
             if (taken.isEmpty()) {
                 return Numeric.NONE;
@@ -161,7 +161,7 @@ final class QueueRules {
 
     record Fetch(SessionRules.Id session, long claim) implements Query<Fetched> {
         @Override
-        public Fetched answer(Store store) {
+        public Fetched answer(RecipeState store) {
             return new Fetched(
                     find(store, session, claim).map(Taken::item).stream().toList());
         }
@@ -176,17 +176,17 @@ final class QueueRules {
     record Fetched(List<Item> items) implements RecipeMessage {}
 
     /** The items of a queue that consumers have. Their table is in the order of the sessions, and all of it is read. */
-    static Stream<Taken> taken(Store store, String queue) {
+    static Stream<Taken> taken(RecipeState store, String queue) {
         return store.table(Taken.class).all().stream()
                 .filter(taken -> taken.item().queue().equals(queue));
     }
 
-    static Optional<Taken> find(Store store, SessionRules.Id session, long claim) {
+    static Optional<Taken> find(RecipeState store, SessionRules.Id session, long claim) {
         return ClaimRules.find(store, session, claim)
                 .flatMap(found -> store.table(Taken.class).get(found.key()));
     }
 
-    static void enqueue(Store store, Item item) {
+    static void enqueue(RecipeState store, Item item) {
         if (item.due() > store.now()) {
             store.put(new Delayed(item));
         } else {

@@ -1,8 +1,8 @@
 package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.recipes.Messages.Numeric;
-import io.github.reactiveraft.recipes.Messages.Query;
+import io.github.reactiveraft.recipes.MessageTypes.Numeric;
+import io.github.reactiveraft.recipes.MessageTypes.Query;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -31,14 +31,14 @@ final class QuotaRules {
 
     record Share(String member, long bytes) implements Row {
         @Override
-        public Key key() {
-            return Key.of(member);
+        public RowKey key() {
+            return RowKey.of(member);
         }
     }
 
     /** Sets one member's row. Former members lose theirs, and new ones start with the quota in force. */
     record Announce(Share share, List<String> members)
-            implements Messages.SecondVersion<Numeric>, Messages.Administrative {
+            implements MessageTypes.SecondVersion<Numeric>, MessageTypes.Administrative {
         Announce {
             Limits.check("The quota in bytes", share.bytes(), LEAST_BYTES, MOST_BYTES);
             Limits.check("The number of members", members.size(), 1, MOST_MEMBERS);
@@ -46,7 +46,7 @@ final class QuotaRules {
         }
 
         @Override
-        public Numeric apply(Store store) {
+        public Numeric apply(RecipeState store) {
             Table<Share> shares = store.table(Share.class);
             long before = inForce(store);
             List.copyOf(shares.all()).stream()
@@ -55,7 +55,7 @@ final class QuotaRules {
             for (String member : members) {
                 if (member.equals(share.member())) {
                     shares.put(share);
-                } else if (shares.get(Key.of(member)).isEmpty()) {
+                } else if (shares.get(RowKey.of(member)).isEmpty()) {
                     shares.put(new Share(member, before));
                 }
             }
@@ -70,7 +70,7 @@ final class QuotaRules {
 
     record GetShares() implements Query<Shares> {
         @Override
-        public Shares answer(Store store) {
+        public Shares answer(RecipeState store) {
             return new Shares(List.copyOf(store.table(Share.class).all()), usage(store));
         }
 
@@ -92,11 +92,11 @@ final class QuotaRules {
 
     record Used(long usedBytes, long quotaBytes) implements RecipeUsage {}
 
-    static Used usage(Store store) {
+    static Used usage(RecipeState store) {
         return new Used(store.byteCount(), inForce(store));
     }
 
-    static void requireSpaceForData(Store store) {
+    static void requireSpaceForData(RecipeState store) {
         long quota = inForce(store);
         if (store.byteCount() >= quota) {
             throw full(store, quota, "remove keys, cancel or take items of queues, or raise the quota");
@@ -104,7 +104,7 @@ final class QuotaRules {
     }
 
     /** Data may exceed a quota that was lowered. That must not take the space of leases. */
-    static void requireSpaceForLeases(Store store) {
+    static void requireSpaceForLeases(RecipeState store) {
         long quota = inForce(store);
         long limit = quota + leaseBytes(quota);
         if (store.byteCount() >= limit && (store.version() == 1 || usedByLeases(store) >= leaseBytes(quota))) {
@@ -113,12 +113,12 @@ final class QuotaRules {
     }
 
     /** The text is a replicated result, so version 1 keeps its own. */
-    private static RaftException full(Store store, long limit, String advice) {
-        return Store.refusal("The recipes hold " + (limit >> 20) + " MiB, which is their limit: "
+    private static RaftException full(RecipeState store, long limit, String advice) {
+        return RecipeState.refusal("The recipes hold " + (limit >> 20) + " MiB, which is their limit: "
                 + (store.version() == 1 ? "remove keys or take items from queues" : advice));
     }
 
-    private static long usedByLeases(Store store) {
+    private static long usedByLeases(RecipeState store) {
         return Stream.of(
                         SessionRules.Live.class,
                         SessionRules.Client.class,
@@ -132,7 +132,7 @@ final class QuotaRules {
                 .sum();
     }
 
-    private static long inForce(Store store) {
+    private static long inForce(RecipeState store) {
         long least = Long.MAX_VALUE;
         for (Share share : store.table(Share.class).all()) {
             least = Math.min(least, share.bytes());

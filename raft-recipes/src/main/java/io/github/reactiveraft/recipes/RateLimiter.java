@@ -1,6 +1,6 @@
 package io.github.reactiveraft.recipes;
 
-import io.github.reactiveraft.recipes.Messages.Numeric;
+import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import java.time.Duration;
 import reactor.core.publisher.Mono;
 
@@ -13,12 +13,12 @@ import reactor.core.publisher.Mono;
 public final class RateLimiter {
     private final RecipeClient client;
     private final String name;
-    private final BucketRules.Rate rate;
+    private final TokenBucketRules.Rate rate;
 
     RateLimiter(RecipeClient client, String name, long capacity, Duration period) {
         this.client = client;
         this.name = name;
-        this.rate = new BucketRules.Rate(
+        this.rate = new TokenBucketRules.Rate(
                 capacity, Limits.millis("The period", period, Duration.ofMillis(1), Limits.LONGEST_TIME));
     }
 
@@ -51,11 +51,11 @@ public final class RateLimiter {
 
     /** The whole permits that the bucket has now. It is a command, because only commands know the present time. */
     public Mono<Long> remaining() {
-        return client.submit(() -> new BucketRules.Take(name, rate, 0, 0)).map(RateDecision::remaining);
+        return client.submit(() -> new TokenBucketRules.Take(name, rate, 0, 0)).map(RateDecision::remaining);
     }
 
-    private BucketRules.Take take(long permits, Duration longestWait) {
+    private TokenBucketRules.Take take(long permits, Duration longestWait) {
         Limits.check("The number of permits", permits, 1, rate.capacity());
-        return new BucketRules.Take(name, rate, permits, Limits.millis("The time to wait", longestWait));
+        return new TokenBucketRules.Take(name, rate, permits, Limits.millis("The time to wait", longestWait));
     }
 }

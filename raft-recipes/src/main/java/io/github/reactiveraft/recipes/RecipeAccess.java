@@ -1,9 +1,9 @@
 package io.github.reactiveraft.recipes;
 
-import io.github.reactiveraft.recipes.Messages.Command;
-import io.github.reactiveraft.recipes.Messages.Query;
-import io.github.reactiveraft.recipes.Messages.Request;
-import io.github.reactiveraft.recipes.internal.Texts;
+import io.github.reactiveraft.recipes.MessageTypes.Command;
+import io.github.reactiveraft.recipes.MessageTypes.Query;
+import io.github.reactiveraft.recipes.MessageTypes.Request;
+import io.github.reactiveraft.recipes.internal.LogSanitizer;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -35,7 +35,8 @@ public final class RecipeAccess {
         if (!(request instanceof Request known)) {
             throw new IllegalArgumentException(request.getClass().getName() + " is no command or query of the recipes");
         }
-        return new RecipeAccess(known.touched(), known instanceof Command, known instanceof Messages.Administrative);
+        return new RecipeAccess(
+                known.touched(), known instanceof Command, known instanceof MessageTypes.Administrative);
     }
 
     /** Of an encoded command; throws {@link IllegalArgumentException} if it is malformed. The buffer stays as it is. */
@@ -73,6 +74,6 @@ public final class RecipeAccess {
 
     @Override
     public String toString() {
-        return (isAdministrative ? "administer " : isWrite ? "write " : "read ") + Texts.printable(names);
+        return (isAdministrative ? "administer " : isWrite ? "write " : "read ") + LogSanitizer.printable(names);
     }
 }

@@ -1,7 +1,7 @@
 package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.recipes.Messages.Command;
+import io.github.reactiveraft.recipes.MessageTypes.Command;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import reactor.core.publisher.Flux;
@@ -30,25 +30,26 @@ public final class RecipeAdmin {
 
     /** Like {@link #names(String)}, for one of {@link RecipeName#kinds}. */
     public Flux<NameInfo> names(String kind, String prefix) {
-        Function<String, Mono<NameRules.Names>> page = from -> client.read(
-                () -> new NameRules.ListNames(RecipeName.of(kind, prefix).stored(), from));
+        Function<String, Mono<NameListingRules.Names>> page = from -> client.read(
+                () -> new NameListingRules.ListNames(RecipeName.of(kind, prefix).stored(), from));
         return page.apply("")
                 .expand(last -> last.next().isEmpty() ? Mono.empty() : page.apply(last.next()))
-                .concatMapIterable(NameRules.Names::names, 1);
+                .concatMapIterable(NameListingRules.Names::names, 1);
     }
 
     /** Who holds a lock, semaphore, latch or service, or handles items of a queue; and who waits for that. */
     public Mono<Claims> claims(RecipeName name) {
-        return client.read(() -> new InspectionRules.ListClaims(name.stored())).cast(Claims.class);
+        return client.read(() -> new SessionInspectionRules.ListClaims(name.stored()))
+                .cast(Claims.class);
     }
 
     /** All sessions, the oldest first, read in pages. */
     public Flux<SessionInfo> sessions() {
-        Function<Long, Mono<InspectionRules.Sessions>> page =
-                from -> client.read(() -> new InspectionRules.ListSessions(from));
+        Function<Long, Mono<SessionInspectionRules.Sessions>> page =
+                from -> client.read(() -> new SessionInspectionRules.ListSessions(from));
         return page.apply(0L)
                 .expand(last -> last.next() == 0 ? Mono.empty() : page.apply(last.next()))
-                .concatMapIterable(InspectionRules.Sessions::sessions, 1);
+                .concatMapIterable(SessionInspectionRules.Sessions::sessions, 1);
     }
 
     /** How full the state is. */

@@ -7,10 +7,10 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
-import io.github.reactiveraft.recipes.Messages.Command;
-import io.github.reactiveraft.recipes.Messages.Query;
-import io.github.reactiveraft.recipes.Messages.Refused;
-import io.github.reactiveraft.recipes.internal.Texts;
+import io.github.reactiveraft.recipes.MessageTypes.Command;
+import io.github.reactiveraft.recipes.MessageTypes.Query;
+import io.github.reactiveraft.recipes.MessageTypes.Refused;
+import io.github.reactiveraft.recipes.internal.LogSanitizer;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ final class RecipeClient {
     private final RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client;
     private final Scheduler timers;
     private final Scheduler sessionTimers;
-    private final RequestWindow window = new RequestWindow();
+    private final InFlightLimit window = new InFlightLimit();
 
     /** When the cluster last refused a command for its version. */
     private volatile SessionDeadline.@Nullable Moment foundOld;
@@ -103,7 +103,7 @@ final class RecipeClient {
     }) // The state machine returns what apply() or answer() did.
     private static <R extends RecipeMessage> R typed(RecipeMessage result) {
         if (result instanceof Refused refused) {
-            throw Store.refusal(Texts.printable(refused.reason()));
+            throw RecipeState.refusal(LogSanitizer.printable(refused.reason()));
         }
         return (R) result;
     }
@@ -113,9 +113,9 @@ final class RecipeClient {
      * member may have started from a later snapshot.
      */
     Mono<Long> currentIndex() {
-        return read(Messages.LastIndex::new)
+        return read(MessageTypes.LastIndex::new)
                 .map(last -> ReadToken.at(last.value()))
-                .delayUntil(token -> client.read(new Messages.LastIndex(), ReadMode.local(token)))
+                .delayUntil(token -> client.read(new MessageTypes.LastIndex(), ReadMode.local(token)))
                 .map(ReadToken::index);
     }
 
@@ -158,7 +158,8 @@ final class RecipeClient {
                 .transientErrors(true)
                 .filter(RecipeClient::mayPass)
                 .doBeforeRetry(signal -> LOG.debug(
-                        "Trying again: {}", Texts.printable(signal.failure().getMessage())));
+                        "Trying again: {}",
+                        LogSanitizer.printable(signal.failure().getMessage())));
     }
 
     static boolean mayPass(Throwable failure) {

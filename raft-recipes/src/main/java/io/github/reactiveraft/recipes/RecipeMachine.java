@@ -5,10 +5,10 @@ import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.Wakeup;
-import io.github.reactiveraft.recipes.Messages.Command;
-import io.github.reactiveraft.recipes.Messages.Event;
-import io.github.reactiveraft.recipes.Messages.Query;
-import io.github.reactiveraft.recipes.Messages.Refused;
+import io.github.reactiveraft.recipes.MessageTypes.Command;
+import io.github.reactiveraft.recipes.MessageTypes.Event;
+import io.github.reactiveraft.recipes.MessageTypes.Query;
+import io.github.reactiveraft.recipes.MessageTypes.Refused;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Optional;
@@ -33,7 +33,7 @@ public final class RecipeMachine implements StateMachine<RecipeMessage, RecipeMe
     private static final int NEWEST_VERSION = 2;
 
     private final int commandVersion;
-    private Store store = emptyStore();
+    private RecipeState store = emptyStore();
     private volatile RecipeUsage usage = QuotaRules.usage(store);
 
     /** An empty state. */
@@ -66,15 +66,15 @@ public final class RecipeMachine implements StateMachine<RecipeMessage, RecipeMe
         return command instanceof Command<?> known ? known.version() : 1;
     }
 
-    private static Store emptyStore() {
-        return new Store(new Store.Position(0, 0, 0));
+    private static RecipeState emptyStore() {
+        return new RecipeState(new RecipeState.Position(0, 0, 0));
     }
 
     @Override
     public RecipeMessage apply(RecipeMessage command, ApplyContext<RecipeMessage> context) {
-        Store.Position last = store.position();
+        RecipeState.Position last = store.position();
         store.moveTo(
-                new Store.Position(
+                new RecipeState.Position(
                         context.index(), context.term(), context.timestamp().toEpochMilli()),
                 context.clusterId().orElse(null),
                 context.commandVersion());
@@ -100,8 +100,8 @@ public final class RecipeMachine implements StateMachine<RecipeMessage, RecipeMe
         long due = Math.max(store.nextExpiry(), store.now());
         return due == Row.NEVER
                 ? Optional.empty()
-                : Optional.of(
-                        new Wakeup<>(Instant.ofEpochMilli((due / TICK_MILLIS + 1) * TICK_MILLIS), new Messages.Tick()));
+                : Optional.of(new Wakeup<>(
+                        Instant.ofEpochMilli((due / TICK_MILLIS + 1) * TICK_MILLIS), new MessageTypes.Tick()));
     }
 
     @Override

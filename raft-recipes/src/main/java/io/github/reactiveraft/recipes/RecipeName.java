@@ -1,6 +1,6 @@
 package io.github.reactiveraft.recipes;
 
-import io.github.reactiveraft.recipes.internal.Texts;
+import io.github.reactiveraft.recipes.internal.LogSanitizer;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,8 +25,8 @@ public final class RecipeName {
     /** Throws {@link IllegalArgumentException} for an unknown kind, or a name that no recipe can have. */
     public static RecipeName of(String kind, String name) {
         if (!KINDS.contains(kind)) {
-            throw new IllegalArgumentException(
-                    "'" + Texts.printable(kind) + "' is no kind of recipe: use one of " + String.join(", ", KINDS));
+            throw new IllegalArgumentException("'" + LogSanitizer.printable(kind)
+                    + "' is no kind of recipe: use one of " + String.join(", ", KINDS));
         }
         Limits.checkText(name);
         return new RecipeName(kind, name);
@@ -67,6 +67,6 @@ public final class RecipeName {
     /** With control characters escaped, so that it can be logged. */
     @Override
     public String toString() {
-        return Texts.printable(stored());
+        return LogSanitizer.printable(stored());
     }
 }

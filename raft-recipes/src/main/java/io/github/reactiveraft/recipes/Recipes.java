@@ -30,11 +30,11 @@ public final class Recipes {
     private static final Scheduler SESSION_TIMERS = Schedulers.newSingle("raft-recipes", true);
 
     private final RecipeClient client;
-    private final Leases leases;
+    private final LeaseAcquirer leases;
 
     private Recipes(RecipeClient client, Duration sessionTimeout, String description) {
         this.client = client;
-        this.leases = new Leases(client, sessionTimeout, description);
+        this.leases = new LeaseAcquirer(client, sessionTimeout, description);
     }
 
     /** The settings of {@link Recipes}. For one thread. */

@@ -19,8 +19,8 @@ import java.util.Queue;
 
 /**
  * Encodes a record as one byte for its type, then its components in order, big-endian. A component is a {@code long},
- * an {@code int}, a {@code boolean} or another record; or a string in UTF-8, a {@link Blob} or a list, each after an
- * {@code int} with its length. No record may contain its own type, so nesting is bounded. For any thread.
+ * an {@code int}, a {@code boolean} or another record; or a string in UTF-8, a {@link EncodedValue} or a list, each
+ * after an {@code int} with its length. No record may contain its own type, so nesting is bounded. For any thread.
  */
 final class RecordCodec {
 
@@ -104,7 +104,7 @@ final class RecordCodec {
         } else if (value instanceof String text) {
             byte[] bytes = text.getBytes(UTF_8);
             return withRoom(out.putInt(bytes.length), bytes.length).put(bytes);
-        } else if (value instanceof Blob blob) {
+        } else if (value instanceof EncodedValue blob) {
             return blob.writeTo(withRoom(out.putInt(blob.length()), blob.length()));
         } else if (value instanceof List<?> list) {
             out.putInt(list.size());
@@ -161,8 +161,8 @@ final class RecordCodec {
             return in.get() != 0;
         } else if (type.equals(String.class)) {
             return Codec.utf8().decode(readBytes(in));
-        } else if (type.equals(Blob.class)) {
-            return new Blob(readBytes(in));
+        } else if (type.equals(EncodedValue.class)) {
+            return new EncodedValue(readBytes(in));
         } else if (type instanceof ParameterizedType list) {
             Object[] elements = new Object[readLength(in)];
             Arrays.setAll(elements, i -> readValue(in, list.getActualTypeArguments()[0]));

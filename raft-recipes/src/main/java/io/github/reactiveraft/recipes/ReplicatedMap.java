@@ -3,8 +3,8 @@ package io.github.reactiveraft.recipes;
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.recipes.Messages.Command;
-import io.github.reactiveraft.recipes.Messages.Numeric;
+import io.github.reactiveraft.recipes.MessageTypes.Command;
+import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import java.time.Duration;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -77,7 +77,8 @@ public final class ReplicatedMap<V> {
 
     /** Writes if the key has a value with the same encoding as the expected one; returns whether it did. */
     public Mono<Boolean> compareAndSet(String key, V expected, V value) {
-        return write(() -> new MapRules.PutIfEqual(Blob.of(codec, expected), command(key, MapRules.ANY, value, 0)))
+        return write(() ->
+                        new MapRules.PutIfEqual(EncodedValue.of(codec, expected), command(key, MapRules.ANY, value, 0)))
                 .hasElement();
     }
 
@@ -166,7 +167,7 @@ public final class ReplicatedMap<V> {
     }
 
     private MapRules.Put command(String key, long expected, V value, long timeToLive) {
-        return new MapRules.Put(name, key, expected, Blob.of(codec, value), timeToLive);
+        return new MapRules.Put(name, key, expected, EncodedValue.of(codec, value), timeToLive);
     }
 
     private Mono<Long> write(Supplier<Command<Numeric>> command) {

@@ -17,8 +17,8 @@ final class RevocationRules {
     /** Each renewal repeats it until the client has released the claim, or the session has ended. */
     record Notice(long session, long claim) implements Row {
         @Override
-        public Key key() {
-            return Key.of(session, claim);
+        public RowKey key() {
+            return RowKey.of(session, claim);
         }
 
         ClaimRules.Granted told() {
@@ -29,12 +29,12 @@ final class RevocationRules {
     /** A revoked claim that has not passed on yet. */
     record Eviction(long session, long claim, long timeout, long expiresAt) implements Row {
         @Override
-        public Key key() {
-            return Key.of(session, claim);
+        public RowKey key() {
+            return RowKey.of(session, claim);
         }
 
         @Override
-        public void expired(Store store) {
+        public void expired(RecipeState store) {
             store.table(ClaimRules.Claim.class).get(key()).ifPresent(held -> ClaimRules.release(store, held));
         }
     }
@@ -47,9 +47,10 @@ final class RevocationRules {
     }
 
     /** Revokes the holders of a name. Answers with a count of 0 if there is none. */
-    record RevokeHolders(String name, long token) implements Messages.SecondVersion<Revoked>, Messages.Administrative {
+    record RevokeHolders(String name, long token)
+            implements MessageTypes.SecondVersion<Revoked>, MessageTypes.Administrative {
         @Override
-        public Revoked apply(Store store) {
+        public Revoked apply(RecipeState store) {
             List<ClaimRules.Claim> holders = ClaimRules.holders(store, name).stream()
                     .filter(claim -> token == ANY_TOKEN || claim.token() == token)
                     .toList();
@@ -68,9 +69,9 @@ final class RevocationRules {
 
     /** Answers with a count of -1 if there is no such session. */
     record RevokeSession(long session, boolean isImmediate)
-            implements Messages.SecondVersion<Revoked>, Messages.Administrative {
+            implements MessageTypes.SecondVersion<Revoked>, MessageTypes.Administrative {
         @Override
-        public Revoked apply(Store store) {
+        public Revoked apply(RecipeState store) {
             Optional<SessionRules.Live> live = SessionRules.find(store, session);
             if (live.isEmpty()) {
                 return new Revoked(-1, 0);
@@ -95,7 +96,7 @@ final class RevocationRules {
     }
 
     /** Returns when the claim passes on. */
-    private static long evict(Store store, ClaimRules.Claim claim) {
+    private static long evict(RecipeState store, ClaimRules.Claim claim) {
         SessionRules.Live session = SessionRules.find(store, claim.session()).orElseThrow();
         if (!understandsNotices(store, session.id())) {
             // A client of release 0.2 can only learn that its session has ended.
@@ -112,7 +113,7 @@ final class RevocationRules {
     }
 
     /** The session cannot be renewed any more, and leaves all lines. */
-    private static void revoke(Store store, long session) {
+    private static void revoke(RecipeState store, long session) {
         if (isRevoked(store, session)) {
             return;
         }
@@ -125,40 +126,40 @@ final class RevocationRules {
         waiting.forEach(claim -> ClaimRules.release(store, claim));
     }
 
-    private static void tell(Store store, Notice notice) {
+    private static void tell(RecipeState store, Notice notice) {
         store.put(notice);
         if (understandsNotices(store, notice.session())) {
             store.emit(notice.told());
         }
     }
 
-    private static boolean understandsNotices(Store store, long session) {
-        return store.table(SessionRules.Client.class).get(Key.of(session, 0)).isPresent();
+    private static boolean understandsNotices(RecipeState store, long session) {
+        return store.table(SessionRules.Client.class).get(RowKey.of(session, 0)).isPresent();
     }
 
-    static boolean isRevoked(Store store, long session) {
+    static boolean isRevoked(RecipeState store, long session) {
         return store.table(Notice.class)
-                .get(Key.of(session, ClaimRules.Granted.WHOLE_SESSION))
+                .get(RowKey.of(session, ClaimRules.Granted.WHOLE_SESSION))
                 .isPresent();
     }
 
-    static boolean isEvicted(Store store, Key claim) {
+    static boolean isEvicted(RecipeState store, RowKey claim) {
         return store.table(Eviction.class).get(claim).isPresent();
     }
 
-    static List<ClaimRules.Granted> notices(Store store, long session) {
+    static List<ClaimRules.Granted> notices(RecipeState store, long session) {
         return rowsOf(store, Notice.class, session).stream().map(Notice::told).toList();
     }
 
     /** The client has given the claim up. */
-    static void acknowledge(Store store, long session, long claim) {
+    static void acknowledge(RecipeState store, long session, long claim) {
         if (claim != ClaimRules.Granted.WHOLE_SESSION) {
-            store.table(Notice.class).remove(Key.of(session, claim));
+            store.table(Notice.class).remove(RowKey.of(session, claim));
         }
     }
 
     /** A new leader's time may have jumped, see {@link SessionRules#expire}. */
-    static void prolong(Store store, long lastTime) {
+    static void prolong(RecipeState store, long lastTime) {
         for (Eviction old : List.copyOf(store.table(Eviction.class).all())) {
             long least = store.now() + Math.min(SessionRules.grace(old.timeout()), old.expiresAt() - lastTime);
             store.put(new Eviction(old.session(), old.claim(), old.timeout(), Math.max(old.expiresAt(), least)));
@@ -166,12 +167,13 @@ final class RevocationRules {
     }
 
     /** The session has ended. */
-    static void forget(Store store, long session) {
+    static void forget(RecipeState store, long session) {
         rowsOf(store, Notice.class, session).forEach(store::remove);
         rowsOf(store, Eviction.class, session).forEach(store::remove);
     }
 
-    private static <R extends Row> List<R> rowsOf(Store store, Class<R> type, long session) {
-        return List.copyOf(store.table(type).between(Key.of(session, 0), new Key("", "", session, Long.MAX_VALUE)));
+    private static <R extends Row> List<R> rowsOf(RecipeState store, Class<R> type, long session) {
+        return List.copyOf(
+                store.table(type).between(RowKey.of(session, 0), new RowKey("", "", session, Long.MAX_VALUE)));
     }
 }

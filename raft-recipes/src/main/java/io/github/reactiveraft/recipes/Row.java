@@ -5,7 +5,7 @@ interface Row {
 
     long NEVER = Long.MAX_VALUE;
 
-    Key key();
+    RowKey key();
 
     /** A second key, which is unique in its table, for {@link Table#numbered}; 0 for none. */
     default long number() {
@@ -23,5 +23,5 @@ interface Row {
     }
 
     /** Called after the store has removed this row because of its time. */
-    default void expired(Store store) {}
+    default void expired(RecipeState store) {}
 }

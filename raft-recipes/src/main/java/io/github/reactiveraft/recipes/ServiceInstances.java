@@ -15,11 +15,11 @@ public final class ServiceInstances<T> {
     /** So that their list fits into one answer. */
     private static final int MOST_INSTANCES = 2_048;
 
-    private final Leases leases;
+    private final LeaseAcquirer leases;
     private final String name;
     private final Codec<T> codec;
 
-    ServiceInstances(Leases leases, String name, Codec<T> codec) {
+    ServiceInstances(LeaseAcquirer leases, String name, Codec<T> codec) {
         this.leases = leases;
         this.name = name;
         this.codec = codec;
@@ -33,7 +33,7 @@ public final class ServiceInstances<T> {
      */
     public Flux<Lease> register(T instance) {
         return Mono.just(instance)
-                .flatMap(UserCodeBoundary.calling(own -> Blob.of(codec, own)))
+                .flatMap(UserCodeBoundary.calling(own -> EncodedValue.of(codec, own)))
                 .map(note -> PermitRules.Permits.listed(name, MOST_INSTANCES, note))
                 .zipWhen(listed -> leases.newRegistration(), PermitRules.Permits::ownedBy)
                 .flatMapMany(listed ->

@@ -2,9 +2,9 @@ package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.recipes.Messages.Command;
-import io.github.reactiveraft.recipes.Messages.Numeric;
-import io.github.reactiveraft.recipes.internal.Texts;
+import io.github.reactiveraft.recipes.MessageTypes.Command;
+import io.github.reactiveraft.recipes.MessageTypes.Numeric;
+import io.github.reactiveraft.recipes.internal.LogSanitizer;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -296,7 +296,8 @@ final class Session {
         Mono<Numeric> release = send.apply(new ClaimRules.Release(id, lease.claim()));
         return orByExpiry(
                 lease.isUntried()
-                        ? client.newerOrElse(send.apply(new QueueUpkeepRules.Withdraw(id, lease.claim())), release)
+                        ? client.newerOrElse(
+                                send.apply(new QueueSizeAndRemovalRules.Withdraw(id, lease.claim())), release)
                         : release);
     }
 
@@ -316,7 +317,7 @@ final class Session {
         return release.doOnError(failure -> LOG.debug(
                         "session={} leaves a release to its expiry: {}",
                         id.index(),
-                        Texts.printable(failure.getMessage())))
+                        LogSanitizer.printable(failure.getMessage())))
                 .onErrorComplete(RaftException.class)
                 .then();
     }
@@ -332,7 +333,7 @@ final class Session {
         }
         int count = leases().size();
         end();
-        LOG.warn("session={} leases={} is lost: {}", id.index(), count, Texts.printable(cause));
+        LOG.warn("session={} leases={} is lost: {}", id.index(), count, LogSanitizer.printable(cause));
         return true;
     }
 

@@ -1,8 +1,8 @@
 package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.ClusterId;
-import io.github.reactiveraft.recipes.Messages.Command;
-import io.github.reactiveraft.recipes.Messages.Numeric;
+import io.github.reactiveraft.recipes.MessageTypes.Command;
+import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,18 +33,18 @@ final class SessionRules {
     /** Its first two components are those of its {@link Id}. */
     record Live(long id, long term, long timeout, long expiresAt) implements Row {
         @Override
-        public Key key() {
-            return Key.of(id, 0);
+        public RowKey key() {
+            return RowKey.of(id, 0);
         }
 
         @Override
-        public void expired(Store store) {
+        public void expired(RecipeState store) {
             ClaimRules.releaseAll(store, id);
             RevocationRules.forget(store, id);
             store.table(Client.class).remove(key());
         }
 
-        void end(Store store) {
+        void end(RecipeState store) {
             store.remove(this);
             expired(store);
         }
@@ -61,8 +61,8 @@ final class SessionRules {
      */
     record Client(long session, String description, long openedAt) implements Row {
         @Override
-        public Key key() {
-            return Key.of(session, 0);
+        public RowKey key() {
+            return RowKey.of(session, 0);
         }
 
         @Override
@@ -77,7 +77,7 @@ final class SessionRules {
      *
      * @param last the position of the command before the present one
      */
-    static void expire(Store store, Store.Position last) {
+    static void expire(RecipeState store, RecipeState.Position last) {
         Table<Live> sessions = store.table(Live.class);
         if (last.term() != store.position().term()) {
             List.copyOf(sessions.all())
@@ -91,7 +91,7 @@ final class SessionRules {
      * What a new leader leaves a session at least. What it had left is enough, and lets it end also while leaders keep
      * changing. That is not so in a restored state, which lacks the latest renewals.
      */
-    private static long owed(Store store, Live session, long lastTime) {
+    private static long owed(RecipeState store, Live session, long lastTime) {
         Id id = new Id(session.id(), session.term());
         boolean hasAllRenewals = id.isUnique()
                 && store.clusterId().filter(own -> !id.isOfOtherCluster(own)).isPresent();
@@ -100,8 +100,8 @@ final class SessionRules {
     }
 
     /** Empty also for a session that the present command is about to end. */
-    static Optional<Live> find(Store store, long id) {
-        return store.table(Live.class).get(Key.of(id, 0)).filter(session -> session.expiresAt() > store.now());
+    static Optional<Live> find(RecipeState store, long id) {
+        return store.table(Live.class).get(RowKey.of(id, 0)).filter(session -> session.expiresAt() > store.now());
     }
 
     /**
@@ -112,7 +112,7 @@ final class SessionRules {
      */
     record Id(long index, long term) implements RecipeMessage {
         /** Of the session that the present command opens. */
-        static Id next(Store store) {
+        static Id next(RecipeState store) {
             return store.clusterId()
                     .map(cluster -> new Id(firstNumberOf(cluster) + store.index(), store.index()))
                     .orElseGet(() -> new Id(store.index(), store.position().term()));
@@ -137,13 +137,13 @@ final class SessionRules {
          * For a command that would prolong the session or give it a claim. A restored state has the sessions of the
          * cluster before. They only run out, which gives the work of their holders time to stop.
          */
-        Optional<Live> usableIn(Store store) {
+        Optional<Live> usableIn(RecipeState store) {
             return store.clusterId().filter(this::isOfOtherCluster).isPresent()
                     ? Optional.empty()
                     : in(store).filter(session -> !RevocationRules.isRevoked(store, index));
         }
 
-        Optional<Live> in(Store store) {
+        Optional<Live> in(RecipeState store) {
             return find(store, index).filter(session -> session.term() == term);
         }
     }
@@ -158,7 +158,7 @@ final class SessionRules {
         }
 
         @Override
-        public Id apply(Store store) {
+        public Id apply(RecipeState store) {
             QuotaRules.requireSpaceForLeases(store);
             Id id = Id.next(store);
             store.put(new Live(id.index(), id.term(), timeout, store.now() + timeout));
@@ -172,13 +172,13 @@ final class SessionRules {
     }
 
     /** Opens a session whose client understands {@link RevocationRules.Notice notices}. */
-    record OpenAs(Open open, String description) implements Messages.SecondVersion<Id> {
+    record OpenAs(Open open, String description) implements MessageTypes.SecondVersion<Id> {
         OpenAs {
             Limits.check("The length of a description", description.length(), 0, Limits.DESCRIPTION_LENGTH);
         }
 
         @Override
-        public Id apply(Store store) {
+        public Id apply(RecipeState store) {
             Id id = open.apply(store);
             store.put(new Client(id.index(), description, store.now()));
             return id;
@@ -192,7 +192,7 @@ final class SessionRules {
 
     record Renew(Id session) implements Command<Renewed> {
         @Override
-        public Renewed apply(Store store) {
+        public Renewed apply(RecipeState store) {
             Optional<Live> live = session.usableIn(store);
             if (live.isEmpty()) {
                 return new Renewed(false, store.index(), RevocationRules.notices(store, session.index()));
@@ -217,7 +217,7 @@ final class SessionRules {
 
     record Close(Id session) implements Command<Numeric> {
         @Override
-        public Numeric apply(Store store) {
+        public Numeric apply(RecipeState store) {
             session.in(store).ifPresent(live -> live.end(store));
             return Numeric.NONE;
         }

@@ -10,7 +10,7 @@ final class StoreReader {
     /** In write mode. */
     private ByteBuffer unread = ByteBuffer.allocate(2 * STEP_BYTES);
 
-    private @Nullable Store store;
+    private @Nullable RecipeState store;
 
     StoreReader read(ByteBuffer chunk) {
         for (int from = chunk.position(); from < chunk.limit(); from += STEP_BYTES) {
@@ -25,7 +25,7 @@ final class StoreReader {
     }
 
     /** After the last chunk. */
-    Store finish() {
+    RecipeState finish() {
         if (store == null || unread.position() > 0) {
             throw new IllegalArgumentException("The snapshot of the recipes ends within a record");
         }
@@ -43,7 +43,7 @@ final class StoreReader {
         try {
             while (in.mark().hasRemaining()) {
                 if (store == null) {
-                    store = new Store(Schema.CODEC.read(in, Store.Position.class));
+                    store = new RecipeState(Schema.CODEC.read(in, RecipeState.Position.class));
                 } else {
                     store.put(Schema.CODEC.read(in, Row.class));
                 }

@@ -25,7 +25,7 @@ final class Table<R extends Row> {
     private static final Comparator<Row> BY_EXPIRY =
             Comparator.comparingLong(Row::expiresAt).thenComparing(Row::key);
 
-    private final NavigableMap<Key, R> rows = new TreeMap<>();
+    private final NavigableMap<RowKey, R> rows = new TreeMap<>();
     private final NavigableSet<R> expiring = new TreeSet<>(BY_EXPIRY);
     private final Map<Long, R> byNumber = new TreeMap<>();
 
@@ -43,7 +43,7 @@ final class Table<R extends Row> {
         }
     }
 
-    Optional<R> get(Key key) {
+    Optional<R> get(RowKey key) {
         return Optional.ofNullable(rows.get(key));
     }
 
@@ -53,7 +53,7 @@ final class Table<R extends Row> {
 
     /** The least name that has a row and is not less than this one. */
     Optional<String> firstName(String from) {
-        return Optional.ofNullable(rows.ceilingKey(Key.of(from))).map(Key::name);
+        return Optional.ofNullable(rows.ceilingKey(RowKey.of(from))).map(RowKey::name);
     }
 
     /** Only the first question about a name reads all its rows. */
@@ -61,7 +61,7 @@ final class Table<R extends Row> {
         Tally tally = tallies.get(name);
         if (tally == null) {
             tally = Tally.NONE;
-            for (R row : named(Key.of(name))) {
+            for (R row : named(RowKey.of(name))) {
                 tally = tally.plus(1, bytes(row.key(), row));
             }
             if (tally.rowCount() >= LEAST_TALLIED) {
@@ -72,7 +72,7 @@ final class Table<R extends Row> {
     }
 
     /** The first row from this key on that has the same name and text. */
-    Optional<R> first(Key from) {
+    Optional<R> first(RowKey from) {
         return Optional.ofNullable(rows.ceilingEntry(from))
                 .filter(entry -> entry.getKey().name().equals(from.name())
                         && entry.getKey().text().equals(from.text()))
@@ -80,12 +80,12 @@ final class Table<R extends Row> {
     }
 
     /** A view of the rows from this key on that have the same name. */
-    Collection<R> named(Key from) {
-        return between(from, Key.of(from.name() + '\0'));
+    Collection<R> named(RowKey from) {
+        return between(from, RowKey.of(from.name() + '\0'));
     }
 
     /** A view of the rows from one key up to, but without, another. */
-    Collection<R> between(Key from, Key to) {
+    Collection<R> between(RowKey from, RowKey to) {
         return rows.subMap(from, to).values();
     }
 
@@ -95,7 +95,7 @@ final class Table<R extends Row> {
     }
 
     void put(R row) {
-        Key key = row.key();
+        RowKey key = row.key();
         count(key, 1, bytes(key, row));
         forget(key, rows.put(key, row));
         if (row.number() != 0) {
@@ -106,13 +106,13 @@ final class Table<R extends Row> {
         }
     }
 
-    Optional<R> remove(Key key) {
+    Optional<R> remove(RowKey key) {
         R row = rows.remove(key);
         forget(key, row);
         return Optional.ofNullable(row);
     }
 
-    private void forget(Key key, @Nullable R row) {
+    private void forget(RowKey key, @Nullable R row) {
         if (row != null) {
             count(key, -1, -bytes(key, row));
             expiring.remove(row);
@@ -120,14 +120,14 @@ final class Table<R extends Row> {
         }
     }
 
-    private void count(Key key, long moreRows, long moreBytes) {
+    private void count(RowKey key, long moreRows, long moreBytes) {
         byteCount += moreBytes;
         tallies.computeIfPresent(
                 key.name(),
                 (name, tally) -> tally.rowCount() + moreRows < LEAST_TALLIED ? null : tally.plus(moreRows, moreBytes));
     }
 
-    static long bytes(Key key, Row row) {
+    static long bytes(RowKey key, Row row) {
         return ROW_BYTES + 2L * (key.name().length() + key.text().length()) + row.valueBytes();
     }
 
@@ -140,7 +140,7 @@ final class Table<R extends Row> {
     }
 
     /** Removes up to so many rows whose time has come, the oldest first. */
-    void expire(Store store, int most) {
+    void expire(RecipeState store, int most) {
         for (int count = 0; count < most && nextExpiry() <= store.now(); count++) {
             R row = expiring.first();
             remove(row.key());

@@ -23,10 +23,10 @@ import reactor.util.retry.Retry;
  */
 final class UserCodeBoundary<T> implements CoreSubscriber<T>, Subscription {
     private final CoreSubscriber<? super T> actual;
-    private final @Nullable WorkScope ofSubscriber;
+    private final @Nullable GuardedWorkScope ofSubscriber;
 
     /** Null unless the source is guarded work. */
-    private final @Nullable WorkScope ofSource;
+    private final @Nullable GuardedWorkScope ofSource;
 
     private final Consumer<? super T> untaken;
     private final Context context;
@@ -37,11 +37,11 @@ final class UserCodeBoundary<T> implements CoreSubscriber<T>, Subscription {
         Context outer = subscriber.currentContext();
         // A task of the work may fail while another one emits.
         this.actual = lease == null ? subscriber : Operators.serialize(subscriber);
-        this.ofSubscriber = WorkScope.ofCaller(outer);
-        this.ofSource = lease == null ? null : new WorkScope(ofSubscriber, lease);
+        this.ofSubscriber = GuardedWorkScope.ofCaller(outer);
+        this.ofSource = lease == null ? null : new GuardedWorkScope(ofSubscriber, lease);
         this.untaken = untaken;
-        WorkScope innermost = ofSource == null ? ofSubscriber : ofSource;
-        this.context = innermost == null ? outer : outer.put(WorkScope.class, innermost);
+        GuardedWorkScope innermost = ofSource == null ? ofSubscriber : ofSource;
+        this.context = innermost == null ? outer : outer.put(GuardedWorkScope.class, innermost);
     }
 
     /** Protects a stream of the recipes from its subscriber. */
@@ -137,7 +137,7 @@ final class UserCodeBoundary<T> implements CoreSubscriber<T>, Subscription {
     public void onComplete() {
         if (end()) {
             try {
-                WorkScope.run(ofSubscriber, actual::onComplete);
+                GuardedWorkScope.run(ofSubscriber, actual::onComplete);
             } catch (Throwable thrown) {
                 tell(thrown);
             }
@@ -163,9 +163,9 @@ final class UserCodeBoundary<T> implements CoreSubscriber<T>, Subscription {
     }
 
     /** Returns false if the task has thrown. */
-    private boolean call(@Nullable WorkScope scope, Runnable task) {
+    private boolean call(@Nullable GuardedWorkScope scope, Runnable task) {
         try {
-            WorkScope.run(scope, task);
+            GuardedWorkScope.run(scope, task);
             return true;
         } catch (Throwable thrown) {
             fail(thrown);

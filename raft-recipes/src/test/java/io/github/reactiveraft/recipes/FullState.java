@@ -1,7 +1,7 @@
 package io.github.reactiveraft.recipes;
 
-import io.github.reactiveraft.recipes.Messages.Command;
-import io.github.reactiveraft.recipes.Messages.Refused;
+import io.github.reactiveraft.recipes.MessageTypes.Command;
+import io.github.reactiveraft.recipes.MessageTypes.Refused;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -28,8 +28,8 @@ final class FullState {
         fill(
                 state,
                 n -> n % 2 == 0
-                        ? new MapRules.Put("map/m", Long.toString(n, 36), MapRules.ANY, new Blob(value), 1_000)
-                        : new QueueRules.Offer("queue/q", new Blob(value), 1_000));
+                        ? new MapRules.Put("map/m", Long.toString(n, 36), MapRules.ANY, new EncodedValue(value), 1_000)
+                        : new QueueRules.Offer("queue/q", new EncodedValue(value), 1_000));
         SessionRules.Id session = state.apply(new SessionRules.Open(1_000));
         fill(state, n -> new ClaimRules.Acquire(session, n, PermitRules.Permits.of("lock/" + n, 1, 1, ""), true));
         long digest = state.machine.digest();

@@ -1,8 +1,8 @@
 package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.ClusterId;
-import io.github.reactiveraft.recipes.Messages.Command;
-import io.github.reactiveraft.recipes.Messages.Query;
+import io.github.reactiveraft.recipes.MessageTypes.Command;
+import io.github.reactiveraft.recipes.MessageTypes.Query;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

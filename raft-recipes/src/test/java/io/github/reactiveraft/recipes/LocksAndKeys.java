@@ -8,7 +8,7 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.core.replicated.Replica;
-import io.github.reactiveraft.recipes.Messages.Numeric;
+import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import io.github.reactiveraft.test.chaos.mistakes.Histories;
 import io.github.reactiveraft.test.chaos.mistakes.Workload;
 import io.github.reactiveraft.test.sim.Simulation;

@@ -2,7 +2,7 @@ package io.github.reactiveraft.recipes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.reactiveraft.recipes.Messages.Numeric;
+import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -20,9 +20,9 @@ final class LogAudit {
 
     private final SortedMap<Long, Entry> log = new TreeMap<>();
     private final Map<Long, Instant> promisedUntil = new HashMap<>();
-    private final Map<Key, ClaimRules.Resource> asked = new HashMap<>();
-    private final Map<Key, PermitRules.Permits> held = new HashMap<>();
-    private final Map<Key, Instant> revokedUntil = new HashMap<>();
+    private final Map<RowKey, ClaimRules.Resource> asked = new HashMap<>();
+    private final Map<RowKey, PermitRules.Permits> held = new HashMap<>();
+    private final Map<RowKey, Instant> revokedUntil = new HashMap<>();
     private final Set<Long> ended = new HashSet<>();
     private final Duration timeout;
 
@@ -42,17 +42,17 @@ final class LogAudit {
 
     private void check(Entry entry) {
         Instant now = entry.context().timestamp();
-        Key released = entry.command() instanceof ClaimRules.Release release
-                ? Key.of(release.session().index(), release.id())
-                : Key.of(0, 0);
+        RowKey released = entry.command() instanceof ClaimRules.Release release
+                ? RowKey.of(release.session().index(), release.id())
+                : RowKey.of(0, 0);
         held.remove(released);
         for (RecipeMessage change : entry.context().changes()) {
             if (change instanceof ClaimRules.Granted grant && grant.token() == ClaimRules.Granted.REVOKED) {
                 revokedUntil.put(
-                        Key.of(grant.session(), grant.claim()),
+                        RowKey.of(grant.session(), grant.claim()),
                         promisedUntil.getOrDefault(grant.session(), Instant.MAX));
             } else if (change instanceof ClaimRules.Granted grant) {
-                granted(Key.of(grant.session(), grant.claim()), entry);
+                granted(RowKey.of(grant.session(), grant.claim()), entry);
                 // An expiry may grant a claim in the very entry that releases it.
                 held.remove(released);
             }
@@ -66,7 +66,7 @@ final class LogAudit {
                     .doesNotContain(renew.session().index());
             promisedUntil.put(renew.session().index(), now.plus(timeout));
         } else if (entry.command() instanceof ClaimRules.Acquire acquire) {
-            Key claim = Key.of(acquire.session().index(), acquire.id());
+            RowKey claim = RowKey.of(acquire.session().index(), acquire.id());
             asked.put(claim, acquire.resource());
             if (((Numeric) entry.result()).value() > 0) {
                 granted(claim, entry);
@@ -74,13 +74,13 @@ final class LogAudit {
         }
     }
 
-    private void granted(Key claim, Entry entry) {
+    private void granted(RowKey claim, Entry entry) {
         if (!(asked.get(claim) instanceof PermitRules.Permits permits)) {
             return;
         }
         held.remove(claim);
         long taken = permits.count();
-        for (Map.Entry<Key, PermitRules.Permits> other : held.entrySet()) {
+        for (Map.Entry<RowKey, PermitRules.Permits> other : held.entrySet()) {
             long session = other.getKey().major();
             if (other.getValue().name().equals(permits.name())) {
                 if (revokedUntil

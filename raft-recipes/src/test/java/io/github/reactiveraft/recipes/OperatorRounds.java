@@ -3,7 +3,7 @@ package io.github.reactiveraft.recipes;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.recipes.LinearizableRecipesTest.Round;
-import io.github.reactiveraft.recipes.Messages.Numeric;
+import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import io.github.reactiveraft.test.RaftCluster;
 import java.time.Duration;
 import java.util.HashMap;

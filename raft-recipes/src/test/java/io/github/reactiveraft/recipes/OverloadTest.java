@@ -79,7 +79,7 @@ class OverloadTest {
 
     @Test
     void waitingRequestsKeepTheirOrderAndShareAnOutage() {
-        RequestWindow window = new RequestWindow();
+        InFlightLimit window = new InFlightLimit();
         List<Object> seen = new ArrayList<>();
         Sinks.One<Integer> slow = Sinks.one();
         Sinks.One<Integer> failing = Sinks.one();

@@ -26,7 +26,7 @@ class QueueTest extends RecipesFixture {
         List<Long> delayed =
                 await(queue("q").offer("later", Duration.ofDays(30)).repeat(2).collectList());
 
-        assertThat(await(queue("q").size())).isEqualTo(new QueueUpkeepRules.Counted(1, 3, 1));
+        assertThat(await(queue("q").size())).isEqualTo(new QueueSizeAndRemovalRules.Counted(1, 3, 1));
         verify(Flux.just(taken, ready, ready, delayed.get(1)).concatMap(queue("q")::cancel))
                 .expectNext(false, true, false, true)
                 .verifyComplete();
@@ -124,13 +124,13 @@ class QueueTest extends RecipesFixture {
         HandFedMachine state = new HandFedMachine();
         SessionRules.Id revoked = state.apply(new SessionRules.OpenAs(new SessionRules.Open(1_000), ""));
         SessionRules.Id next = state.apply(new SessionRules.Open(9_000));
-        state.apply(new QueueRules.Offer("queue/q", Blob.of(Codec.utf8(), "item"), 0));
+        state.apply(new QueueRules.Offer("queue/q", EncodedValue.of(Codec.utf8(), "item"), 0));
         state.apply(new ClaimRules.Acquire(revoked, 1, new QueueRules.NextItem("queue/q"), true));
         state.apply(new ClaimRules.Acquire(next, 1, new QueueRules.NextItem("queue/q"), true));
         state.apply(new RevocationRules.RevokeHolders("queue/q", RevocationRules.ANY_TOKEN));
 
-        state.apply(new QueueUpkeepRules.Withdraw(revoked, 1));
-        state.apply(new QueueUpkeepRules.Withdraw(revoked, 1));
+        state.apply(new QueueSizeAndRemovalRules.Withdraw(revoked, 1));
+        state.apply(new QueueSizeAndRemovalRules.Withdraw(revoked, 1));
 
         assertThat(state.ask(new QueueRules.Fetch(next, 1)).items()).isEmpty();
         state.pass(1_000);

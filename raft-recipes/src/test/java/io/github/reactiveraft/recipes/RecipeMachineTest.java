@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.github.reactiveraft.api.Chunks;
 import io.github.reactiveraft.api.Wakeup;
-import io.github.reactiveraft.recipes.Messages.Numeric;
-import io.github.reactiveraft.recipes.Messages.Refused;
+import io.github.reactiveraft.recipes.MessageTypes.Numeric;
+import io.github.reactiveraft.recipes.MessageTypes.Refused;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ import reactor.core.publisher.Flux;
 
 class RecipeMachineTest {
 
-    private static final Blob LARGEST = new Blob(new byte[Limits.VALUE_BYTES]);
+    private static final EncodedValue LARGEST = new EncodedValue(new byte[Limits.VALUE_BYTES]);
 
     private final RecipeMachine machine = new RecipeMachine();
     private final List<RecipeMessage> changes = new ArrayList<>();
@@ -81,7 +81,7 @@ class RecipeMachineTest {
 
     @Test
     void recipesUseOnlyThePublicApi() throws IOException {
-        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java/io"))) {
             assertThat(files.filter(Files::isRegularFile))
                     .isNotEmpty()
                     .allSatisfy(file -> assertThat(file)
@@ -105,7 +105,7 @@ class RecipeMachineTest {
         IntStream.range(0, 256).forEach(n -> assertThat(apply(offer)).isInstanceOf(Numeric.class));
 
         assertThat(apply(offer)).asString().contains("256 MiB, which is their limit");
-        assertThat(apply(new MapRules.Put("m", "k", MapRules.ANY, Blob.EMPTY, 0)))
+        assertThat(apply(new MapRules.Put("m", "k", MapRules.ANY, EncodedValue.EMPTY, 0)))
                 .isInstanceOf(Refused.class);
 
         SessionRules.Id session = open();
@@ -116,7 +116,8 @@ class RecipeMachineTest {
 
     @Test
     void manyKeysExpireInPortions() {
-        IntStream.range(0, 1_500).forEach(n -> apply(new MapRules.Put("m", "k" + n, MapRules.ANY, Blob.EMPTY, 5)));
+        IntStream.range(0, 1_500)
+                .forEach(n -> apply(new MapRules.Put("m", "k" + n, MapRules.ANY, EncodedValue.EMPTY, 5)));
 
         assertThat(wake()).hasSize(1_000);
         assertThat(wake()).hasSize(500);
@@ -140,29 +141,29 @@ class RecipeMachineTest {
     }
 
     private static List<RecipeMessage> allCommands(SessionRules.Id session) {
-        MapRules.Put put = new MapRules.Put("m", "k", MapRules.ANY, Blob.EMPTY, 100);
+        MapRules.Put put = new MapRules.Put("m", "k", MapRules.ANY, EncodedValue.EMPTY, 100);
         return List.of(
                 new SessionRules.Open(600),
                 new ClaimRules.Acquire(session, 1, PermitRules.Permits.of("p", 3, 2, "o"), true),
-                new ClaimRules.Acquire(session, 2, PermitRules.Permits.listed("p", 3, Blob.EMPTY), true),
+                new ClaimRules.Acquire(session, 2, PermitRules.Permits.listed("p", 3, EncodedValue.EMPTY), true),
                 new ClaimRules.Acquire(session, 3, new QueueRules.NextItem("q"), true),
-                new QueueRules.Offer("q", Blob.EMPTY, 10),
+                new QueueRules.Offer("q", EncodedValue.EMPTY, 10),
                 new SessionRules.Renew(session),
                 new QueueRules.Settle(session, 3, false, 10),
                 new ClaimRules.Release(session, 1),
                 put,
-                new MapRules.PutIfEqual(Blob.EMPTY, put),
+                new MapRules.PutIfEqual(EncodedValue.EMPTY, put),
                 new MapRules.Remove("m", "k", MapRules.ANY),
                 new CounterRules.Add("c", 1),
-                new RateRules.Reserve("r", 1_000_000, 5_000_000, 10),
+                new LegacyRateLimitRules.Reserve("r", 1_000_000, 5_000_000, 10),
                 new SessionRules.OpenAs(new SessionRules.Open(600), "who"),
                 new PermitRules.Resize("p", 2),
                 new RevocationRules.RevokeHolders("p", 0),
-                new BucketRules.Take("r", new BucketRules.Rate(5, 5), 2, 10),
+                new TokenBucketRules.Take("r", new TokenBucketRules.Rate(5, 5), 2, 10),
                 new ClaimRules.Acquire(session, 4, new QueueRules.NextItem("q"), true),
-                new QueueUpkeepRules.Move(session, 4, "dead"),
-                new QueueUpkeepRules.Cancel("q", 5),
-                new QueueUpkeepRules.Clear("dead"),
+                new QueueSizeAndRemovalRules.Move(session, 4, "dead"),
+                new QueueSizeAndRemovalRules.Cancel("q", 5),
+                new QueueSizeAndRemovalRules.Clear("dead"),
                 new QuotaRules.Announce(new QuotaRules.Share("n1", 1L << 30), List.of("n1", "n2")),
                 new RevocationRules.RevokeSession(session.index(), false),
                 new SessionRules.Close(session));

@@ -24,7 +24,7 @@ class RestoreTest {
         for (int size : new int[] {0, 1, 65_535, 65_536, 65_537, 300_000, Limits.VALUE_BYTES}) {
             byte[] value = new byte[size];
             random.nextBytes(value);
-            state.apply(new MapRules.Put("m", "ü" + size, MapRules.ANY, new Blob(value), 0));
+            state.apply(new MapRules.Put("m", "ü" + size, MapRules.ANY, new EncodedValue(value), 0));
             assertThat(state.ask(new MapRules.Get("m", "ü" + size))
                             .entries()
                             .get(0)

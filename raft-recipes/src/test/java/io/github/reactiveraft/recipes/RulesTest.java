@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.github.reactiveraft.api.ClusterId;
-import io.github.reactiveraft.recipes.Messages.Command;
+import io.github.reactiveraft.recipes.MessageTypes.Command;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -46,15 +46,15 @@ class RulesTest {
         state.cluster = Optional.of(ClusterId.of(1 << 20, 1));
         open();
         state.pass(900);
-        state.apply(new Messages.Tick());
+        state.apply(new MessageTypes.Tick());
 
         state.term++;
         state.pass(DAY);
         state.cluster = isRestored ? Optional.of(ClusterId.of(2 << 20, 2)) : state.cluster;
-        state.apply(new Messages.Tick());
+        state.apply(new MessageTypes.Tick());
 
-        assertThat(state.ask(new InspectionRules.ListSessions(0)).sessions())
-                .extracting(InspectionRules.SessionView::leftMillis)
+        assertThat(state.ask(new SessionInspectionRules.ListSessions(0)).sessions())
+                .extracting(SessionInspectionRules.SessionView::leftMillis)
                 .containsExactly(leftMillis);
     }
 
@@ -67,7 +67,7 @@ class RulesTest {
         assertThat(IntStream.rangeClosed(1, Limits.CLAIMS_PER_SESSION)
                         .mapToObj(id -> state.apply(new ClaimRules.Acquire(holder, id, LOCK.ownedBy("job"), false)))
                         .distinct())
-                .containsExactly(new Messages.Numeric(2));
+                .containsExactly(new MessageTypes.Numeric(2));
     }
 
     @Test
@@ -122,7 +122,7 @@ class RulesTest {
     void keysBehindAFullPortionOfExpiriesAreGoneForReadsAndWrites() {
         IntStream.range(1_000, 4_500).forEach(n -> state.apply(put("k" + n, MapRules.ANY, 5)));
         state.pass(5);
-        state.apply(new Messages.Tick());
+        state.apply(new MessageTypes.Tick());
 
         assertThat(state.ask(new MapRules.Get("m", "k4499")).entries()).isEmpty();
         assertThat(state.ask(new MapRules.Scan("m", "")).entries()).isEmpty();
@@ -132,7 +132,7 @@ class RulesTest {
 
     @Test
     void aLoweredQuotaRefusesDataButLeavesLocksAndRemovalsWorking() {
-        Blob large = new Blob(new byte[Limits.VALUE_BYTES]);
+        EncodedValue large = new EncodedValue(new byte[Limits.VALUE_BYTES]);
         IntStream.range(0, 8).forEach(n -> state.apply(new QueueRules.Offer("q", large, DAY)));
 
         state.apply(new QuotaRules.Announce(new QuotaRules.Share("n1", 1 << 20), List.of("n1")));
@@ -140,21 +140,22 @@ class RulesTest {
         assertThat(state.applyOrRefuse(put("k", MapRules.ANY, 0))).asString().contains("1 MiB", "raise the quota");
         assertThat(state.apply(new ClaimRules.Acquire(open(), 1, LOCK, true)).value())
                 .isPositive();
-        assertThat(state.apply(new QueueUpkeepRules.Clear("q")).value()).isEqualTo(8);
+        assertThat(state.apply(new QueueSizeAndRemovalRules.Clear("q")).value()).isEqualTo(8);
         assertThat(state.apply(put("k", MapRules.ANY, 0)).value()).isPositive();
     }
 
     @Test
     void aRateIsExactUpToItsMaximum() {
         for (long capacity : new long[] {3, 7_000, 600_000_001, 999_999_999, 1_000_000_000}) {
-            BucketRules.Rate rate = new BucketRules.Rate(capacity, 1_000);
+            TokenBucketRules.Rate rate = new TokenBucketRules.Rate(capacity, 1_000);
             String name = "r" + capacity;
-            long taken =
-                    state.apply(new BucketRules.Take(name, rate, capacity, 0)).remaining();
+            long taken = state.apply(new TokenBucketRules.Take(name, rate, capacity, 0))
+                    .remaining();
             for (int step = 0; step < 1_000; step++) {
                 state.pass(7);
-                long there = state.apply(new BucketRules.Take(name, rate, 0, 0)).remaining();
-                assertThat(state.apply(new BucketRules.Take(name, rate, there, 0))
+                long there =
+                        state.apply(new TokenBucketRules.Take(name, rate, 0, 0)).remaining();
+                assertThat(state.apply(new TokenBucketRules.Take(name, rate, there, 0))
                                 .isAllowed())
                         .isTrue();
                 taken += there;
@@ -187,7 +188,7 @@ class RulesTest {
 
     @Test
     void clientsOfBothReleasesShareOneLimit() {
-        BucketRules.Take four = new BucketRules.Take("r", new BucketRules.Rate(10, DAY), 4, 0);
+        TokenBucketRules.Take four = new TokenBucketRules.Take("r", new TokenBucketRules.Rate(10, DAY), 4, 0);
 
         assertThat(state.apply(four.inFirstVersion()).value()).isZero();
         assertThat(state.apply(four).remaining()).isEqualTo(2);
@@ -197,16 +198,17 @@ class RulesTest {
     @Test
     void theSizeOfALongQueueFollowsItsChanges() {
         List<Long> ids = IntStream.range(0, 100)
-                .mapToObj(n ->
-                        state.apply(new QueueRules.Offer("q", Blob.EMPTY, 0)).value())
+                .mapToObj(n -> state.apply(new QueueRules.Offer("q", EncodedValue.EMPTY, 0))
+                        .value())
                 .toList();
 
         for (int left = 100; left > 0; left--) {
-            assertThat(state.ask(new QueueUpkeepRules.Count("q")).readyCount()).isEqualTo(left);
-            assertThat(state.apply(new QueueUpkeepRules.Cancel("other", ids.get(left - 1)))
+            assertThat(state.ask(new QueueSizeAndRemovalRules.Count("q")).readyCount())
+                    .isEqualTo(left);
+            assertThat(state.apply(new QueueSizeAndRemovalRules.Cancel("other", ids.get(left - 1)))
                             .value())
                     .isZero();
-            state.apply(new QueueUpkeepRules.Cancel("q", ids.get(left - 1)));
+            state.apply(new QueueSizeAndRemovalRules.Cancel("q", ids.get(left - 1)));
         }
     }
 
@@ -218,7 +220,7 @@ class RulesTest {
         assertThat(Stream.of(
                                 new ClaimRules.Acquire(session, 1, LOCK, true),
                                 new SessionRules.Renew(session),
-                                new QueueUpkeepRules.Move(session, 1, "queue/a/dead"),
+                                new QueueSizeAndRemovalRules.Move(session, 1, "queue/a/dead"),
                                 new CounterRules.Add("session/1", 1),
                                 new RevocationRules.RevokeHolders("lock/x", 0),
                                 new RevocationRules.RevokeSession(1, false))
@@ -231,7 +233,7 @@ class RulesTest {
                         tuple(List.of(""), true, false),
                         tuple(List.of("x"), true, true),
                         tuple(List.of(""), true, true));
-        assertThat(RecipeAccess.ofQuery(bytes.apply(new NameRules.ListNames("map/a/", ""))))
+        assertThat(RecipeAccess.ofQuery(bytes.apply(new NameListingRules.ListNames("map/a/", ""))))
                 .hasToString("read [a/]");
         assertThat(Stream.of("map/a/b", "session/7", "")
                         .map(topic -> RecipeAccess.ofTopic(topic).names()))
@@ -244,13 +246,13 @@ class RulesTest {
         assertThat(Schema.TYPES)
                 .filteredOn(type -> Command.class.isAssignableFrom(type.getValue()))
                 .allMatch(type ->
-                        (type.getKey() >= 80) == Messages.SecondVersion.class.isAssignableFrom(type.getValue()));
-        assertThat(state.machine.commandVersionOf(new QueueUpkeepRules.Clear("q")))
+                        (type.getKey() >= 80) == MessageTypes.SecondVersion.class.isAssignableFrom(type.getValue()));
+        assertThat(state.machine.commandVersionOf(new QueueSizeAndRemovalRules.Clear("q")))
                 .isEqualTo(2);
     }
 
     private RateDecision take(long capacity, long period, long permits) {
-        return state.apply(new BucketRules.Take("r", new BucketRules.Rate(capacity, period), permits, 0));
+        return state.apply(new TokenBucketRules.Take("r", new TokenBucketRules.Rate(capacity, period), permits, 0));
     }
 
     private SessionRules.Id open() {
@@ -258,6 +260,6 @@ class RulesTest {
     }
 
     private static MapRules.Put put(String key, long expected, long timeToLive) {
-        return new MapRules.Put("m", key, expected, Blob.EMPTY, timeToLive);
+        return new MapRules.Put("m", key, expected, EncodedValue.EMPTY, timeToLive);
     }
 }

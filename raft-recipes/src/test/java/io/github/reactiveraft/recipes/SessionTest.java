@@ -194,9 +194,9 @@ class SessionTest extends RecipesFixture {
         assertThat(held.isHeld()).isFalse();
         assertThat(waiter.get(0).getThrowable()).isInstanceOf(RaftException.Closed.class);
         assertThat(other).hasSize(1);
-        RecipeMessage last = await(second.recipes.close().then(cluster.read(new Messages.LastIndex())));
+        RecipeMessage last = await(second.recipes.close().then(cluster.read(new MessageTypes.LastIndex())));
         cluster.advance(TIMEOUT.plus(SECOND));
-        verify(cluster.read(new Messages.LastIndex())).expectNext(last).verifyComplete();
+        verify(cluster.read(new MessageTypes.LastIndex())).expectNext(last).verifyComplete();
     }
 
     @Test

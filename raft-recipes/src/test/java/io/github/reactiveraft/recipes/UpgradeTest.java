@@ -85,7 +85,7 @@ class UpgradeTest {
         held.advance(TIMEOUT);
 
         CompletableFuture<RecipeMessage> cleared = held.client("c", TIMEOUT)
-                .submit(new QueueUpkeepRules.Clear("q"))
+                .submit(new QueueSizeAndRemovalRules.Clear("q"))
                 .toFuture();
         held.advance(TIMEOUT);
 

@@ -1,8 +1,8 @@
 package io.github.reactiveraft.server;
 
 import io.github.reactiveraft.cli.log.LogCommand;
-import io.github.reactiveraft.cli.option.ShortUsage;
-import io.github.reactiveraft.cli.option.Version;
+import io.github.reactiveraft.cli.option.ShortUsageErrorHandler;
+import io.github.reactiveraft.cli.option.VersionProvider;
 import io.github.reactiveraft.cli.report.RestoreCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -13,7 +13,7 @@ import picocli.CommandLine.ScopeType;
 @Command(
         name = "raft-server",
         description = "Serves locks, leader latches, maps, queues and the other recipes.",
-        versionProvider = Version.class,
+        versionProvider = VersionProvider.class,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {DemoCommand.class, NodeCommand.class, RestoreCommand.class, LogCommand.class},
         exitCodeListHeading = "%nExit codes:%n",
@@ -46,7 +46,7 @@ public final class ServerApp {
     /** Runs the command line and ends the process with its exit code. */
     public static void main(String[] arguments) {
         System.exit(new CommandLine(new ServerApp())
-                .setParameterExceptionHandler(new ShortUsage())
+                .setParameterExceptionHandler(new ShortUsageErrorHandler())
                 .execute(arguments));
     }
 }

@@ -1,15 +1,15 @@
 package io.github.reactiveraft.spring;
 
-import static io.github.reactiveraft.spring.StartChecks.checked;
-import static io.github.reactiveraft.spring.StartChecks.require;
-import static io.github.reactiveraft.spring.StartChecks.started;
+import static io.github.reactiveraft.spring.StartFailureTranslator.checked;
+import static io.github.reactiveraft.spring.StartFailureTranslator.require;
+import static io.github.reactiveraft.spring.StartFailureTranslator.started;
 
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.config.internal.Setting;
-import io.github.reactiveraft.config.internal.Syntax;
-import io.github.reactiveraft.config.internal.Values;
+import io.github.reactiveraft.config.internal.SettingValues;
+import io.github.reactiveraft.config.internal.ValueParser;
 import io.github.reactiveraft.recipes.RecipeMachine;
 import io.github.reactiveraft.recipes.RecipeMessage;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
@@ -38,8 +38,8 @@ final class ClientConfiguration {
     private final RaftProperties properties;
     private final ObjectProvider<SslBundles> bundles;
     private final List<RaftCustomizer> customizers;
-    private final OpenWatches watches;
-    private final Values settings;
+    private final WatchShutdown watches;
+    private final SettingValues settings;
 
     /** A cluster, and the prefix of the properties that describe it. */
     private record Remote(
@@ -55,7 +55,7 @@ final class ClientConfiguration {
             Environment environment,
             ObjectProvider<SslBundles> bundles,
             List<RaftCustomizer> customizers,
-            OpenWatches watches) {
+            WatchShutdown watches) {
         this.watches = watches;
         NodeProperties given = new NodeProperties(properties, environment);
         given.ignored().forEach(LOG::warn);
@@ -70,7 +70,9 @@ final class ClientConfiguration {
     @Lazy(false)
     @Conditional(NodeCondition.Uncertain.class)
     RaftClient<?, ?, ?> raftClient(
-            MachineBean machine, Optional<NodeConfiguration> node, ObjectProvider<RSocketRaftTransport> transport) {
+            StateMachineBeanFinder machine,
+            Optional<NodeConfiguration> node,
+            ObjectProvider<RSocketRaftTransport> transport) {
         // Without raft.node, it is the node of a parent context.
         if (node.isPresent() && properties.node() != null) {
             return node.get().raftNode(transport.getObject(), watches);
@@ -116,7 +118,7 @@ final class ClientConfiguration {
 
     /** Applies the settings that a remote client has, too. The other cluster of the recipes shares only the timeout. */
     private <C, Q, R> RSocketRaftClient<C, Q, R> tuned(RSocketRaftClient<C, Q, R> client, boolean isOwnCluster) {
-        var timed = settings.parsed(Setting.TIMEOUT, text -> client.timeout(Syntax.duration(text)));
+        var timed = settings.parsed(Setting.TIMEOUT, text -> client.timeout(ValueParser.duration(text)));
         if (!isOwnCluster) {
             return timed;
         }
@@ -132,7 +134,7 @@ final class ClientConfiguration {
     }
 
     private @Nullable Tls tls(String property, @Nullable String bundle) {
-        return bundle == null ? null : checked(property, () -> BundleTls.of(bundles.getObject(), bundle));
+        return bundle == null ? null : checked(property, () -> SslBundleTls.of(bundles.getObject(), bundle));
     }
 
     private <C, Q, R> RaftClient<C, Q, R> connect(Codecs<C, Q, R> codecs, boolean runsRecipes, Remote remote) {
@@ -147,7 +149,7 @@ final class ClientConfiguration {
                 "Set the variable that it names");
         var named = checked(remote.prefix + ".cluster", () -> RSocketRaftClient.of(codecs, remote.cluster));
         var seeded = checked(remote.prefix + ".seeds", () -> named.seeds(PropertyParsers.seeds(remote.seeds)));
-        var tuned = StartChecks.configured(() -> tuned(seeded, remote.prefix.equals("raft")));
+        var tuned = StartFailureTranslator.configured(() -> tuned(seeded, remote.prefix.equals("raft")));
         String id = remote.clusterId;
         var pinned =
                 id == null ? tuned : checked(remote.prefix + ".cluster-id", () -> tuned.clusterId(ClusterId.parse(id)));

@@ -24,7 +24,7 @@ final class EnabledProperties {
         if (!StringUtils.hasText(value)) {
             return byDefault;
         }
-        return StartChecks.checked(
+        return StartFailureTranslator.checked(
                 property,
                 () -> Boolean.TRUE.equals(
                         DefaultConversionService.getSharedInstance().convert(value, Boolean.class)));

@@ -21,12 +21,12 @@ import org.springframework.context.annotation.Lazy;
 
 /** The meters and observations of raft-micrometer. */
 @Configuration(proxyBeanMethods = false)
-@ConditionalOnClass(MeterBinder.class)
+@ConditionalOnClass({MeterBinder.class, RaftMetrics.class})
 final class MetricsConfiguration {
 
     private final Tags tags;
 
-    MetricsConfiguration(RaftProperties properties, MachineBean machine) {
+    MetricsConfiguration(RaftProperties properties, StateMachineBeanFinder machine) {
         // The dashboard and the alerts need this tag.
         this.tags = Tags.of("raft_cluster", properties.clusterOf(machine));
     }

@@ -1,9 +1,9 @@
 package io.github.reactiveraft.spring;
 
-import static io.github.reactiveraft.spring.StartChecks.checked;
-import static io.github.reactiveraft.spring.StartChecks.configured;
-import static io.github.reactiveraft.spring.StartChecks.require;
-import static io.github.reactiveraft.spring.StartChecks.started;
+import static io.github.reactiveraft.spring.StartFailureTranslator.checked;
+import static io.github.reactiveraft.spring.StartFailureTranslator.configured;
+import static io.github.reactiveraft.spring.StartFailureTranslator.require;
+import static io.github.reactiveraft.spring.StartFailureTranslator.started;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
@@ -47,14 +47,14 @@ final class NodeConfiguration {
     private static final Logger LOG = LoggerFactory.getLogger(NodeConfiguration.class);
 
     private final RaftProperties properties;
-    private final MachineBean machine;
+    private final StateMachineBeanFinder machine;
     private final List<RaftCustomizer> customizers;
     private final NodeConfig config;
     private final StateMachine<?, ?, ?> replica;
 
     NodeConfiguration(
             RaftProperties properties,
-            MachineBean machine,
+            StateMachineBeanFinder machine,
             List<RaftCustomizer> customizers,
             ConfigurableEnvironment environment,
             Optional<TestNodeLocation> inTest) {
@@ -137,7 +137,7 @@ final class NodeConfiguration {
         String bundle = properties.ssl().bundle();
         return bundle == null
                 ? config
-                : config.tls(checked("raft.ssl.bundle", () -> BundleTls.of(bundles.getObject(), bundle)));
+                : config.tls(checked("raft.ssl.bundle", () -> SslBundleTls.of(bundles.getObject(), bundle)));
     }
 
     private Optional<Authenticator> tokens(Optional<Authenticator> bean) {
@@ -159,7 +159,7 @@ final class NodeConfiguration {
     @Bean(RaftAutoConfiguration.CLIENT)
     @Lazy(false)
     @Conditional(NodeCondition.Certain.class)
-    RaftNode<?, ?, ?> raftNode(RSocketRaftTransport raftTransport, OpenWatches watches) {
+    RaftNode<?, ?, ?> raftNode(RSocketRaftTransport raftTransport, WatchShutdown watches) {
         RaftServer<?, ?, ?> server = configured(() -> config.server(replica, raftTransport));
         RecipeQuota quota = properties.quota();
         RaftNode<?, ?, ?> node = started(server::start, "Remove the cause, or correct the properties raft.*");

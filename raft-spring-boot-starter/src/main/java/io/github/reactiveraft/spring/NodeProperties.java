@@ -1,11 +1,11 @@
 package io.github.reactiveraft.spring;
 
-import static io.github.reactiveraft.spring.StartChecks.configured;
+import static io.github.reactiveraft.spring.StartFailureTranslator.configured;
 
 import io.github.reactiveraft.api.RaftTiming;
 import io.github.reactiveraft.config.NodeConfig;
 import io.github.reactiveraft.config.internal.Setting;
-import io.github.reactiveraft.config.internal.Values;
+import io.github.reactiveraft.config.internal.SettingValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -81,8 +81,8 @@ final class NodeProperties {
         return configured(() -> NodeConfig.of(texts, this::label));
     }
 
-    Values values() {
-        return configured(() -> new Values(texts, this::label));
+    SettingValues values() {
+        return configured(() -> new SettingValues(texts, this::label));
     }
 
     private String label(String name) {

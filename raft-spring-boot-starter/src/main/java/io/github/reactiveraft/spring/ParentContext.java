@@ -30,8 +30,8 @@ final class ParentContext {
             NodeConfiguration.TRANSPORT,
             NodeConfiguration.class.getName(),
             ClientConfiguration.class.getName(),
-            MachineBean.class.getName(),
-            OpenWatches.class.getName(),
+            StateMachineBeanFinder.class.getName(),
+            WatchShutdown.class.getName(),
             ShutdownListener.class.getName());
 
     private ParentContext() {}
@@ -55,7 +55,7 @@ final class ParentContext {
     }
 
     private static boolean hasSameProperties(BeanFactory parent, Environment environment) {
-        return parent.containsBean(MachineBean.class.getName())
+        return parent.containsBean(StateMachineBeanFinder.class.getName())
                 && properties(parent.getBean(Environment.class)).equals(properties(environment));
     }
 

@@ -1,6 +1,6 @@
 package io.github.reactiveraft.spring;
 
-import io.github.reactiveraft.config.internal.Syntax;
+import io.github.reactiveraft.config.internal.ValueParser;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,13 +29,14 @@ final class PropertyParsers {
 
     /** Also splits at spaces, line breaks and semicolons, and leaves out empty items. */
     static List<String> items(List<String> values) {
-        return Syntax.items(values.stream().filter(value -> text(value) != null).toList());
+        return ValueParser.items(
+                values.stream().filter(value -> text(value) != null).toList());
     }
 
     /** Also takes the items of {@code raft.members}, with a name before the address. */
     static String[] seeds(List<String> values) {
         return values.stream()
-                .map(value -> Syntax.address(value.substring(value.indexOf('=') + 1)))
+                .map(value -> ValueParser.address(value.substring(value.indexOf('=') + 1)))
                 .toArray(String[]::new);
     }
 

@@ -1,6 +1,6 @@
 package io.github.reactiveraft.spring;
 
-import static io.github.reactiveraft.spring.StartChecks.checked;
+import static io.github.reactiveraft.spring.StartFailureTranslator.checked;
 
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftNode;
@@ -24,8 +24,8 @@ import org.springframework.core.env.Environment;
  * Starts a node if {@code raft.node} is set, and else a remote client.
  *
  * <p>The dependencies of the beans order the shutdown. Spring stops the web server before it destroys any bean,
- * destroys a bean after those that use it, and waits for the {@code Mono} of each {@code close()}. {@link SessionsLast}
- * adds the dependencies that Spring cannot see.
+ * destroys a bean after those that use it, and waits for the {@code Mono} of each {@code close()}.
+ * {@link SessionCloseOrder} adds the dependencies that Spring cannot see.
  */
 @AutoConfiguration(
         afterName = {
@@ -36,8 +36,8 @@ import org.springframework.core.env.Environment;
 @EnableConfigurationProperties(RaftProperties.class)
 @Import({
     KnownProperties.class,
-    MachineBean.class,
-    OpenWatches.class,
+    StateMachineBeanFinder.class,
+    WatchShutdown.class,
     ShutdownListener.class,
     NodeConfiguration.class,
     ClientConfiguration.class,
@@ -63,14 +63,14 @@ public final class RaftAutoConfiguration {
             PropertyParsers.checkUnits(environment);
             NodeCondition.removeWhatDoesNotApply(beans, environment);
             boolean isNode = !NodeCondition.isBuilding() && NodeCondition.isNode(environment);
-            new MachineBean(beans).parameterize(CLIENT, isNode ? RaftNode.class : RaftClient.class);
+            new StateMachineBeanFinder(beans).parameterize(CLIENT, isNode ? RaftNode.class : RaftClient.class);
             ParentContext.removeWhatItProvides(beans, environment);
         };
     }
 
     @Bean
-    static SessionsLast raftSessionsLast(ConfigurableApplicationContext context) {
-        return new SessionsLast(context);
+    static SessionCloseOrder raftSessionsLast(ConfigurableApplicationContext context) {
+        return new SessionCloseOrder(context);
     }
 
     @Bean(RECIPES)

@@ -81,7 +81,7 @@ public final class RaftEndpoint {
         @ConditionalOnAvailableEndpoint
         RaftEndpoint raftEndpoint(
                 RaftProperties properties,
-                MachineBean machine,
+                StateMachineBeanFinder machine,
                 @Qualifier(RaftAutoConfiguration.CLIENT) RaftClient<?, ?, ?> client) {
             return new RaftEndpoint(properties.clusterOf(machine), client);
         }

@@ -2,7 +2,7 @@ package io.github.reactiveraft.spring;
 
 import static io.github.reactiveraft.spring.PropertyParsers.items;
 import static io.github.reactiveraft.spring.PropertyParsers.text;
-import static io.github.reactiveraft.spring.StartChecks.checked;
+import static io.github.reactiveraft.spring.StartFailureTranslator.checked;
 
 import io.github.reactiveraft.recipes.RecipeQuota;
 import java.time.Duration;
@@ -114,7 +114,7 @@ record RaftProperties(
     }
 
     /** The defaults differ, so that a node refuses its directory if a state machine bean appears or goes missing. */
-    String clusterOf(MachineBean machine) {
+    String clusterOf(StateMachineBeanFinder machine) {
         return Objects.requireNonNullElse(cluster, machine.runsRecipes() ? RECIPES_CLUSTER : "raft");
     }
 

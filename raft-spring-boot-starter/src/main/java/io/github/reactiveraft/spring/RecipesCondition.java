@@ -20,7 +20,7 @@ final class RecipesCondition implements Condition {
 
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-        return new MachineBean(requireNonNull(context.getBeanFactory())).runsRecipes()
+        return new StateMachineBeanFinder(requireNonNull(context.getBeanFactory())).runsRecipes()
                 || new Elsewhere().matches(context, metadata);
     }
 

@@ -15,9 +15,9 @@ final class ShutdownListener implements ApplicationListener<ContextClosedEvent>,
     private static final Logger LOG = LoggerFactory.getLogger(ShutdownListener.class);
 
     private final ConfigurableApplicationContext context;
-    private final OpenWatches watches;
+    private final WatchShutdown watches;
 
-    ShutdownListener(ConfigurableApplicationContext context, OpenWatches watches) {
+    ShutdownListener(ConfigurableApplicationContext context, WatchShutdown watches) {
         this.context = context;
         this.watches = watches;
     }

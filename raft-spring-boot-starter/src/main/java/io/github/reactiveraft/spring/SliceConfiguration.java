@@ -33,7 +33,7 @@ final class SliceConfiguration {
     @Bean
     static BeanFactoryPostProcessor raftTypeArguments() {
         return beans -> {
-            MachineBean machine = new MachineBean(beans);
+            StateMachineBeanFinder machine = new StateMachineBeanFinder(beans);
             machine.makePrototype();
             machine.parameterize("raftCluster", RaftCluster.class);
             machine.parameterize("raftClient", RaftClient.class);
@@ -50,13 +50,13 @@ final class SliceConfiguration {
             List<RaftCustomizer> customizers) {
         ExtensionContext test = SliceExtension.currentTest();
         RaftTest slice = SliceExtension.annotationOf(test.getRequiredTestClass());
-        MachineBean bean = new MachineBean(beans);
+        StateMachineBeanFinder bean = new StateMachineBeanFinder(beans);
         NodeConfig config = new NodeProperties(properties, environment).config();
         RaftCluster<?, ?, ?> cluster = RaftClusterExtension.clustersOf(test)
                 .simulated(
                         () -> (StateMachine<Object, Object, Object>) bean.machine(),
                         spec -> spec.nodes(slice.nodes()).settings(settings -> {
-                            StartChecks.configured(() -> {
+                            StartFailureTranslator.configured(() -> {
                                 config.tune(settings);
                                 return settings;
                             });

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.recipes.Lease;
 import io.github.reactiveraft.recipes.Recipes;
-import io.github.reactiveraft.recipes.internal.Blocking;
+import io.github.reactiveraft.recipes.internal.BlockingWait;
 import io.github.reactiveraft.test.RaftCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class RecipesSliceTest {
         cluster.crash(cluster.leader());
 
         // As the adapters wait.
-        Lease second = Blocking.await(recipes.lock("job").acquire()).orElseThrow();
+        Lease second = BlockingWait.await(recipes.lock("job").acquire()).orElseThrow();
 
         assertThat(second.isHeld()).isTrue();
         assertThat(cluster.elapsed()).isGreaterThan(Duration.ofSeconds(20));

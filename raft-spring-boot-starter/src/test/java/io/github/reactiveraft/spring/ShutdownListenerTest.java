@@ -106,7 +106,7 @@ class ShutdownListenerTest extends ApplicationFixture {
     void eachKindOfRecipeIsKnownToHaveAWatchOrNot() {
         assertThat(RecipeName.kinds())
                 .as("If a new kind has a watch, add it to OpenWatches and to the test above")
-                .filteredOn(kind -> !OpenWatches.WATCHED_KINDS.contains(kind))
+                .filteredOn(kind -> !WatchShutdown.WATCHED_KINDS.contains(kind))
                 .containsExactly("counter", "ids", "lock", "queue", "rate", "semaphore");
     }
 

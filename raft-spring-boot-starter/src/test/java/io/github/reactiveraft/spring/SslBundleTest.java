@@ -85,7 +85,7 @@ class SslBundleTest extends ApplicationFixture {
     record Often(SslBundles bundles) implements RaftCustomizer {
         @Override
         public RSocketRaftTransport transport(RSocketRaftTransport transport) {
-            return transport.tls(BundleTls.of(bundles, "raft").checkEvery(Duration.ofMillis(20)));
+            return transport.tls(SslBundleTls.of(bundles, "raft").checkEvery(Duration.ofMillis(20)));
         }
     }
 

@@ -21,13 +21,13 @@ import reactor.core.publisher.Operators;
 final class BlockingCalls {
 
     /** The adapters of the recipes wait for a future. Other futures may be looked at later, so they move no time. */
-    private static final String ADAPTERS = "io.github.reactiveraft.recipes.internal.Blocking";
+    private static final String ADAPTERS = "io.github.reactiveraft.recipes.internal.BlockingWait";
 
     private final ClusterRun run;
-    private final UndrivenWork undriven;
+    private final UndrivenTaskCounter undriven;
     private final Consumer<BooleanSupplier> runUntil;
 
-    BlockingCalls(ClusterRun run, UndrivenWork undriven, Consumer<BooleanSupplier> runUntil) {
+    BlockingCalls(ClusterRun run, UndrivenTaskCounter undriven, Consumer<BooleanSupplier> runUntil) {
         this.run = run;
         this.undriven = undriven;
         this.runUntil = runUntil;

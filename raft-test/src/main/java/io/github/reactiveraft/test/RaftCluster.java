@@ -120,7 +120,7 @@ public final class RaftCluster<C, Q, R> {
      * @param name tells clients apart; another name gives other random choices
      */
     public RaftClient<C, Q, R> client(String name) {
-        return new DrivenClient<>(backgroundClient(name), driver, run.clients());
+        return new TimeDrivingClient<>(backgroundClient(name), driver, run.clients());
     }
 
     /** A {@link #client} that moves no time, for code with endless subscriptions. Wrap calls in {@link #drive}. */

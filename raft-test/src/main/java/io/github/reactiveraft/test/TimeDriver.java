@@ -47,7 +47,7 @@ final class TimeDriver {
 
     private final ClusterRun run;
     private final Duration limit;
-    private final UndrivenWork undriven;
+    private final UndrivenTaskCounter undriven;
     /** Whose demand is not met, in the order they came; empty but during a drive. */
     private final Set<Ride<?>> waiting = new LinkedHashSet<>();
 
@@ -68,7 +68,7 @@ final class TimeDriver {
     TimeDriver(ClusterRun run, Duration limit) {
         this.run = run;
         this.limit = limit;
-        this.undriven = new UndrivenWork(run);
+        this.undriven = new UndrivenTaskCounter(run);
     }
 
     /** The same, moving time for its subscribers. */

@@ -134,7 +134,7 @@ public final class EntryBatch {
         if (from == to) {
             return EMPTY;
         }
-        EntryCheck check = new EntryCheck(bytes, from, to, maxPayloadBytes);
+        EntryValidator check = new EntryValidator(bytes, from, to, maxPayloadBytes);
         int[] positions = new int[16];
         int count = 0;
         int at = from;

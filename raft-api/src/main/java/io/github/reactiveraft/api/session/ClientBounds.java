@@ -22,7 +22,7 @@ public record ClientBounds(Duration patience, int maxCount, long maxBytes, int e
      */
     public ClientBounds {
         if (patience.isNegative() || patience.compareTo(LONGEST_TIMEOUT) > 0) {
-            throw new IllegalArgumentException("patience takes 0 to 1 h, but is " + patience);
+            throw new IllegalArgumentException("The timeout takes 0 to 1 h, but is " + patience);
         }
         if (maxCount < 1 || maxBytes < 1) {
             throw new IllegalArgumentException(

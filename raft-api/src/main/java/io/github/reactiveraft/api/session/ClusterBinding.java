@@ -3,7 +3,7 @@ package io.github.reactiveraft.api.session;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.api.session.ClusterChoice.Cluster;
+import io.github.reactiveraft.api.session.ClusterSelector.Cluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,7 +30,7 @@ public final class ClusterBinding {
     private final Nodes nodes;
     private final @Nullable ClusterId pinned;
     private final Scheduler timers;
-    private final ClusterChoice choice = new ClusterChoice();
+    private final ClusterSelector choice = new ClusterSelector();
     private final Sinks.Many<State> states = Sinks.many().replay().latest();
     private final Sinks.Empty<Void> closing = Sinks.empty();
     private volatile State state;
@@ -276,7 +276,7 @@ public final class ClusterBinding {
     /** Requests need not wait for nodes whose answers cannot change the choice. */
     private void onAnswer(List<NodeReport> reports, int addressCount) {
         if (!isSettled()) {
-            ClusterChoice.clusters(reports).stream()
+            ClusterSelector.clusters(reports).stream()
                     .filter(one -> pinned == null ? one.isMajorityOf(addressCount) : Objects.equals(pinned, one.id()))
                     .findFirst()
                     .ifPresent(own -> {
@@ -287,9 +287,9 @@ public final class ClusterBinding {
     }
 
     private void onAllAnswers(List<NodeReport> reports, int addressCount) {
-        List<Cluster> clusters = ClusterChoice.clusters(reports);
+        List<Cluster> clusters = ClusterSelector.clusters(reports);
         if (!state.isBound()) {
-            ClusterChoice.first(reports).ifPresent(first -> {
+            ClusterSelector.first(reports).ifPresent(first -> {
                 if (pinned == null || Objects.equals(pinned, first.id())) {
                     begin(first);
                 } else if (first.isMajorityOf(addressCount) && (first.id() != null || first.hasLeader())) {

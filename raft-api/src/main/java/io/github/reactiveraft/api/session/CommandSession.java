@@ -41,7 +41,7 @@ public final class CommandSession {
      *     times
      * @param pauses what a command waits for before it is sent again
      * @param timeout how long to go on after the first outcome that was not seen, zero for not at all
-     * @param timers where timeout ends
+     * @param timers measures the timeout
      */
     public CommandSession(Mono<Long> opening, Supplier<Pauses> pauses, Duration timeout, Scheduler timers) {
         this.pauses = pauses;

@@ -217,7 +217,7 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     /** Fails when the watched member is lost or cut off, because it may have applied changes that were never sent. */
     @Override
     public Flux<Change<R>> watch() {
-        return watched(ClusterWatches::fromNow);
+        return watched(ResumingWatches::fromNow);
     }
 
     /** Continues with another member when one is lost. */
@@ -241,10 +241,10 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
         return watched(watches -> watches.topic(topic, position));
     }
 
-    private Flux<Change<R>> watched(Function<ClusterWatches, Flux<Change<Bytes>>> watch) {
+    private Flux<Change<R>> watched(Function<ResumingWatches, Flux<Change<Bytes>>> watch) {
         Flux<Change<Bytes>> changes = Flux.defer(() -> {
             Attachment<C> now = attachment();
-            return now.pin().within(watch.apply(new ClusterWatches(now.gateway(), retries)), this::endOfWatch);
+            return now.pin().within(watch.apply(new ResumingWatches(now.gateway(), retries)), this::endOfWatch);
         });
         return UserCodeGuard.around(untilClosed(changes)
                 .map(change -> new Change<>(
@@ -252,7 +252,7 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     }
 
     private Mono<RaftException> endOfWatch(ClusterPin.End end) {
-        return new ClusterWatches(gateway(), retries).failureAfter(end, timers);
+        return new ResumingWatches(gateway(), retries).failureAfter(end, timers);
     }
 
     @Override

@@ -74,7 +74,7 @@ public final class Retries {
         return whileItMayPass(() -> timeout, () -> {});
     }
 
-    /** Retries until timeout ends; a signal from the source resets the pauses. */
+    /** Retries until the timeout; a signal from the source resets the pauses. */
     private Retry whileItMayPass(Supplier<Duration> left, Runnable pausing) {
         return Retry.from(failures -> Flux.defer(() -> {
             Pauses own = pauses.get();

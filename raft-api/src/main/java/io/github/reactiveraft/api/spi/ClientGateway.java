@@ -33,7 +33,7 @@ public interface ClientGateway {
     /** For nodes that serve no clients, only other members. */
     // No deadlock: the class is used only here, so no thread can initialise it first.
     @SuppressWarnings("ClassInitializationDeadlock")
-    ClientGateway NONE = new ClosedGateway();
+    ClientGateway NONE = new RejectingClientGateway();
 
     /** Opens a session and answers with its number (thesis §6.3). */
     Mono<Long> openSession();

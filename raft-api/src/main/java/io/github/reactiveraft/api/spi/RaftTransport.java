@@ -27,7 +27,8 @@ public interface RaftTransport {
 
     /**
      * Runs the code that answers clients once, so that the JVM has loaded it before a fail-over needs it. It opens no
-     * connection and never fails. Called before {@link #start}, on a thread that may block. Does nothing by default.
+     * connection. If it fails, that is logged, and the node starts anyway. Called before {@link #start}, on a thread
+     * that may block. Does nothing by default.
      */
     default Mono<Void> warmUp() {
         return Mono.empty();

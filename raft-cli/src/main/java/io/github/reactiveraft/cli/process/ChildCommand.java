@@ -25,7 +25,7 @@ public final class ChildCommand {
     private final Consumer<String> warnings;
     private final ProcessTree tree;
     private final Process process;
-    private volatile @Nullable Watchdog watchdog;
+    private volatile @Nullable ParentDeathWatchdog watchdog;
 
     /**
      * Starts it, with these variables added to the environment.
@@ -44,7 +44,7 @@ public final class ChildCommand {
         builder.environment().put(MARK, run);
         try {
             // Before the command, which must not run unwatched for a moment.
-            this.watchdog = new Watchdog(MARK + "=" + run, session);
+            this.watchdog = new ParentDeathWatchdog(MARK + "=" + run, session);
         } catch (IOException noShell) {
             goOnUnwatched(noShell);
         }
@@ -68,12 +68,12 @@ public final class ChildCommand {
     }
 
     /** Passes on a signal that this process has got. */
-    public void send(Signals.Kind signal) {
+    public void send(SignalCatcher.Kind signal) {
         tree.includeOrphans();
         tree.find();
-        if (signal == Signals.Kind.TERM) {
+        if (signal == SignalCatcher.Kind.TERM) {
             process.destroy();
-        } else if (process.isAlive() && !(signal == Signals.Kind.INT && isInForeground())) {
+        } else if (process.isAlive() && !(signal == SignalCatcher.Kind.INT && isInForeground())) {
             try {
                 new ProcessBuilder("/bin/sh", "-c", "kill -s " + signal + " " + process.pid())
                         .start()
@@ -106,7 +106,7 @@ public final class ChildCommand {
     }
 
     private void tellWatchdog(List<ProcessHandle> processes, Duration itsGrace) {
-        Watchdog present = watchdog;
+        ParentDeathWatchdog present = watchdog;
         try {
             if (present != null) {
                 present.watch(processes, itsGrace);
@@ -122,7 +122,7 @@ public final class ChildCommand {
     }
 
     private void dismissWatchdog() {
-        Watchdog present = watchdog;
+        ParentDeathWatchdog present = watchdog;
         watchdog = null;
         if (present != null) {
             present.dismiss();

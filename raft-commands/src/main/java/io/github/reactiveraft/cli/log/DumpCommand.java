@@ -44,7 +44,7 @@ public non-sealed class DumpCommand extends InspectCommand {
             throw wrong("--from takes 1 and more, --to no less than that, but they are " + from + " and " + to);
         }
         storage.entries(from, to)
-                .map(entry -> EntryLine.of(entry, decode(entry.proposal())))
+                .map(entry -> PrintedEntry.of(entry, decode(entry.proposal())))
                 .takeWhile(line -> line.index() % CHECK_INTERVAL != 0 || !out.checkError())
                 .doOnNext(line -> out.println(isJsonWanted() ? Json.line(line.fields()) : line.text()))
                 .blockLast();

@@ -40,7 +40,7 @@ public abstract sealed class InspectCommand implements Callable<Integer> permits
             exitCode = inspect(RaftStorage.in(directory), out);
         } catch (StorageException refusal) {
             out.flush();
-            String hint = refusal.reason() == Reason.IO ? NodeDirectories.in(directory) : "";
+            String hint = refusal.reason() == Reason.IO ? NodeDirectoryHint.in(directory) : "";
             spec.commandLine().getErr().println(refusal.getMessage() + hint);
             exitCode = exitCode(refusal);
         }

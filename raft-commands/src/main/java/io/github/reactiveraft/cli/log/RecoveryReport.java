@@ -4,7 +4,7 @@ import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.EntryId;
-import io.github.reactiveraft.cli.json.ClusterIds;
+import io.github.reactiveraft.cli.json.ClusterIdFields;
 import io.github.reactiveraft.core.storage.InspectedIdentity;
 import io.github.reactiveraft.core.storage.LostMajority;
 import io.github.reactiveraft.core.storage.StorageInspection;
@@ -75,8 +75,8 @@ record RecoveryReport(
                 left.lastCommitted().index(),
                 left.isMajorityLeft(),
                 isDone || left.isChosen() || voters.equals(new TreeSet<>(List.of(best))),
-                ClusterIds.id(identity),
-                ClusterIds.parent(identity),
+                ClusterIdFields.id(identity),
+                ClusterIdFields.parent(identity),
                 wanted == null
                         ? List.of()
                         : wanted.voters().stream()

@@ -5,7 +5,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
 import io.github.reactiveraft.cli.json.Json;
-import io.github.reactiveraft.cli.node.MemberList;
+import io.github.reactiveraft.cli.node.MemberListParser;
 import io.github.reactiveraft.core.storage.LostMajority;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import java.io.PrintWriter;
@@ -81,7 +81,7 @@ public final class UnsafeRecoverCommand implements Callable<Integer> {
             return InspectCommand.SOUND;
         } catch (StorageException refusal) {
             String hint = refusal.reason() == Reason.IO && directories.size() == 1
-                    ? NodeDirectories.in(directories.get(0))
+                    ? NodeDirectoryHint.in(directories.get(0))
                     : "";
             spec.commandLine()
                     .getErr()
@@ -102,7 +102,7 @@ public final class UnsafeRecoverCommand implements Callable<Integer> {
 
     /** Also checked without --accept-data-loss, so that the trial refuses what the real run would. */
     private Members wanted(LostMajority left) {
-        Members wanted = MemberList.parse(members);
+        Members wanted = MemberListParser.parse(members);
         NodeId best = Objects.requireNonNull(left.best().identity()).node();
         if (!wanted.voters().contains(best)) {
             throw new IllegalArgumentException(best + " has the best log, but is not among the --members: name it too");

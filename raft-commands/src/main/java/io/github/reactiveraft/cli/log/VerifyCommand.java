@@ -22,7 +22,7 @@ public final class VerifyCommand extends InspectCommand {
         if (isJsonWanted()) {
             out.println(Json.line(VerifyResult.of(inspection, cluster)));
         } else {
-            new ReportText(inspection, cluster).lines().forEach(out::println);
+            new VerifyResultText(inspection, cluster).lines().forEach(out::println);
         }
         return inspection.verdict().isSound() ? SOUND : DAMAGED;
     }

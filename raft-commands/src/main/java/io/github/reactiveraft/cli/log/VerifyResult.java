@@ -6,7 +6,7 @@ import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.HardState;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.model.TermRun;
-import io.github.reactiveraft.cli.json.ClusterIds;
+import io.github.reactiveraft.cli.json.ClusterIdFields;
 import io.github.reactiveraft.core.storage.InspectedIdentity;
 import io.github.reactiveraft.core.storage.InspectedSegment;
 import io.github.reactiveraft.core.storage.InspectedSnapshot;
@@ -97,7 +97,7 @@ record VerifyResult(
                 inspection.log().lastKnown().equals(EntryId.NONE)
                         ? null
                         : inspection.log().lastKnown(),
-                ClusterIds.id(cluster),
-                ClusterIds.parent(cluster));
+                ClusterIdFields.id(cluster),
+                ClusterIdFields.parent(cluster));
     }
 }

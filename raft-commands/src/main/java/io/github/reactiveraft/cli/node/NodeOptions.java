@@ -9,7 +9,7 @@ import io.github.reactiveraft.cli.option.Converters;
 import io.github.reactiveraft.cli.option.TlsOptions;
 import io.github.reactiveraft.config.NodeConfig;
 import io.github.reactiveraft.config.internal.Setting;
-import io.github.reactiveraft.config.internal.Values;
+import io.github.reactiveraft.config.internal.SettingValues;
 import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.examples.members.Address;
 import io.github.reactiveraft.examples.members.Member;
@@ -140,7 +140,7 @@ public final class NodeOptions {
             NodeConfig config = securedConfig();
             RaftSettings settings = config.settings();
             RSocketRaftTransport transport = transport(config);
-            Values values = new Values(flags.texts(), flags::label);
+            SettingValues values = new SettingValues(flags.texts(), flags::label);
             return new Member(
                     settings.cluster(),
                     settings.node(),

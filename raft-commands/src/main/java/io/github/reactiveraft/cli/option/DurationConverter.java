@@ -1,6 +1,6 @@
 package io.github.reactiveraft.cli.option;
 
-import io.github.reactiveraft.config.internal.Syntax;
+import io.github.reactiveraft.config.internal.ValueParser;
 import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 
@@ -9,7 +9,7 @@ public final class DurationConverter implements ITypeConverter<Duration> {
 
     @Override
     public Duration convert(String text) {
-        return Converters.converted(Syntax::duration, text);
+        return Converters.converted(ValueParser::duration, text);
     }
 
     /** For an option that has always taken a number of seconds. */

@@ -1,6 +1,6 @@
 package io.github.reactiveraft.cli.option;
 
-import io.github.reactiveraft.config.internal.Syntax;
+import io.github.reactiveraft.config.internal.ValueParser;
 import picocli.CommandLine.ITypeConverter;
 
 /**
@@ -11,6 +11,6 @@ public final class SizeConverter implements ITypeConverter<Long> {
 
     @Override
     public Long convert(String text) {
-        return Converters.converted(Syntax::size, text);
+        return Converters.converted(ValueParser::size, text);
     }
 }

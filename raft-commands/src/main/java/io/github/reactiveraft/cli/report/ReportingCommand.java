@@ -78,7 +78,7 @@ public abstract class ReportingCommand implements Callable<Integer> {
     }
 
     /** Prints an item of a list in JSON, or adds it to the table that {@link #printRows} prints. */
-    public final void printRow(Object json, Table table, @Nullable Object... cells) {
+    public final void printRow(Object json, TextTable table, @Nullable Object... cells) {
         if (isJsonWanted) {
             print(json, "");
         } else {
@@ -86,7 +86,7 @@ public abstract class ReportingCommand implements Callable<Integer> {
         }
     }
 
-    public final void printRows(Table table) {
+    public final void printRows(TextTable table) {
         if (!isJsonWanted) {
             print(table, table.toString());
         }

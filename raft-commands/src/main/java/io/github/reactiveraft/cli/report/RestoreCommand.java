@@ -3,8 +3,8 @@ package io.github.reactiveraft.cli.report;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
-import io.github.reactiveraft.cli.json.ClusterIds;
-import io.github.reactiveraft.cli.node.MemberList;
+import io.github.reactiveraft.cli.json.ClusterIdFields;
+import io.github.reactiveraft.cli.node.MemberListParser;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
 import java.nio.file.Path;
@@ -76,10 +76,10 @@ public final class RestoreCommand extends ReportingCommand {
             throw new IllegalArgumentException("A restore reads the backup twice, so it needs a file: save it first");
         }
         NodeId self = NodeId.of(node);
-        Members voters = members.length == 0 ? Members.of(node) : MemberList.parse(members);
+        Members voters = members.length == 0 ? Members.of(node) : MemberListParser.parse(members);
         Backup saved = Backups.verify(file, progress("Verifying"));
         if (Backups.isLocal(saved)) {
-            tell(file + " ends at index " + saved.index() + " of " + saved.logTime() + ". " + BackupLine.LOCAL);
+            tell(file + " ends at index " + saved.index() + " of " + saved.logTime() + ". " + PrintedBackup.LOCAL);
         }
         Backup backup = saved.forCluster(Objects.requireNonNullElse(cluster, saved.cluster()), saved.group());
         ClusterIdentity identity = moment == null
@@ -87,7 +87,11 @@ public final class RestoreCommand extends ReportingCommand {
                 : Backups.restore(backup, moment, self, voters, data, progress("Restoring"));
         print(
                 new Restored(
-                        backup.cluster(), node, data.toString(), ClusterIds.id(identity), ClusterIds.parent(identity)),
+                        backup.cluster(),
+                        node,
+                        data.toString(),
+                        ClusterIdFields.id(identity),
+                        ClusterIdFields.parent(identity)),
                 data + " is ready for " + node + " of cluster " + backup.cluster() + ": " + nextStep(self, voters)
                         + ". The cluster id is " + identity);
         return ExitCodes.DONE;

@@ -1,7 +1,7 @@
 package io.github.reactiveraft.examples.members;
 
 import io.github.reactiveraft.api.NodeId;
-import io.github.reactiveraft.config.internal.Syntax;
+import io.github.reactiveraft.config.internal.ValueParser;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,7 +32,7 @@ public record Peers(SortedMap<NodeId, Address> addresses) {
      */
     public static Peers parse(String text) {
         SortedMap<NodeId, Address> addresses = new TreeMap<>();
-        Syntax.members(text).forEach((id, address) -> addresses.put(id, Address.parse(address)));
+        ValueParser.members(text).forEach((id, address) -> addresses.put(id, Address.parse(address)));
         return new Peers(addresses);
     }
 

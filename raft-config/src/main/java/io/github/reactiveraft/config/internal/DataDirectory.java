@@ -45,7 +45,7 @@ public final class DataDirectory {
         require(
                 !path.matches("(?s)" + MISREAD),
                 "It has a comment or a control character: put comments on their own line, and write / or \\\\ for \\");
-        return Path.of(withHome(withoutScheme(Syntax.resolved(path)), home));
+        return Path.of(withHome(withoutScheme(ValueParser.resolved(path)), home));
     }
 
     /** A node that moved on to the directory that was meant would come back without its data. */

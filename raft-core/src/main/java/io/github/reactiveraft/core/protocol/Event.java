@@ -312,7 +312,7 @@ public sealed interface Event {
         }
     }
 
-    /** The storage has the cluster id that {@link Binding.Stage#WRITING} has asked for. */
+    /** The storage has the cluster id that {@link ClusterBindingState.Stage#WRITING} has asked for. */
     record Bound() implements Event {
         @Override
         public void dispatch(Handler handler) {

@@ -26,9 +26,9 @@ final class FollowerRules {
     private final NodeState state;
     private final RoleTransitions roles;
     private final PeerIdentities identities;
-    private final BindingRules bindings;
+    private final ClusterIdRules bindings;
 
-    FollowerRules(NodeState state, RoleTransitions roles, PeerIdentities identities, BindingRules bindings) {
+    FollowerRules(NodeState state, RoleTransitions roles, PeerIdentities identities, ClusterIdRules bindings) {
         this.bindings = bindings;
         this.state = state;
         this.roles = roles;
@@ -44,7 +44,7 @@ final class FollowerRules {
     void onAppendEntries(AppendReceived event) {
         AppendEntries request = event.request();
         if (follows(event.rpcId(), event.from(), refusal(event), request.term(), request.leader())) {
-            boolean mayBeBootstrap = state.binding().stage() == Binding.Stage.UNBOUND
+            boolean mayBeBootstrap = state.binding().stage() == ClusterBindingState.Stage.UNBOUND
                     && state.commitment().knownIndex() == 0;
             state.reply(event.rpcId(), mayBeBootstrap ? appendInBootstrap(event.from(), request) : append(request));
         }

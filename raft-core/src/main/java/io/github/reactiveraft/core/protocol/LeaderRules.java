@@ -25,9 +25,9 @@ final class LeaderRules {
     private final NodeState state;
     private final RoleTransitions roles;
     private final PeerIdentities identities;
-    private final BindingRules bindings;
+    private final ClusterIdRules bindings;
 
-    LeaderRules(NodeState state, RoleTransitions roles, PeerIdentities identities, BindingRules bindings) {
+    LeaderRules(NodeState state, RoleTransitions roles, PeerIdentities identities, ClusterIdRules bindings) {
         this.bindings = bindings;
         this.state = state;
         this.roles = roles;

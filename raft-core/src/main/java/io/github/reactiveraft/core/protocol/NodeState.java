@@ -34,7 +34,7 @@ final class NodeState {
 
     private MembershipHistory memberships;
     private Quorum quorum;
-    private Binding binding;
+    private ClusterBindingState binding;
     private HardState hardState;
     private boolean isHardStateChanged;
     private LogTerms log;
@@ -58,7 +58,7 @@ final class NodeState {
     /** Whether the previous leader asked for this candidacy. */
     private boolean isHandover;
 
-    NodeState(NodeId self, Recovered recovered, Binding binding) {
+    NodeState(NodeId self, Recovered recovered, ClusterBindingState binding) {
         this.self = self;
         this.binding = binding;
         this.isInitialMember = recovered.membership().hasMember(self);
@@ -82,11 +82,11 @@ final class NodeState {
         return self;
     }
 
-    Binding binding() {
+    ClusterBindingState binding() {
         return binding;
     }
 
-    void bind(Binding next) {
+    void bind(ClusterBindingState next) {
         binding = next;
     }
 

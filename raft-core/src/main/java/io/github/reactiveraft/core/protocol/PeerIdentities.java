@@ -85,9 +85,11 @@ final class PeerIdentities {
                                 + " the copy was started. It must not vote with what it has forgotten");
     }
 
-    /** For a sender that has passed {@link Binding#refusal}: whether both are bound, or bootstrap together. */
+    /**
+     * For a sender that has passed {@link ClusterBindingState#refusal}: whether both are bound, or bootstrap together.
+     */
     private boolean isOfThisCluster(Sender from) {
-        Binding binding = state.binding();
+        ClusterBindingState binding = state.binding();
         if (binding.isBound()) {
             return true;
         }
@@ -137,7 +139,7 @@ final class PeerIdentities {
     }
 
     private @Nullable HardState withStart(Sender from) {
-        return KnownStarts.with(
+        return KnownIncarnations.with(
                 state.hardState(), from, state.membership(), state.binding().hasId());
     }
 

@@ -42,11 +42,14 @@ public final class RaftCore {
 
     /** A node of a cluster that has no id, and gets none. */
     public RaftCore(NodeId self, Recovered recovered) {
-        this(self, recovered, Binding.unbound(recovered.incarnation().drawn(), IdentityOptions.WITHOUT_ID));
+        this(
+                self,
+                recovered,
+                ClusterBindingState.unbound(recovered.incarnation().drawn(), IdentityOptions.WITHOUT_ID));
     }
 
     /** @throws InvariantViolation if a correct node cannot have written the recovered state */
-    public RaftCore(NodeId self, Recovered recovered, Binding binding) {
+    public RaftCore(NodeId self, Recovered recovered, ClusterBindingState binding) {
         this.state = new NodeState(self, recovered, binding);
         this.steps = new Steps(state);
     }
@@ -91,12 +94,12 @@ public final class RaftCore {
         private final SnapshotRules snapshots;
         private final VoteRules votes;
         private final PeerIdentities identities;
-        private final BindingRules bindings;
+        private final ClusterIdRules bindings;
 
         Steps(NodeState state) {
             this.identities = new PeerIdentities(state);
             this.state = state;
-            this.bindings = new BindingRules(state, identities);
+            this.bindings = new ClusterIdRules(state, identities);
             this.roles = new RoleTransitions(state, bindings);
             this.follower = new FollowerRules(state, roles, identities, bindings);
             this.snapshots = new SnapshotRules(state, follower);

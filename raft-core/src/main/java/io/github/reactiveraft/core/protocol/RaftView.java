@@ -44,7 +44,7 @@ public record RaftView(
         long readRound,
         boolean isHandover,
         EntryId lastKnown,
-        Binding binding) {
+        ClusterBindingState binding) {
 
     /** The view of a node that has its initial members, and no cluster id. */
     public RaftView(
@@ -75,7 +75,7 @@ public record RaftView(
                 readRound,
                 isHandover,
                 lastKnown,
-                Binding.unbound(0, IdentityOptions.WITHOUT_ID));
+                ClusterBindingState.unbound(0, IdentityOptions.WITHOUT_ID));
     }
 
     /** The membership that counts, though its entry may still be replaced by that of another leader. */

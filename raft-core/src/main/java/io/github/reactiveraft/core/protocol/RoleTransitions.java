@@ -13,9 +13,9 @@ import java.util.List;
 final class RoleTransitions {
 
     private final NodeState state;
-    private final BindingRules bindings;
+    private final ClusterIdRules bindings;
 
-    RoleTransitions(NodeState state, BindingRules bindings) {
+    RoleTransitions(NodeState state, ClusterIdRules bindings) {
         this.bindings = bindings;
         this.state = state;
     }

@@ -19,7 +19,7 @@ import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.session.UserCodeGuard;
-import io.github.reactiveraft.core.protocol.Binding;
+import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
 import io.github.reactiveraft.core.runtime.internal.identity.ClusterOptions;
 import io.github.reactiveraft.core.runtime.internal.identity.StoredBinding;
@@ -48,7 +48,8 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
 
     /** For {@code RaftServer}, which has read the cluster id already. */
     @SuppressWarnings("exports")
-    public RunningNode(NodeParts parts, Recovered recovered, Binding binding, StateMachine<C, Q, R> machine) {
+    public RunningNode(
+            NodeParts parts, Recovered recovered, ClusterBindingState binding, StateMachine<C, Q, R> machine) {
         id = parts.self();
         host = new NodeHost<>(parts, recovered, binding, machine, LoggerFactory.getILoggerFactory());
         runtime = host.group();

@@ -7,7 +7,10 @@ import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.RaftView;
 import java.util.List;
 
-/** For the simulator's checks. Called on the loop, in order; must not block. An exception stops the node. */
+/**
+ * For the simulator's checks. Called on the loop, in order; must not block. An exception stops the node. The types of
+ * {@code core.protocol} are not API; a module needs {@code --add-exports} to use them.
+ */
 @SuppressWarnings("exports")
 public interface StepObserver {
 

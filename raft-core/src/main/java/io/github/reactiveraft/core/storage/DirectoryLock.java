@@ -52,7 +52,8 @@ final class DirectoryLock implements Closeable {
         boolean isTaken = false;
         try {
             directory = open(path.resolveSibling("."));
-            file = FreeSpace.opened(() -> FileChannel.open(path, StandardOpenOption.WRITE, StandardOpenOption.CREATE));
+            file = DiskFullDetector.opened(
+                    () -> FileChannel.open(path, StandardOpenOption.WRITE, StandardOpenOption.CREATE));
             isTaken = isLocked(file);
             return isTaken ? Optional.of(new DirectoryLock(path, file, directory)) : Optional.empty();
         } finally {
@@ -89,7 +90,7 @@ final class DirectoryLock implements Closeable {
     private static @Nullable FileChannel open(Path path) throws IOException {
         return path.getFileSystem().getSeparator().equals("\\")
                 ? null
-                : FreeSpace.opened(() -> FileChannel.open(path, StandardOpenOption.READ));
+                : DiskFullDetector.opened(() -> FileChannel.open(path, StandardOpenOption.READ));
     }
 
     private static void force(@Nullable FileChannel channel) throws IOException {

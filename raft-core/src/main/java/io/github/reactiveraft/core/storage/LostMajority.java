@@ -12,7 +12,7 @@ import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import io.github.reactiveraft.core.storage.internal.inspect.DirectoryInspector;
-import io.github.reactiveraft.core.storage.internal.recovery.FirstMembership;
+import io.github.reactiveraft.core.storage.internal.recovery.RestoredMembership;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -280,7 +280,7 @@ public final class LostMajority {
                 located = located.at(node.value(), before.getValue().address());
             }
         }
-        choose(FirstMembership.of(best.node(), best.identity().incarnation(), located));
+        choose(RestoredMembership.of(best.node(), best.identity().incarnation(), located));
     }
 
     private void choose(@Nullable Membership first) {

@@ -14,8 +14,8 @@ import io.github.reactiveraft.api.spi.SnapshotStorage;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
 import io.github.reactiveraft.api.spi.StorageIdentity;
+import io.github.reactiveraft.core.storage.internal.file.FileOwner;
 import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
-import io.github.reactiveraft.core.storage.internal.file.OwnerStamp;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import io.github.reactiveraft.core.storage.internal.log.AppendChecks;
 import io.github.reactiveraft.core.storage.internal.memory.MemoryLog;
@@ -48,7 +48,7 @@ public final class MemoryStorage implements LogStorage {
             throw StorageErrors.inUse("This memory storage");
         }
         StorageIdentity stored = identity == null ? asked : identity;
-        OwnerStamp owner = OwnerStamp.of(stored, stored.newIncarnation());
+        FileOwner owner = FileOwner.of(stored, stored.newIncarnation());
         new IdentityFile(owner, stored.founders()).requireSame(asked, "This memory storage");
         if (superseded) {
             throw StorageErrors.superseded("This memory storage");

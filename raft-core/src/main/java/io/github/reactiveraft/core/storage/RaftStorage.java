@@ -7,7 +7,7 @@ import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import io.github.reactiveraft.core.storage.internal.inspect.DirectoryInspector;
 import io.github.reactiveraft.core.storage.internal.inspect.EntryStream;
-import io.github.reactiveraft.core.storage.internal.recovery.SegmentedLog;
+import io.github.reactiveraft.core.storage.internal.recovery.FileLogStorage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -57,7 +57,7 @@ public final class RaftStorage {
 
     /** A log in this directory, not open yet. Only one can be open at a time. */
     public LogStorage log() {
-        return new SegmentedLog(disk, settings);
+        return new FileLogStorage(disk, settings);
     }
 
     /**

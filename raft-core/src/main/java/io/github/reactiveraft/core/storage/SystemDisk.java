@@ -62,7 +62,7 @@ public final class SystemDisk implements Disk {
 
     @Override
     public List<String> list(String directory) throws IOException {
-        return FreeSpace.opened(() -> files(root.resolve(directory)));
+        return DiskFullDetector.opened(() -> files(root.resolve(directory)));
     }
 
     private static List<String> files(Path directory) throws IOException {
@@ -98,7 +98,7 @@ public final class SystemDisk implements Disk {
             missing.push(at);
         }
         for (Path path : missing) {
-            FreeSpace.opened(() -> Files.createDirectories(path));
+            DiskFullDetector.opened(() -> Files.createDirectories(path));
             Path parent = path.getParent();
             if (parent != null) {
                 DirectoryLock.forceNames(parent);
@@ -109,12 +109,12 @@ public final class SystemDisk implements Disk {
     @Override
     public DiskFile open(String name, boolean create) throws IOException {
         OpenOption[] options = create ? CREATE_IF_MISSING : EXISTING;
-        return new SystemFile(FreeSpace.opened(() -> FileChannel.open(root.resolve(name), options)), root);
+        return new SystemFile(DiskFullDetector.opened(() -> FileChannel.open(root.resolve(name), options)), root);
     }
 
     @Override
     public void rename(String from, String to) throws IOException {
-        FreeSpace.opened(() -> Files.move(root.resolve(from), root.resolve(to), StandardCopyOption.ATOMIC_MOVE));
+        DiskFullDetector.opened(() -> Files.move(root.resolve(from), root.resolve(to), StandardCopyOption.ATOMIC_MOVE));
     }
 
     @Override

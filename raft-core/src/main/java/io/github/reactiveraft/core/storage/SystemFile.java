@@ -30,7 +30,7 @@ record SystemFile(FileChannel channel, Path directory) implements DiskFile {
             }
         } catch (IOException e) {
             boolean wasToGrow = at + source.remaining() > channel.size();
-            throw wasToGrow ? FreeSpace.notGrown(e, channel, source.remaining(), directory) : e;
+            throw wasToGrow ? DiskFullDetector.notGrown(e, channel, source.remaining(), directory) : e;
         }
     }
 
@@ -50,7 +50,7 @@ record SystemFile(FileChannel channel, Path directory) implements DiskFile {
         try {
             channel.force(false);
         } catch (IOException e) {
-            throw FreeSpace.notForced(e, directory);
+            throw DiskFullDetector.notForced(e, directory);
         }
     }
 

@@ -26,7 +26,7 @@ import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Incarnation;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.api.model.Sender;
-import io.github.reactiveraft.core.protocol.Binding.Stage;
+import io.github.reactiveraft.core.protocol.ClusterBindingState.Stage;
 import io.github.reactiveraft.core.protocol.Effect.Commit;
 import io.github.reactiveraft.core.protocol.Event.HandshakeReceived;
 import io.github.reactiveraft.core.protocol.Event.IdentityOffered;

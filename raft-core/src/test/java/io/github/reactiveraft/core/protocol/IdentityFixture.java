@@ -23,7 +23,7 @@ import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.api.model.RaftResponse.Appended;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.model.TermRun;
-import io.github.reactiveraft.core.protocol.Binding.Stage;
+import io.github.reactiveraft.core.protocol.ClusterBindingState.Stage;
 import io.github.reactiveraft.core.protocol.Effect.Persist;
 import io.github.reactiveraft.core.protocol.Event.BallotClosed;
 import io.github.reactiveraft.core.protocol.Event.ElectionTimeout;
@@ -71,7 +71,7 @@ final class IdentityFixture {
         return new RaftCore(
                 N1,
                 new Recovered(Incarnation.of(1), nothing, List.of(), 0, 0, voters(voterCount)),
-                Binding.unbound(1, options));
+                ClusterBindingState.unbound(1, options));
     }
 
     /** The leader of term 1, with the bootstrap of {@link #OURS} on its own disk only. */
@@ -95,7 +95,7 @@ final class IdentityFixture {
         RaftCore core = new RaftCore(
                 N1,
                 recovered.withMemberships(changes),
-                Binding.unbound(1, OPTIONS).at(Stage.BOUND, OURS));
+                ClusterBindingState.unbound(1, OPTIONS).at(Stage.BOUND, OURS));
         List.of(N2, N3, N4, N5).forEach(node -> hear(core, node, boundTo(OURS, 1)));
         return core;
     }
@@ -113,7 +113,7 @@ final class IdentityFixture {
         return new RaftCore(
                 N1,
                 new Recovered(Incarnation.of(1), hard(1, null), List.of(new TermRun(1, 1)), 1, 0, voters(3)),
-                Binding.unbound(1, options));
+                ClusterBindingState.unbound(1, options));
     }
 
     /** The handshake of an empty node with so many initial members. */

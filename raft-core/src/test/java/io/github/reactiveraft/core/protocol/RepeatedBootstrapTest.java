@@ -38,7 +38,7 @@ import io.github.reactiveraft.api.model.RaftResponse.AppendRejected;
 import io.github.reactiveraft.api.model.RaftResponse.Appended;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.model.TermRun;
-import io.github.reactiveraft.core.protocol.Binding.Stage;
+import io.github.reactiveraft.core.protocol.ClusterBindingState.Stage;
 import io.github.reactiveraft.core.protocol.Effect.EnterRole;
 import io.github.reactiveraft.core.protocol.Effect.RestartElectionTimer;
 import io.github.reactiveraft.core.protocol.Event.Bound;
@@ -68,7 +68,7 @@ class RepeatedBootstrapTest {
         return new RaftCore(
                 N1,
                 recovered.withMemberships(new TreeMap<>(Map.of(1L, MEMBERS))),
-                Binding.unbound(1, OPTIONS).proposing(1, OURS));
+                ClusterBindingState.unbound(1, OPTIONS).proposing(1, OURS));
     }
 
     @Test

@@ -77,7 +77,7 @@ class StrangerTest {
         Refused refused = core.view()
                 .strangerRefusal(new Sender(N2, sender(N2).incarnation().opened(5)));
 
-        assertThat(refused).isNotNull().matches(Binding::asksForHandshake);
+        assertThat(refused).isNotNull().matches(ClusterBindingState::asksForHandshake);
     }
 
     @Test

@@ -98,6 +98,6 @@ public final class ViewBuilder {
                 readRound,
                 isHandover,
                 lastKnown,
-                Binding.unbound(1, IdentityOptions.WITHOUT_ID));
+                ClusterBindingState.unbound(1, IdentityOptions.WITHOUT_ID));
     }
 }

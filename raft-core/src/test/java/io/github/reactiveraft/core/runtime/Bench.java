@@ -17,7 +17,7 @@ import io.github.reactiveraft.core.runtime.internal.log.LogCache;
 import io.github.reactiveraft.core.runtime.internal.loop.Throttle;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
-import io.github.reactiveraft.core.runtime.internal.peer.RequestSize;
+import io.github.reactiveraft.core.runtime.internal.peer.PeerRequestSizer;
 import io.github.reactiveraft.core.runtime.internal.role.ReplicationCursor;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
 import java.time.Duration;
@@ -106,7 +106,7 @@ public final class Bench {
     /** A cursor in front of so much of a log. */
     public ReplicationCursor cursor(LogCache tail, RaftView view) {
 
-        RequestSize size = new RequestSize(limits.batchBytes(), limits.windowCount(), group().timing(), time);
+        PeerRequestSizer size = new PeerRequestSizer(limits.batchBytes(), limits.windowCount(), group().timing(), time);
         return new ReplicationCursor(limits, size, tail, view);
     }
 

@@ -24,6 +24,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 import reactor.test.StepVerifier;
+import reactor.test.publisher.PublisherProbe;
 
 /** Starting and ending a node, on threads of its own. */
 class RaftServerTest {
@@ -88,6 +89,32 @@ class RaftServerTest {
                 .expectErrorSatisfies(
                         cause -> assertThat(cause).isInstanceOf(Fatal.class).hasMessageContaining("Blocking call"))
                 .verify(LIMIT);
+    }
+
+    @Test
+    void warmUpRunsUnlessItIsTurnedOff() {
+        PublisherProbe<Void> off = PublisherProbe.empty();
+        PublisherProbe<Void> on = PublisherProbe.empty();
+        Wires.End other = new Wires().transport(N1).warmingUp(on.mono());
+        endpoint.warmingUp(off.mono());
+
+        start(server(machine).warmUp(false)).close().block(LIMIT);
+        start(server(new Adder()).transport(other).storage(new HookedStorage()))
+                .close()
+                .block(LIMIT);
+
+        off.assertWasNotSubscribed();
+        on.assertWasSubscribed();
+    }
+
+    @Test
+    void nodeStartsAlthoughItsWarmUpFails() {
+        endpoint.warmingUp(Mono.error(new IllegalStateException("cold")));
+
+        RaftNode<Long, Long, Long> node = start(server(machine));
+
+        StepVerifier.create(node.submit(3L)).expectNext(3L).expectComplete().verify(LIMIT);
+        node.close().block(LIMIT);
     }
 
     @Test

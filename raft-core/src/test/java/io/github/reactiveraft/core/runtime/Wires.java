@@ -33,6 +33,7 @@ public final class Wires {
         private final Sinks.Empty<Void> stopped = Sinks.empty();
         private final AtomicInteger stopCount = new AtomicInteger();
         private Mono<Void> opening = Mono.empty();
+        private Mono<Void> warmUp = Mono.empty();
         private Set<NodeId> known = Set.of();
         private UnaryOperator<RequestHandler> answering = server -> server;
         private volatile @Nullable LocalNode local;
@@ -42,10 +43,20 @@ public final class Wires {
             this.self = self;
         }
 
-        /** What opening the door waits for, or fails with. */
+        /** What the start waits for, or fails with. */
         End opening(Mono<Void> obstacle) {
             opening = obstacle;
             return this;
+        }
+
+        End warmingUp(Mono<Void> work) {
+            warmUp = work;
+            return this;
+        }
+
+        @Override
+        public Mono<Void> warmUp() {
+            return warmUp;
         }
 
         /** It has addresses of these, members or not. */

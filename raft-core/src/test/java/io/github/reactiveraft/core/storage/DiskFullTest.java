@@ -152,12 +152,12 @@ class DiskFullTest {
         FileSystemException passing = new FileSystemException("f", null, "Zu viele offene Dateien");
         FileSystemException lasting = new AccessDeniedException("f");
 
-        assertThatThrownBy(() -> FreeSpace.opened(() -> {
+        assertThatThrownBy(() -> DiskFullDetector.opened(() -> {
                     throw passing;
                 }))
                 .isInstanceOf(DiskFullException.class)
                 .hasMessageContaining("Zu viele offene Dateien");
-        assertThatThrownBy(() -> FreeSpace.opened(() -> {
+        assertThatThrownBy(() -> DiskFullDetector.opened(() -> {
                     throw lasting;
                 }))
                 .isSameAs(lasting);
@@ -170,13 +170,13 @@ class DiskFullTest {
 
         FileChannel file = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
         try (file) {
-            assertThat(FreeSpace.notGrown(failure, file, 1, directory))
+            assertThat(DiskFullDetector.notGrown(failure, file, 1, directory))
                     .isInstanceOf(DiskFullException.class)
                     .hasMessage(failure.getMessage());
         }
 
         assertThat(path).hasBinaryContent(new byte[] {7});
-        assertThat(FreeSpace.notGrown(failure, file, 1, directory))
+        assertThat(DiskFullDetector.notGrown(failure, file, 1, directory))
                 .as("of a file that cannot be written at all")
                 .isSameAs(failure);
     }

@@ -10,10 +10,10 @@ import io.github.reactiveraft.api.model.Member;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.storage.internal.file.ChecksummedBlock;
+import io.github.reactiveraft.core.storage.internal.file.FileOwner;
 import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
 import io.github.reactiveraft.core.storage.internal.file.HardStateSlot;
 import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
-import io.github.reactiveraft.core.storage.internal.file.OwnerStamp;
 import io.github.reactiveraft.core.storage.internal.log.SegmentHeader;
 import io.github.reactiveraft.core.storage.internal.memory.MemoryDisk;
 import io.github.reactiveraft.core.storage.internal.snapshot.SnapshotHeader;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class HostileBlocksTest {
 
     private static final String PATH = "block";
-    private static final OwnerStamp OWNER = OwnerStamp.of(GoldenFiles.IDENTITY, 77);
+    private static final FileOwner OWNER = FileOwner.of(GoldenFiles.IDENTITY, 77);
 
     @Test
     void headersOfSegments() {

@@ -21,7 +21,7 @@ import io.github.reactiveraft.core.storage.internal.file.ChecksummedBlock;
 import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
 import io.github.reactiveraft.core.storage.internal.log.SegmentHeader;
-import io.github.reactiveraft.core.storage.internal.recovery.SegmentedLog;
+import io.github.reactiveraft.core.storage.internal.recovery.FileLogStorage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -87,7 +87,7 @@ class HostileFilesTest {
         SortedMap<String, byte[]> files = new TreeMap<>();
         SystemDisk disk = new SystemDisk(directory);
         for (String name : disk.list("")) {
-            if (!name.equals(SegmentedLog.LOCK)) {
+            if (!name.equals(FileLogStorage.LOCK)) {
                 files.put(name, HostileDisk.content(disk, name));
             }
         }

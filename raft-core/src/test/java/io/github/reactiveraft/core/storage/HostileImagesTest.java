@@ -8,7 +8,7 @@ import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.spi.StorageException;
-import io.github.reactiveraft.core.storage.internal.file.OwnerStamp;
+import io.github.reactiveraft.core.storage.internal.file.FileOwner;
 import io.github.reactiveraft.core.storage.internal.memory.MemoryDisk;
 import io.github.reactiveraft.core.storage.internal.snapshot.SnapshotFile;
 import io.github.reactiveraft.core.storage.internal.snapshot.SnapshotFileReader;
@@ -33,7 +33,7 @@ class HostileImagesTest {
     private static final ByteBuffer HEADER = new SnapshotHeader("counter", "main", META).encode();
     private static final String NAME = SnapshotName.of(META.lastIncluded());
     private static final String STAGED = SnapshotName.received(META.lastIncluded());
-    private static final OwnerStamp OWNER = OwnerStamp.of(GoldenFiles.IDENTITY, 77);
+    private static final FileOwner OWNER = FileOwner.of(GoldenFiles.IDENTITY, 77);
 
     /** Two records of the longest, and what a decoder keeps of each. */
     private static final int RECORD_BYTES = 2 * 72 * 1024;

@@ -7,8 +7,8 @@ import io.github.reactiveraft.api.fuzz.Meter;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
 import io.github.reactiveraft.core.storage.internal.file.ChecksummedBlock;
+import io.github.reactiveraft.core.storage.internal.file.FileOwner;
 import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
-import io.github.reactiveraft.core.storage.internal.file.OwnerStamp;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
 import io.github.reactiveraft.core.storage.internal.log.SegmentHeader;
 import io.github.reactiveraft.core.storage.internal.memory.MemoryDisk;
@@ -66,7 +66,7 @@ class ImplausibleFilesTest {
         byte[] name = new byte[1_024];
         Arrays.fill(name, (byte) 0xFF);
         byte[] good = "x".repeat(1_024).getBytes(StandardCharsets.UTF_8);
-        OwnerStamp owner = new OwnerStamp(new String(good, StandardCharsets.UTF_8), "main", "n1", 77);
+        FileOwner owner = new FileOwner(new String(good, StandardCharsets.UTF_8), "main", "n1", 77);
         byte[] header = bytes(new SegmentHeader(1, 1, 0, 4_096, false, owner).encode());
         int at = ChecksummedBlock.OVERHEAD + 4 * Long.BYTES + Integer.BYTES + Long.BYTES + Short.BYTES;
         System.arraycopy(name, 0, header, at, name.length);
@@ -84,7 +84,7 @@ class ImplausibleFilesTest {
     @Test
     void headerOfASegmentWithBytesThatBelongToNothingIsDamaged() {
         byte[] header =
-                bytes(new SegmentHeader(1, 1, 0, 4_096, false, OwnerStamp.of(GoldenFiles.IDENTITY, 77)).encode());
+                bytes(new SegmentHeader(1, 1, 0, 4_096, false, FileOwner.of(GoldenFiles.IDENTITY, 77)).encode());
         byte[] longer = Arrays.copyOf(header, header.length + 7);
         ByteBuffer.wrap(longer).order(ByteOrder.LITTLE_ENDIAN).putInt(16, longer.length - ChecksummedBlock.OVERHEAD);
         Seals.block(longer, header, new SplittableRandom(1));
@@ -98,7 +98,7 @@ class ImplausibleFilesTest {
     @Test
     void identityOfANodeThatCannotBeIsDamaged() throws IOException {
         MemoryDisk disk = new MemoryDisk();
-        new IdentityFile(new OwnerStamp("counter", "main", "n,", 77), GoldenFiles.IDENTITY.founders()).create(disk);
+        new IdentityFile(new FileOwner("counter", "main", "n,", 77), GoldenFiles.IDENTITY.founders()).create(disk);
         Files.write(directory.resolve("identity"), HostileDisk.content(disk, "identity"));
 
         StorageInspection inspection = RaftStorage.in(directory).inspect();

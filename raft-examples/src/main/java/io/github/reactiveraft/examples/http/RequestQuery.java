@@ -102,6 +102,6 @@ public record RequestQuery(Map<String, List<String>> values) {
     }
 
     public static RefusedRequest refused(String message) {
-        return new RefusedRequest(WholeAnswer.problem(400, "bad request", message));
+        return new RefusedRequest(CompleteHttpReply.problem(400, "bad request", message));
     }
 }

@@ -20,7 +20,7 @@ import reactor.netty.http.server.HttpServerResponse;
  * @param heartbeat the time between two comments
  * @param lane the server's thread
  */
-public record ServerSentEvents(Watchers watchers, Publisher<Void> closing, Duration heartbeat, Scheduler lane) {
+public record ServerSentEvents(WatcherLimit watchers, Publisher<Void> closing, Duration heartbeat, Scheduler lane) {
 
     /** An event without a type or id, as text. */
     public static String event(byte[] json) {
@@ -29,10 +29,10 @@ public record ServerSentEvents(Watchers watchers, Publisher<Void> closing, Durat
 
     /** Sends events, which come on the server's thread, until they end. */
     public Mono<Void> send(Flux<String> events, HttpServerResponse response) {
-        return Mono.using(watchers::enter, place -> sendAll(events, response), Watchers::leave)
+        return Mono.using(watchers::enter, place -> sendAll(events, response), WatcherLimit::leave)
                 .onErrorResume(
                         RaftException.Overloaded.class,
-                        crowded -> Failures.answer(crowded).sendTo(response));
+                        crowded -> ErrorReplies.answer(crowded).sendTo(response));
     }
 
     private Mono<Void> sendAll(Flux<String> events, HttpServerResponse response) {

@@ -20,12 +20,12 @@ record Item(String key, String value, long version, long expiresAt) {
             Comparator.comparingLong(Item::expiresAt).thenComparing(Item::key);
 
     /** The largest size of an encoded item: its kind, two texts with their lengths, two numbers. */
-    static final int MAX_BYTES = 1 + 2 * Integer.BYTES + Limits.KEY_BYTES + Limits.VALUE_BYTES + 2 * Long.BYTES;
+    static final int MAX_BYTES = 1 + 2 * Integer.BYTES + SizeLimits.KEY_BYTES + SizeLimits.VALUE_BYTES + 2 * Long.BYTES;
 
     Item {
-        Limits.checkKey(key);
-        Limits.checkValue(value);
-        Limits.checkVersion(version, true);
+        SizeLimits.checkKey(key);
+        SizeLimits.checkValue(value);
+        SizeLimits.checkVersion(version, true);
     }
 
     boolean isExpiring() {

@@ -38,7 +38,7 @@ import reactor.core.scheduler.Schedulers;
         sortOptions = false,
         description =
                 "A replicated key-value store to try: three nodes in this process, which talk over TCP on the loopback"
-                        + " interface, and one command a line on standard input: " + Line.USAGE)
+                        + " interface, and one command a line on standard input: " + ShellLine.USAGE)
 public final class KvApp implements Callable<Integer> {
 
     private static final int CANNOT_START = 2;
@@ -108,7 +108,7 @@ public final class KvApp implements Callable<Integer> {
         Scheduler watching = Schedulers.newSingle("watch", true);
         try {
             awaitLeader(nodes.first());
-            out().println(NODE_COUNT + " nodes keep their data in " + directory + "; " + Line.USAGE);
+            out().println(NODE_COUNT + " nodes keep their data in " + directory + "; " + ShellLine.USAGE);
             Shell shell = new Shell(nodes.first());
             boolean isOver = false;
             while (!isOver) {
@@ -140,14 +140,14 @@ public final class KvApp implements Callable<Integer> {
             return false;
         }
         try {
-            Line line = Line.parse(text);
-            if (line instanceof Line.Watch) {
+            ShellLine line = ShellLine.parse(text);
+            if (line instanceof ShellLine.Watch) {
                 // Not on the node's loop, which a slow terminal would block.
                 watches.add(shell.answer(line).publishOn(watching).subscribe(change -> out().println("* " + change)));
             } else {
                 Objects.requireNonNull(shell.answer(line).collectList().block()).forEach(out()::println);
             }
-            return line instanceof Line.Quit;
+            return line instanceof ShellLine.Quit;
         } catch (IllegalArgumentException wrong) {
             out().println(wrong.getMessage());
             return false;

@@ -28,9 +28,9 @@ public sealed interface KvCommand {
 
         /** Checks the sizes. */
         public Put {
-            Limits.checkKey(key);
-            Limits.checkValue(value);
-            timeToLive = Limits.timeToLive(timeToLive);
+            SizeLimits.checkKey(key);
+            SizeLimits.checkValue(value);
+            timeToLive = SizeLimits.timeToLive(timeToLive);
         }
     }
 
@@ -47,11 +47,11 @@ public sealed interface KvCommand {
 
         /** Checks the sizes. */
         public CompareAndSet {
-            Limits.checkKey(key);
-            expected.ifPresent(Limits::checkValue);
-            Limits.checkValue(value);
-            Limits.checkPair(expected.orElse(""), value);
-            timeToLive = Limits.timeToLive(timeToLive);
+            SizeLimits.checkKey(key);
+            expected.ifPresent(SizeLimits::checkValue);
+            SizeLimits.checkValue(value);
+            SizeLimits.checkPair(expected.orElse(""), value);
+            timeToLive = SizeLimits.timeToLive(timeToLive);
         }
     }
 
@@ -64,7 +64,7 @@ public sealed interface KvCommand {
 
         /** Checks the size. */
         public Delete {
-            Limits.checkKey(key);
+            SizeLimits.checkKey(key);
         }
     }
 

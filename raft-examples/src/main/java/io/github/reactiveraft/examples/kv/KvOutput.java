@@ -26,7 +26,7 @@ public sealed interface KvOutput {
 
         /** Checks the value and the version. */
         public Done {
-            before.ifPresent(Limits::checkValue);
+            before.ifPresent(SizeLimits::checkValue);
             if (version < 0) {
                 throw new IllegalArgumentException("Not a version: " + version);
             }
@@ -43,8 +43,8 @@ public sealed interface KvOutput {
 
         /** Checks that value and version fit together. */
         public Value {
-            value.ifPresent(Limits::checkValue);
-            Limits.checkVersion(version, value.isPresent());
+            value.ifPresent(SizeLimits::checkValue);
+            SizeLimits.checkVersion(version, value.isPresent());
         }
     }
 
@@ -83,9 +83,9 @@ public sealed interface KvOutput {
 
         /** Checks the sizes and the version. */
         public Stored {
-            Limits.checkKey(key);
-            Limits.checkValue(value);
-            Limits.checkVersion(version, true);
+            SizeLimits.checkKey(key);
+            SizeLimits.checkValue(value);
+            SizeLimits.checkVersion(version, true);
         }
     }
 
@@ -100,8 +100,8 @@ public sealed interface KvOutput {
 
         /** Checks the size and the version. */
         public Removed {
-            Limits.checkKey(key);
-            Limits.checkVersion(version, true);
+            SizeLimits.checkKey(key);
+            SizeLimits.checkVersion(version, true);
         }
     }
 

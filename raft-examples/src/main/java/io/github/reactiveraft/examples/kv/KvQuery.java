@@ -18,7 +18,7 @@ public sealed interface KvQuery {
 
         /** Checks the size. */
         public Get {
-            Limits.checkKey(key);
+            SizeLimits.checkKey(key);
         }
     }
 
@@ -32,8 +32,8 @@ public sealed interface KvQuery {
 
         /** Checks the sizes. */
         public List {
-            Limits.checkPrefix(prefix);
-            Limits.checkPrefix(after);
+            SizeLimits.checkPrefix(prefix);
+            SizeLimits.checkPrefix(after);
         }
     }
 

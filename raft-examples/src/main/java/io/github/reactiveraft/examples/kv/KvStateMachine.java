@@ -24,7 +24,7 @@ import reactor.core.publisher.Mono;
  */
 public final class KvStateMachine implements StateMachine<KvCommand, KvQuery, KvOutput> {
 
-    private Store store = new Store();
+    private KvStore store = new KvStore();
 
     /** Starts empty. */
     public KvStateMachine() {}

@@ -26,23 +26,23 @@ final class Shell {
     }
 
     /** Signals on the node's loop. A watch does not end. */
-    Flux<String> answer(Line line) {
+    Flux<String> answer(ShellLine line) {
         return answers(line).onErrorResume(RaftException.class, failure -> Mono.just(text(failure)));
     }
 
-    private Flux<String> answers(Line line) {
-        if (line instanceof Line.Submit submit) {
+    private Flux<String> answers(ShellLine line) {
+        if (line instanceof ShellLine.Submit submit) {
             return node.submit(submit.command())
                     .cast(Done.class)
                     .map(done -> text(submit.command(), done))
                     .flux();
         }
-        if (line instanceof Line.Watch watch) {
+        if (line instanceof ShellLine.Watch watch) {
             return KvWatch.prefix(node, watch.prefix())
                     .map(Shell::text)
                     .onErrorResume(RaftException.class, end -> Mono.just("Watch again: " + end.getMessage()));
         }
-        if (line instanceof Line.Read read) {
+        if (line instanceof ShellLine.Read read) {
             return read.query() instanceof KvQuery.List list ? list(list) : get(read.query());
         }
         return Flux.empty();

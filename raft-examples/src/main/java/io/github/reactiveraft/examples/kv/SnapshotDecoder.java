@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 /** Decodes a snapshot from chunks of any length. Holds the items so far and the bytes of at most one more. */
 final class SnapshotDecoder {
 
-    private final Store store = new Store();
+    private final KvStore store = new KvStore();
     private ByteBuffer buffer = ByteBuffer.allocate(SnapshotEncoder.HEADER_BYTES);
     private Part part = Part.HEADER;
     private long missingCount;
@@ -68,7 +68,7 @@ final class SnapshotDecoder {
     }
 
     /** The complete state; throws if the snapshot is incomplete. */
-    Store store() {
+    KvStore store() {
         boolean isBetweenItems = part == Part.LENGTH && buffer.position() == 0;
         if (!isBetweenItems || missingCount != 0) {
             throw new IllegalArgumentException("The snapshot is incomplete: " + missingCount + " items are missing");

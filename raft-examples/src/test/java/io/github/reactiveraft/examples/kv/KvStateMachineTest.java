@@ -108,7 +108,7 @@ class KvStateMachineTest {
     @Test
     void largeStateIsCapturedInChunksOfBoundedSizeAndRestored() {
         IntStream.range(0, 2000).forEach(number -> replica.apply(put("k" + number, "v".repeat(number))));
-        replica.apply(put("large", "v".repeat(Limits.VALUE_BYTES)));
+        replica.apply(put("large", "v".repeat(SizeLimits.VALUE_BYTES)));
 
         List<ByteBuffer> chunks =
                 Flux.from(replica.snapshot()).collectList().blockOptional().orElseThrow();

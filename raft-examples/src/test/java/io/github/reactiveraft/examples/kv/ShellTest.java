@@ -19,7 +19,7 @@ class ShellTest {
             RaftCluster<KvCommand, KvQuery, KvOutput> cluster,
             ClusterNode<KvCommand, KvQuery, KvOutput> node,
             String line) {
-        return cluster.drive(new Shell(node.raft().orElseThrow()).answer(Line.parse(line)))
+        return cluster.drive(new Shell(node.raft().orElseThrow()).answer(ShellLine.parse(line)))
                 .map(ShellTest::withoutVersions);
     }
 
@@ -77,13 +77,13 @@ class ShellTest {
         RaftCluster<KvCommand, KvQuery, KvOutput> cluster = ready(clusters);
         Shell shell = new Shell(cluster.node(1).raft().orElseThrow());
         Mono<String> later = Flux.just("put a 1 1", "put b 2", "delete b")
-                .concatMap(line -> shell.answer(Line.parse(line)))
+                .concatMap(line -> shell.answer(ShellLine.parse(line)))
                 .then(Mono.delay(Duration.ofSeconds(2), cluster.scheduler()))
-                .thenMany(shell.answer(Line.parse("put c 3")))
+                .thenMany(shell.answer(ShellLine.parse("put c 3")))
                 .next();
 
-        StepVerifier.create(cluster.drive(
-                                Flux.merge(shell.answer(Line.parse("watch")).take(5), later.ignoreElement()))
+        StepVerifier.create(cluster.drive(Flux.merge(
+                                shell.answer(ShellLine.parse("watch")).take(5), later.ignoreElement()))
                         .map(ShellTest::withoutVersions))
                 .expectNext("a = 1 (version #)", "b = 2 (version #)", "b deleted (version #)")
                 .expectNext("a expired (version #)", "c = 3 (version #)")

@@ -12,7 +12,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.recipes.Recipes;
 import io.github.reactiveraft.recipes.ReplicatedMap;
 import io.github.reactiveraft.recipes.Versioned;
-import io.github.reactiveraft.recipes.internal.Blocking;
+import io.github.reactiveraft.recipes.internal.BlockingWait;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -84,7 +84,7 @@ public final class RaftProxyManager extends AbstractCompareAndSwapBasedProxyMana
 
     @Override
     public void removeProxy(String key) {
-        Blocking.await(remove(key));
+        BlockingWait.await(remove(key));
     }
 
     @Override
@@ -104,12 +104,12 @@ public final class RaftProxyManager extends AbstractCompareAndSwapBasedProxyMana
         return new CompareAndSwapOperation() {
             @Override
             public Optional<byte[]> getStateData(Optional<Long> nanosLeft) {
-                return Blocking.await(within(nanosLeft, update.read()));
+                return BlockingWait.await(within(nanosLeft, update.read()));
             }
 
             @Override
             public boolean compareAndSwap(byte[] old, byte[] bytes, RemoteBucketState state, Optional<Long> nanosLeft) {
-                return Blocking.await(within(nanosLeft, update.write(bytes, state)))
+                return BlockingWait.await(within(nanosLeft, update.write(bytes, state)))
                         .isPresent();
             }
         };

@@ -4,8 +4,8 @@ import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.recipes.Recipes;
 import io.github.reactiveraft.recipes.ReplicatedMap;
-import io.github.reactiveraft.recipes.internal.Blocking;
-import io.github.reactiveraft.recipes.internal.Texts;
+import io.github.reactiveraft.recipes.internal.BlockingWait;
+import io.github.reactiveraft.recipes.internal.LogSanitizer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -62,10 +62,11 @@ public final class RaftLockProvider implements ExtensibleLockProvider {
 
     private static <T> Optional<T> await(String action, LockConfiguration lock, Mono<T> call) {
         try {
-            return Blocking.await(call);
+            return BlockingWait.await(call);
         } catch (RaftException failure) {
             throw new LockException(
-                    "Cannot " + action + " the lock '" + Texts.printable(lock.getName()) + "'. " + failure.getMessage(),
+                    "Cannot " + action + " the lock '" + LogSanitizer.printable(lock.getName()) + "'. "
+                            + failure.getMessage(),
                     failure);
         }
     }
@@ -93,7 +94,7 @@ public final class RaftLockProvider implements ExtensibleLockProvider {
             if (!await("release", lockConfiguration, release).orElseThrow()) {
                 LOG.warn(
                         "lock={} ended before its task did: raise lockAtMostFor, which is {}",
-                        Texts.printable(name),
+                        LogSanitizer.printable(name),
                         lockConfiguration.getLockAtMostFor());
             }
         }

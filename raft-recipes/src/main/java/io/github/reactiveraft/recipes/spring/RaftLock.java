@@ -3,8 +3,8 @@ package io.github.reactiveraft.recipes.spring;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.recipes.FencedLock;
 import io.github.reactiveraft.recipes.Lease;
-import io.github.reactiveraft.recipes.internal.Blocking;
-import io.github.reactiveraft.recipes.internal.Texts;
+import io.github.reactiveraft.recipes.internal.BlockingWait;
+import io.github.reactiveraft.recipes.internal.LogSanitizer;
 import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.Optional;
@@ -85,7 +85,7 @@ public final class RaftLock implements Lock {
             registry.holds().put(holder(), new Hold(hold.lease(), hold.count() - 1));
         } else {
             registry.holds().remove(holder());
-            Blocking.await(hold.lease().release());
+            BlockingWait.await(hold.lease().release());
         }
         if (!wasHeld) {
             throw lost(hold);
@@ -115,7 +115,7 @@ public final class RaftLock implements Lock {
     }
 
     private boolean acquire(Mono<Lease> attempt) {
-        return reenter() || enter(Blocking.await(withSpringErrors(attempt)));
+        return reenter() || enter(BlockingWait.await(withSpringErrors(attempt)));
     }
 
     private boolean acquireInterruptibly(Mono<Lease> attempt) throws InterruptedException {
@@ -126,7 +126,7 @@ public final class RaftLock implements Lock {
     }
 
     static Optional<Lease> awaitInterruptibly(Mono<Lease> attempt) throws InterruptedException {
-        Blocking.requireAllowed();
+        BlockingWait.requireAllowed();
         CompletableFuture<Optional<Lease>> answer = new CompletableFuture<>();
         // Unlike a subscriber, these operators also see a lease that crosses the cancellation.
         Disposable waiting = attempt.doOnSuccess(lease -> answer.complete(Optional.ofNullable(lease)))
@@ -136,7 +136,7 @@ public final class RaftLock implements Lock {
         try {
             return answer.get();
         } catch (ExecutionException failed) {
-            throw Blocking.causeOf(failed);
+            throw BlockingWait.causeOf(failed);
         } catch (InterruptedException interrupt) {
             waiting.dispose();
             var unused = answer.thenAccept(
@@ -149,7 +149,7 @@ public final class RaftLock implements Lock {
         return attempt.onErrorMap(
                 RaftException.class,
                 failure -> new CannotAcquireLockException(
-                        "Cannot lock '" + Texts.printable(name) + "'. " + failure.getMessage(), failure));
+                        "Cannot lock '" + LogSanitizer.printable(name) + "'. " + failure.getMessage(), failure));
     }
 
     private boolean enter(Optional<Lease> answer) {
@@ -174,7 +174,7 @@ public final class RaftLock implements Lock {
         Hold hold = registry.holds().get(holder());
         if (hold == null) {
             throw new IllegalMonitorStateException(
-                    "This thread has not locked '" + Texts.printable(name) + "': use the thread that did");
+                    "This thread has not locked '" + LogSanitizer.printable(name) + "': use the thread that did");
         }
         return hold;
     }

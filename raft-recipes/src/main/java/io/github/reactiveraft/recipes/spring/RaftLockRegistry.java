@@ -1,7 +1,7 @@
 package io.github.reactiveraft.recipes.spring;
 
 import io.github.reactiveraft.recipes.Recipes;
-import io.github.reactiveraft.recipes.internal.Texts;
+import io.github.reactiveraft.recipes.internal.LogSanitizer;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,7 +29,7 @@ public final class RaftLockRegistry implements LockRegistry<RaftLock> {
     @Override
     public RaftLock obtain(Object lockKey) {
         if (!(lockKey instanceof String name)) {
-            throw new IllegalArgumentException("The lock key " + Texts.printable(lockKey)
+            throw new IllegalArgumentException("The lock key " + LogSanitizer.printable(lockKey)
                     + " is not a String: convert it to one that is the same in all processes");
         }
         return new RaftLock(this, name, recipes.lock(name));

@@ -32,7 +32,7 @@ interface SnapshotContract<C, Q, R> extends StateMachineUnderTest<C, Q, R> {
     }
 
     /**
-     * @param times how often, in chunks of one byte, of seven and in one part; 0 for a replica that is never restored
+     * @param times how often, in chunks of one byte, of seven and all at once; 0 for a replica that is never restored
      */
     private ReplicaRun<C, Q, R> restoredBeforeEveryCommand(int times) {
         ReplicaRun<C, Q, R> replica = new ReplicaRun<>(machine());

@@ -26,7 +26,7 @@ public final class CrashDisk implements Disk {
     /** The size of a sector, which is written completely or not at all. */
     public static final int SECTOR_BYTES = 512;
 
-    private final Directory names;
+    private final CrashDirectory names;
     private final SortedSet<String> directories;
     private final int lostCount;
     private final int tornCount;
@@ -35,10 +35,10 @@ public final class CrashDisk implements Disk {
 
     /** An empty disk. */
     public CrashDisk() {
-        this(new Directory(), new TreeSet<>(), 0, 0);
+        this(new CrashDirectory(), new TreeSet<>(), 0, 0);
     }
 
-    private CrashDisk(Directory names, SortedSet<String> directories, int lostCount, int tornCount) {
+    private CrashDisk(CrashDirectory names, SortedSet<String> directories, int lostCount, int tornCount) {
         this.names = names;
         this.directories = directories;
         this.lostCount = lostCount;
@@ -49,7 +49,7 @@ public final class CrashDisk implements Disk {
     public CrashDisk crash(RandomGenerator random) {
         faults.die();
         PowerCut cut = new PowerCut(random);
-        Directory left = names.afterCut(cut);
+        CrashDirectory left = names.afterCut(cut);
         return successor(left, cut.lostCount(), cut.tornCount());
     }
 
@@ -77,7 +77,7 @@ public final class CrashDisk implements Disk {
         return successor(names.copy(), 0, 0);
     }
 
-    private CrashDisk successor(Directory left, int lost, int torn) {
+    private CrashDisk successor(CrashDirectory left, int lost, int torn) {
         CrashDisk disk = new CrashDisk(left, new TreeSet<>(directories), lost, torn);
         disk.faults.room(faults.room());
         return disk;
@@ -216,7 +216,7 @@ public final class CrashDisk implements Disk {
             faults.requireRoom();
         }
         faults.beforeOperation();
-        for (String at = directory; directories.add(at); at = Directory.directory(at)) {
+        for (String at = directory; directories.add(at); at = CrashDirectory.directory(at)) {
             // Upwards until one is there; the root is its own parent.
         }
     }
@@ -224,7 +224,7 @@ public final class CrashDisk implements Disk {
     @Override
     public DiskFile open(String name, boolean create) throws IOException {
         faults.requireDescriptor();
-        if (!directories.contains(Directory.directory(name))) {
+        if (!directories.contains(CrashDirectory.directory(name))) {
             throw new NoSuchFileException(locate(name), null, "no such directory");
         }
         Inode file = names.file(name);

@@ -65,16 +65,16 @@ public final class LinearizabilityChecker<S, I, O> {
         long configurationCount = 0;
         List<String> givenUp = new ArrayList<>();
         for (Map.Entry<String, List<Operation<I, O>>> partition : partitions.entrySet()) {
-            OrderSearch<S, I, O> search =
-                    new OrderSearch<>(model, new Timeline<>(partition.getValue()), configurationLimit);
-            OrderSearch.Ending ending = search.run();
+            LinearizationSearch<S, I, O> search =
+                    new LinearizationSearch<>(model, new OperationTimeline<>(partition.getValue()), configurationLimit);
+            LinearizationSearch.Ending ending = search.run();
             configurationCount += search.configurationCount();
-            if (ending == OrderSearch.Ending.GIVEN_UP) {
+            if (ending == LinearizationSearch.Ending.GIVEN_UP) {
                 givenUp.add(partition.getKey());
                 continue;
             }
             judgedCount += partition.getValue().size();
-            if (ending == OrderSearch.Ending.NONE) {
+            if (ending == LinearizationSearch.Ending.NONE) {
                 return new Verdict.Violated(
                         new Verdict.Figures(judgedCount, longest, configurationCount),
                         search.counterexample(partition.getKey()));

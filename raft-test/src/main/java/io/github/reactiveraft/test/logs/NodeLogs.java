@@ -39,7 +39,7 @@ public final class NodeLogs {
     public NodeLogs(Supplier<Author> line) {
         ILoggerFactory loggers = LoggerFactory.getILoggerFactory();
         quiet = loggers.getClass().getName().equals("ch.qos.logback.classic.LoggerContext")
-                ? new LogbackQuiet(loggers, text -> add(line.get(), text))
+                ? new LogbackSilencer(loggers, text -> add(line.get(), text))
                 : new Loud();
     }
 

@@ -83,8 +83,8 @@ final class CommandReplay<C, Q, R> {
 
     private StateMachine<C, Q, R> restored(StateMachine<C, Q, R> machine) {
         StateMachine<C, Q, R> fresh = machines.get();
-        return StateTransfer.of(machine)
-                .flatMap(state -> StateTransfer.restored(fresh, state))
+        return SnapshotCopier.of(machine)
+                .flatMap(state -> SnapshotCopier.restored(fresh, state))
                 .orElse(fresh);
     }
 

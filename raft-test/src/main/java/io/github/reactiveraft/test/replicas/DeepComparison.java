@@ -138,7 +138,7 @@ final class DeepComparison {
         for (int i = 0; i < left.size(); i++) {
             Difference difference = compare(path + "[" + i + "]", left.get(i), right.get(i));
             if (difference != null) {
-                return ElementOrder.isOther(left, right)
+                return ElementOrderCheck.isOther(left, right)
                         ? new Difference(path, Shown.text(left), Shown.text(right), true)
                         : difference;
             }
@@ -175,6 +175,6 @@ final class DeepComparison {
     }
 
     private static Difference differ(String path, @Nullable Object left, @Nullable Object right) {
-        return new Difference(path, Shown.text(left), Shown.text(right), ElementOrder.isOther(left, right));
+        return new Difference(path, Shown.text(left), Shown.text(right), ElementOrderCheck.isOther(left, right));
     }
 }

@@ -1,6 +1,6 @@
 package io.github.reactiveraft.test.replicas;
 
-import io.github.reactiveraft.test.replicas.CalledMethods.Call;
+import io.github.reactiveraft.test.replicas.MethodCallScanner.Call;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,7 +58,7 @@ public final class Mistake {
 
         static Sources of(Class<?> machine) {
             Map<String, List<Call>> callers = new LinkedHashMap<>();
-            CalledMethods.of(machine)
+            MethodCallScanner.of(machine)
                     .forEach(call -> callers.computeIfAbsent(call.caller(), name -> new ArrayList<>())
                             .add(call));
             // What a class further away calls may have nothing to do with it.
@@ -110,7 +110,8 @@ public final class Mistake {
     /** Only replicas that were restored from a snapshot differ. */
     public static String forgotten(Class<?> machine, Optional<Difference> part) {
         return LIKELY + "the snapshot forgets " + field(part, "where every command was applied", "behind a snapshot")
-                + ". Write it in " + simple(machine) + ".snapshot() and read it in restore().";
+                + ". Write it in " + simple(machine) + ".snapshot() and read it in restore()."
+                + " If you do that already, the snapshot forgets another field on which this one depends.";
     }
 
     /** Something of the state before a snapshot was restored is still there. */

@@ -234,7 +234,7 @@ public final class ReplicaComparison<C, Q, R> {
             Function<CommandReplay.Fed<C, Q, R>, List<Output>> again) {
         Divergence divergence = left.divergence(right);
         end("Replicas differ: " + divergence.told() + ". "
-                + new Diagnosis<>(rerun).of(divergence, point, left, right, again));
+                + new DivergenceDiagnosis<>(rerun).of(divergence, point, left, right, again));
     }
 
     /** Ignores all differences from now on. */

@@ -24,9 +24,9 @@ sealed interface StateProbe {
             Object name = at.name("the state behind ");
             Codec<StateMachine<C, Q, R>> restoring = Codec.of(
                     restored -> new byte[0],
-                    state -> StateTransfer.restored(machines.get(), Bytes.copyOf(state))
+                    state -> SnapshotCopier.restored(machines.get(), Bytes.copyOf(state))
                             .orElseThrow(() -> new IllegalStateException("restore() fails")));
-            Optional<Bytes> state = StateTransfer.of(machine);
+            Optional<Bytes> state = SnapshotCopier.of(machine);
             return state.map(bytes -> new Output(name, restoring, bytes))
                     .orElseGet(() -> Output.said(name, "without a snapshot"));
         }

@@ -11,7 +11,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
 
 /**
- * A client's subscription to what a member tells, such as changes, at the member's end. Each chunk is the answer to a
+ * A client's subscription to what a member tells, such as changes, at the member's end. Each element is the answer to a
  * call of its own, so there are no gaps.
  *
  * @param <T> what is told
@@ -27,7 +27,7 @@ final class ClientSubscription<T> extends BaseSubscriber<T> {
         this.source = source;
     }
 
-    /** The next chunk from the process that told the first one. */
+    /** The next element from the process that told the first one. */
     Mono<T> next(SimTransport server) {
         return Mono.create(sink -> {
             waiting = sink;
@@ -57,7 +57,7 @@ final class ClientSubscription<T> extends BaseSubscriber<T> {
 
     @Override
     protected void hookOnSubscribe(Subscription subscription) {
-        // Each chunk is asked for.
+        // Each element is asked for.
     }
 
     @Override

@@ -5,7 +5,10 @@ import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.core.protocol.RaftView;
 import java.util.List;
 
-/** Sees every step of every member. */
+/**
+ * Sees every step of every member. The types of {@code core.protocol} are not API; a module needs {@code --add-exports}
+ * to use them.
+ */
 @SuppressWarnings("exports")
 public interface NodeObserver {
 

@@ -8,7 +8,7 @@ import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.PeerException;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.test.sim.FrameCodec.Incoming;
-import io.github.reactiveraft.test.sim.Framing.Packed;
+import io.github.reactiveraft.test.sim.MessageFraming.Packed;
 import io.github.reactiveraft.test.sim.NetworkModel.Silence;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -30,7 +30,7 @@ final class PeerCall extends SimCall {
      *
      * @throws PeerException if it cannot be sent
      */
-    PeerCall(SimTransport caller, NodeId to, MessageRoute route, RaftRequest request, MonoSink<PeerReply> sink) {
+    PeerCall(SimTransport caller, NodeId to, SimCallTransport route, RaftRequest request, MonoSink<PeerReply> sink) {
         super(caller.network(), caller.node(), to, route);
         this.caller = caller;
         this.local = caller.local();

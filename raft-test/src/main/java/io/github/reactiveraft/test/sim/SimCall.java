@@ -15,7 +15,7 @@ abstract class SimCall {
 
     private final NodeId from;
     private final NodeId to;
-    private final MessageRoute route;
+    private final SimCallTransport route;
     private @Nullable SimTransport callee;
     private @Nullable Disposable handling;
     private boolean isEnded;
@@ -28,7 +28,7 @@ abstract class SimCall {
      */
     record Reply(int byteCount, Runnable arrival) {}
 
-    SimCall(SimNetwork network, NodeId from, NodeId to, MessageRoute route) {
+    SimCall(SimNetwork network, NodeId from, NodeId to, SimCallTransport route) {
         this.network = network;
         this.from = from;
         this.to = to;

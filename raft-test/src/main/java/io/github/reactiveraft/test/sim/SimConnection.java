@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Both ends learn of its end late, each for itself, and so a call that is made before the caller has learned of it is
  * lost.
  */
-final class SimConnection implements MessageRoute {
+final class SimConnection implements SimCallTransport {
 
     private static final long CONNECT_TIMEOUT = Duration.ofSeconds(1).toNanos();
 
@@ -83,7 +83,7 @@ final class SimConnection implements MessageRoute {
         return state == State.BROKEN || state == State.CLOSED;
     }
 
-    /** Something waits in front of a cut: if it still does when timeout is over, the connection is given up. */
+    /** Something waits in front of a cut: if it still does after the timeout, the connection is given up. */
     void suspect(BooleanSupplier isStuck) {
         there.link().after(timeout, () -> {
             if (!isBroken() && isStuck.getAsBoolean()) {

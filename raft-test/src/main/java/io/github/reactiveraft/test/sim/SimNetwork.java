@@ -30,8 +30,8 @@ public final class SimNetwork {
     private final Simulation simulation;
     private final NetworkRandomness chance;
     private final FaultLog faults;
-    private final Framing framing;
-    private final PacketRoute packets;
+    private final MessageFraming framing;
+    private final PacketTransport packets;
     private final Traffic traffic = new Traffic();
     private final SortedMap<NodeId, SortedMap<NodeId, SimLink>> links = new TreeMap<>();
     private final SortedMap<NodeId, SimTransport> servers = new TreeMap<>();
@@ -52,8 +52,8 @@ public final class SimNetwork {
         this.simulation = simulation;
         this.chance = new NetworkRandomness(simulation.random("network"));
         this.faults = new FaultLog(simulation);
-        this.framing = new Framing(chance, faults);
-        this.packets = new PacketRoute(chance, faults);
+        this.framing = new MessageFraming(chance, faults);
+        this.packets = new PacketTransport(chance, faults);
         for (NodeId from : nodes) {
             nodes.forEach(to -> connect(from, to));
         }
@@ -85,7 +85,7 @@ public final class SimNetwork {
     /** Like {@link #client}, but it knows no cluster ids, as the clients of releases 0.1 and 0.2. */
     public <C, Q, R> RaftClient<C, Q, R> clientWithoutIds(Codecs<C, Q, R> codecs, NodeId name, List<NodeId> nodes) {
         Scheduler world = simulation.scheduler();
-        ClientGateway gateway = new GatewayWithoutIds(new SimClientLinks(this, name, nodes), world);
+        ClientGateway gateway = new LegacyClientGateway(new SimClientLinks(this, name, nodes), world);
         return new GatewayClient<>(codecs, gateway, ClientBounds.defaults(), world, Mono.empty());
     }
 
@@ -175,11 +175,11 @@ public final class SimNetwork {
         return faults;
     }
 
-    Framing framing() {
+    MessageFraming framing() {
         return framing;
     }
 
-    PacketRoute packets() {
+    PacketTransport packets() {
         return packets;
     }
 

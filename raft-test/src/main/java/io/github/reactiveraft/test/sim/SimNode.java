@@ -100,7 +100,8 @@ final class SimNode<C, Q, R> {
         if (surroundings.checks().isLost(id())) {
             compared.leave();
         }
-        StateMachine<C, Q, R> machine = new CheckedMachine<>(compared, this::onApply, surroundings.simulation()::fail);
+        StateMachine<C, Q, R> machine =
+                new ObservedStateMachine<>(compared, this::onApply, surroundings.simulation()::fail);
         RaftServer.of(machine, settings)
                 .transport(surroundings.network().transport(fresh, id()))
                 .storage(new SimStorage(disk.storage(), id(), surroundings.watch()))
@@ -116,7 +117,7 @@ final class SimNode<C, Q, R> {
     private RandomGenerator random(SimProcess of) {
         RandomGenerator random = of.random("node");
         int number = settings.members().headSet(id()).size() + 1;
-        return surroundings.hasElectionOrder() ? new OrderedRandom(random, number) : random;
+        return surroundings.hasElectionOrder() ? new MemberOrderedRandom(random, number) : random;
     }
 
     private void onStarted(SimProcess of, RaftNode<C, Q, R> node) {

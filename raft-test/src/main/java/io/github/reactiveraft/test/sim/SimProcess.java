@@ -24,8 +24,8 @@ public final class SimProcess {
     private final Simulation simulation;
     private final TaskScope scope;
     private final String name;
-    private final ProcessHost host;
-    private final FileHost files;
+    private final ProcessSchedulerHost host;
+    private final IoSchedulerHost files;
     private final Scheduler loop;
     private final SimScheduler io;
     private final RandomGenerator fileWork;
@@ -37,9 +37,9 @@ public final class SimProcess {
         this.scope = scope;
         this.name = name;
         this.fileWork = random("file work");
-        this.host = new ProcessHost(scope, new SimClock(simulation, random("clock")), random("slowness"));
+        this.host = new ProcessSchedulerHost(scope, new SimClock(simulation, random("clock")), random("slowness"));
         this.loop = new SimScheduler(simulation, host, host::taskDelay);
-        this.files = new FileHost(host);
+        this.files = new IoSchedulerHost(host);
         this.io = new SimScheduler(simulation, files, this::fileWorkTime);
     }
 

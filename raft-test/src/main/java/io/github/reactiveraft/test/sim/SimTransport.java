@@ -12,7 +12,7 @@ import io.github.reactiveraft.api.spi.RaftPeer;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.api.spi.RequestHandler;
 import io.github.reactiveraft.test.sim.FrameCodec.Incoming;
-import io.github.reactiveraft.test.sim.Framing.Packed;
+import io.github.reactiveraft.test.sim.MessageFraming.Packed;
 import io.github.reactiveraft.test.sim.NetworkModel.Carriage;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -229,7 +229,7 @@ final class SimTransport implements RaftTransport {
             });
         }
 
-        private MessageRoute route() {
+        private SimCallTransport route() {
             return network.model().carriage() == Carriage.PACKETS ? network.packets() : connection();
         }
 

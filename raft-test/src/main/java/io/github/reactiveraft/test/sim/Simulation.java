@@ -214,11 +214,12 @@ public final class Simulation {
         return queueCount++;
     }
 
-    /** Queues a task of a queue for an instant, at the earliest now. */
+    /** Adds a task to a queue for an instant, at the earliest now. */
     SimTask schedule(int queueId, long at, TaskScope scope, Runnable action) {
         requireOwner();
         long due = Math.max(at, now);
-        // All of a queue share the tie at one instant, which leaves the sequence to order them: first in, first out.
+        // All tasks of a queue share the tie at one instant, which leaves the sequence to order them: first in, first
+        // out.
         long tie = Fingerprint.combine(Fingerprint.combine(seed, queueId), due);
         SimTask task = new SimTask(due, tie, sequence++, queueId, scope, action);
         queue.add(task);

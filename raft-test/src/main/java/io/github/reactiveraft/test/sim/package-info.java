@@ -3,9 +3,9 @@
  * clocks, randomness, network and disks are simulated. One seed decides everything, so every failure can be repeated.
  *
  * <p>All messages take the same path. A request is a {@code SimCall}, made by a member ({@code PeerCall}) or by a
- * client ({@code ClientCall}). It takes a {@code MessageRoute}, which delays, loses or duplicates messages:
- * {@code PacketRoute}, or for members also a {@code SimConnection}. Both send over {@code SimLink}s. {@code Framing}
- * encodes the messages of members and may damage them.
+ * client ({@code ClientCall}). It takes a {@code SimCallTransport}, which delays, loses or duplicates messages:
+ * {@code PacketTransport}, or for members also a {@code SimConnection}. Both send over {@code SimLink}s.
+ * {@code MessageFraming} encodes the messages of members and may damage them.
  */
 @NullMarked
 package io.github.reactiveraft.test.sim;

@@ -21,7 +21,7 @@ import io.github.reactiveraft.api.spi.StorageException.Reason;
 import io.github.reactiveraft.api.spi.StorageIdentity;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
-import io.github.reactiveraft.core.backup.internal.file.Restore;
+import io.github.reactiveraft.core.backup.internal.file.BackupRestorer;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.core.storage.StorageVerdict;
@@ -67,13 +67,13 @@ class RestoreTest {
         return onN1(backup, Members.of("n1", "n2").at("n2", "host:2"), 1).into(disk, NONE);
     }
 
-    private static Restore onN1(Backup from, Members members, long seed) {
-        return Restore.onOneNode(from, N1.node(), members, NOW, new SplittableRandom(seed));
+    private static BackupRestorer onN1(Backup from, Members members, long seed) {
+        return BackupRestorer.onOneNode(from, N1.node(), members, NOW, new SplittableRandom(seed));
     }
 
-    private static Restore onEveryMember(Backup from, Instant moment, RaftSettings settings) {
+    private static BackupRestorer onEveryMember(Backup from, Instant moment, RaftSettings settings) {
         Members members = new Members(settings.members(), new TreeSet<>(), new TreeMap<>(), 0);
-        return Restore.onEveryMember(from, settings.node(), members, moment, NOW);
+        return BackupRestorer.onEveryMember(from, settings.node(), members, moment, NOW);
     }
 
     private static Recovered open(Disk disk, RaftSettings settings) {
@@ -169,8 +169,8 @@ class RestoreTest {
         for (Instant moment : List.of(NOW.plusSeconds(61), NOW.minus(Duration.ofHours(25)))) {
             assertThatThrownBy(() -> onEveryMember(backup, moment, N1)).hasMessageContaining("24 hours");
         }
-        assertThatThrownBy(() ->
-                        Restore.onOneNode(backup, N1.node(), Members.of("n1"), Instant.EPOCH, new SplittableRandom(1)))
+        assertThatThrownBy(() -> BackupRestorer.onOneNode(
+                        backup, N1.node(), Members.of("n1"), Instant.EPOCH, new SplittableRandom(1)))
                 .hasMessageContaining("clock");
         assertThatThrownBy(() -> onN1(backup, Members.of("n2"), 1)).hasMessageContaining("not among the voters");
         assertThatThrownBy(() -> onN1(backup.forCluster("no name", "g"), Members.of("n1"), 1))

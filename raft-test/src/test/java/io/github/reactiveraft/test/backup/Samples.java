@@ -10,7 +10,7 @@ import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.backup.internal.format.BackupEncoder;
 import io.github.reactiveraft.core.backup.internal.format.BackupHeader;
-import io.github.reactiveraft.core.replicated.SnapshotStart;
+import io.github.reactiveraft.core.replicated.SnapshotHeaderCollector;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -37,7 +37,7 @@ final class Samples {
     static byte[] backup(@Nullable ClusterId id, long index) {
         ByteBuffer state = ByteBuffer.wrap("the state".getBytes(StandardCharsets.UTF_8));
         if (id != null) {
-            SnapshotStart start = new SnapshotStart();
+            SnapshotHeaderCollector start = new SnapshotHeaderCollector();
             start.take(state);
             state = start.with(ClusterIdentity.of(id));
         }

@@ -12,7 +12,7 @@ import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
-import io.github.reactiveraft.core.backup.internal.file.Restore;
+import io.github.reactiveraft.core.backup.internal.file.BackupRestorer;
 import io.github.reactiveraft.test.disk.CrashDisk;
 import io.github.reactiveraft.test.disk.Quiet;
 import java.io.IOException;
@@ -117,7 +117,7 @@ class OtherClusterTest {
         hosts.bootstrap("n2", "n1", "n3");
         n2.add(1);
         CrashDisk restored = new CrashDisk();
-        Restore.onOneNode(
+        BackupRestorer.onOneNode(
                         backup(n2, directory),
                         n1.id,
                         Members.of("n1"),

@@ -10,7 +10,7 @@ import io.github.reactiveraft.api.model.RaftRequest.GetStatus;
 import io.github.reactiveraft.api.model.RaftRequest.Introduce;
 import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.RaftResponse.Appended;
-import io.github.reactiveraft.core.protocol.Binding;
+import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.core.protocol.Effect.Persist;
 import io.github.reactiveraft.core.protocol.Effect.RoundBegun;
@@ -89,7 +89,8 @@ final class Transcript implements NetworkObserver, NodeObserver {
 
     private void onMessage(NodeId from, NodeId to, RaftRequest request, Object message) {
         boolean isReport = request instanceof Forward forward && forward.kind() == Forward.Kind.MEMBERS;
-        boolean asksForHandshake = message instanceof RaftResponse response && Binding.asksForHandshake(response);
+        boolean asksForHandshake =
+                message instanceof RaftResponse response && ClusterBindingState.asksForHandshake(response);
         if (isReport || asksForHandshake || SIDE_QUESTIONS.contains(request.getClass())) {
             return;
         }

@@ -12,7 +12,7 @@ import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import io.github.reactiveraft.transport.rsocket.internal.connection.EventLoops;
 import io.github.reactiveraft.transport.rsocket.internal.tls.DenialLog;
 import io.github.reactiveraft.transport.rsocket.internal.tls.TlsDialer;
-import io.github.reactiveraft.transport.rsocket.internal.tls.TlsWatch;
+import io.github.reactiveraft.transport.rsocket.internal.tls.TlsReloader;
 import io.github.reactiveraft.transport.rsocket.internal.wire.BearerToken;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import java.time.Duration;
@@ -184,7 +184,7 @@ public final class RSocketRaftClient<C, Q, R> {
     }
 
     private Mono<RaftClient<C, Q, R>> createSecured(Tls files) {
-        TlsWatch watch = new TlsWatch(files.source(), "client", any -> {});
+        TlsReloader watch = new TlsReloader(files.source(), "client", any -> {});
         AtomicBoolean isCreated = new AtomicBoolean();
         return watch.start()
                 .thenReturn(new TlsDialer(watch, new DenialLog("client"), settings.cluster(), null, token))

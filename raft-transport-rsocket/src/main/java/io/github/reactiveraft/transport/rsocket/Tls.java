@@ -1,6 +1,6 @@
 package io.github.reactiveraft.transport.rsocket;
 
-import io.github.reactiveraft.transport.rsocket.internal.tls.KeyFiles;
+import io.github.reactiveraft.transport.rsocket.internal.tls.KeyParser;
 import io.github.reactiveraft.transport.rsocket.internal.tls.KeySource;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -77,7 +77,7 @@ public final class Tls {
         Objects.requireNonNull(keys, "keys");
         return new Tls(KeySource.supplied(name, () -> {
             Keys now = keys.get();
-            return KeyFiles.encoded(now.own(), now.authorities());
+            return KeyParser.encoded(now.own(), now.authorities());
         }));
     }
 

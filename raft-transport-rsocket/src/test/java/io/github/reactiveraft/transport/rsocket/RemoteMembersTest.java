@@ -12,7 +12,7 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException.Rejected;
 import io.github.reactiveraft.api.RaftException.Unavailable;
 import io.github.reactiveraft.api.model.Bytes;
-import io.github.reactiveraft.transport.rsocket.internal.wire.MembersTextTest;
+import io.github.reactiveraft.transport.rsocket.internal.wire.MembersTextCodecTest;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -55,8 +55,8 @@ class RemoteMembersTest {
         assertThat(client.admin().members().block(Peers.SOON)).isEqualTo(BEFORE);
         assertThat(client.admin().planChange(BEFORE.without("n2")).collectList().block(Peers.SOON))
                 .containsExactly(new PlannedStep("[n1]", 1), new PlannedStep("[n1] and [n2]", 0));
-        assertThat(client.admin().memberStatuses().block(Peers.SOON)).isEqualTo(MembersTextTest.STATUSES);
-        assertThat(client.admin().diagnose().block(Peers.SOON)).isEqualTo(MembersTextTest.DIAGNOSIS);
+        assertThat(client.admin().memberStatuses().block(Peers.SOON)).isEqualTo(MembersTextCodecTest.STATUSES);
+        assertThat(client.admin().diagnose().block(Peers.SOON)).isEqualTo(MembersTextCodecTest.DIAGNOSIS);
     }
 
     /** The first member fails after two steps, and the second one tells only what comes after two more. */

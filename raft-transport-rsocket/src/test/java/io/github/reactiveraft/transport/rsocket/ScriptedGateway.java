@@ -18,7 +18,7 @@ import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.RequestHandler;
-import io.github.reactiveraft.transport.rsocket.internal.wire.MembersTextTest;
+import io.github.reactiveraft.transport.rsocket.internal.wire.MembersTextCodecTest;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -42,7 +42,7 @@ public final class ScriptedGateway implements ClientGateway, RequestHandler {
     final Sinks.Many<Members> known = Sinks.many().replay().latest();
     public final Sinks.Many<ClusterId> ids = Sinks.many().replay().latest();
     final List<Members> wanted = new CopyOnWriteArrayList<>();
-    public volatile Diagnosis diagnosis = MembersTextTest.DIAGNOSIS;
+    public volatile Diagnosis diagnosis = MembersTextCodecTest.DIAGNOSIS;
     public volatile @Nullable ClusterIdentity identity;
     public volatile Runnable beforeDiagnosis = () -> {};
     public volatile Mono<?> diagnosisDelay = Mono.empty();
@@ -155,7 +155,7 @@ public final class ScriptedGateway implements ClientGateway, RequestHandler {
 
     @Override
     public Mono<List<MemberStatus>> cluster() {
-        return Mono.just(MembersTextTest.STATUSES);
+        return Mono.just(MembersTextCodecTest.STATUSES);
     }
 
     @Override

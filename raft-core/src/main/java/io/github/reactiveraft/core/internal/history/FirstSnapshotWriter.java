@@ -4,7 +4,7 @@ import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.spi.SnapshotWriter;
 import io.github.reactiveraft.core.replicated.SessionRemover;
-import io.github.reactiveraft.core.replicated.SnapshotStart;
+import io.github.reactiveraft.core.replicated.SnapshotHeaderCollector;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 
@@ -28,7 +28,7 @@ public final class FirstSnapshotWriter {
     private static final long JUMP = 1L << 32;
 
     private final ClusterIdentity identity;
-    private final SnapshotStart start = new SnapshotStart();
+    private final SnapshotHeaderCollector start = new SnapshotHeaderCollector();
     private final SessionRemover sessions;
 
     /** The caller finishes or discards the writer. */

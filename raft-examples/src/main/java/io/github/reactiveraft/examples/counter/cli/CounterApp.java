@@ -1,7 +1,7 @@
 package io.github.reactiveraft.examples.counter.cli;
 
-import io.github.reactiveraft.cli.option.ShortUsage;
-import io.github.reactiveraft.cli.option.Version;
+import io.github.reactiveraft.cli.option.ShortUsageErrorHandler;
+import io.github.reactiveraft.cli.option.VersionProvider;
 import io.github.reactiveraft.examples.counter.log.LogCommand;
 import io.github.reactiveraft.examples.http.admin.MembersCommand;
 import picocli.CommandLine;
@@ -18,7 +18,7 @@ import picocli.CommandLine.ScopeType;
 @Command(
         name = "counter",
         description = "A replicated, durable counter with an HTTP API.",
-        versionProvider = Version.class,
+        versionProvider = VersionProvider.class,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {DemoCommand.class, NodeCommand.class, MembersCommand.class, LogCommand.class})
 public final class CounterApp {
@@ -46,6 +46,6 @@ public final class CounterApp {
     }
 
     static CommandLine commandLine() {
-        return new CommandLine(new CounterApp()).setParameterExceptionHandler(new ShortUsage());
+        return new CommandLine(new CounterApp()).setParameterExceptionHandler(new ShortUsageErrorHandler());
     }
 }

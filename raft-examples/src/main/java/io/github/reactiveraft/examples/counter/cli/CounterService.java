@@ -28,9 +28,9 @@ import reactor.core.publisher.Mono;
  *
  * @param nodes the nodes of this process
  * @param client used by the HTTP server
- * @param door the running HTTP server
+ * @param httpServer the running HTTP server
  */
-record CounterService(Running nodes, RaftClient<Long, CounterQuery, CounterResult> client, CounterDoor.Open door)
+record CounterService(Running nodes, RaftClient<Long, CounterQuery, CounterResult> client, CounterDoor.Open httpServer)
         implements Running {
 
     /** One node, with an HTTP server that uses the node directly, without a connection. */
@@ -39,13 +39,13 @@ record CounterService(Running nodes, RaftClient<Long, CounterQuery, CounterResul
             String cluster,
             Address http,
             Supplier<Optional<SecurityStatus>> security) {
-        CounterDoor door = CounterDoor.listening(http.host(), http.port());
+        CounterDoor httpServer = CounterDoor.listening(http.host(), http.port());
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         Tags tags = Tags.of("raft_cluster", cluster);
         return starting.flatMap(nodes -> opened(
                         nodes,
                         nodes.first(),
-                        door.openMonitored(
+                        httpServer.openMonitored(
                                 nodes.first(), registry, security.get().isEmpty()),
                         http)
                 // On the server's thread, because loading Micrometer would hold up the node's.
@@ -60,7 +60,7 @@ record CounterService(Running nodes, RaftClient<Long, CounterQuery, CounterResul
      * as any majority runs. Each member can be stopped and started over HTTP.
      */
     static Mono<CounterService> demo(List<Member> members, Address http) {
-        CounterDoor door = CounterDoor.listening(http.host(), http.port());
+        CounterDoor httpServer = CounterDoor.listening(http.host(), http.port());
         Mono<RaftClient<Long, CounterQuery, CounterResult>> connected = RSocketRaftClient.of(
                         new CounterStateMachine(), members.get(0).cluster())
                 .seeds(members.stream()
@@ -68,7 +68,8 @@ record CounterService(Running nodes, RaftClient<Long, CounterQuery, CounterResul
                         .toArray(String[]::new))
                 .connect();
         return LocalCluster.start(members, CounterStateMachine::new)
-                .flatMap(nodes -> connected.flatMap(client -> opened(nodes, client, door.open(client, nodes), http)));
+                .flatMap(nodes ->
+                        connected.flatMap(client -> opened(nodes, client, httpServer.open(client, nodes), http)));
     }
 
     /** Closes everything again if the HTTP server cannot start. */
@@ -94,6 +95,10 @@ record CounterService(Running nodes, RaftClient<Long, CounterQuery, CounterResul
      */
     @Override
     public Mono<Void> close() {
-        return door.stopAccepting().then(nodes.close()).then(client.close()).then(door.close());
+        return httpServer
+                .stopAccepting()
+                .then(nodes.close())
+                .then(client.close())
+                .then(httpServer.close());
     }
 }

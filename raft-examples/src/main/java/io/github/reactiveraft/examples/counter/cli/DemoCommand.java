@@ -73,7 +73,8 @@ final class DemoCommand extends RunCommand<CounterService> {
                 member.id() + " listens on " + member.listen() + " and keeps its data in " + member.data()));
         Path kept = members.get(0).data().resolveSibling("");
         out.println("Counting at http://" + LOOPBACK + ":"
-                + service.door().address().getPort() + "/ until Ctrl-C; --directory " + kept + " goes on from there");
+                + service.httpServer().address().getPort() + "/ until Ctrl-C; --directory " + kept
+                + " goes on from there");
         out.flush();
     }
 }

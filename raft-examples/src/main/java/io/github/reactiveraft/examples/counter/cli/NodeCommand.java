@@ -33,10 +33,10 @@ final class NodeCommand extends RunCommand<CounterService> {
 
     @Override
     public void announce(CounterService service, PrintWriter out) {
-        Address server =
-                new Address(options.http().host(), service.door().address().getPort());
+        Address http = new Address(
+                options.http().host(), service.httpServer().address().getPort());
         out.println(options.description()
-                + " and counts at http://" + server + "/"
+                + " and counts at http://" + http + "/"
                 + (isWaiting(service)
                         ? "; it waits to be added with '" + (options.security().isEmpty() ? "counter" : "raft")
                                 + " members'"

@@ -5,17 +5,17 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.examples.counter.CounterQuery;
 import io.github.reactiveraft.examples.counter.CounterResult;
-import io.github.reactiveraft.examples.http.HttpConnections;
+import io.github.reactiveraft.examples.http.CommonRequestHandling;
+import io.github.reactiveraft.examples.http.CompleteHttpReply;
+import io.github.reactiveraft.examples.http.ConnectionLimit;
 import io.github.reactiveraft.examples.http.HttpLimits;
-import io.github.reactiveraft.examples.http.Requests;
-import io.github.reactiveraft.examples.http.WholeAnswer;
 import io.github.reactiveraft.examples.http.admin.ClusterJson;
 import io.github.reactiveraft.examples.http.admin.ClusterMembers;
 import io.github.reactiveraft.examples.http.admin.ClusterRoutes;
 import io.github.reactiveraft.examples.http.admin.MemberRoutes;
 import io.github.reactiveraft.examples.http.admin.MonitoringRoutes;
 import io.github.reactiveraft.examples.http.admin.SwitchRoutes;
-import io.github.reactiveraft.examples.http.admin.Votes;
+import io.github.reactiveraft.examples.http.admin.VoterSets;
 import io.github.reactiveraft.examples.members.NodeSwitches;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.net.InetSocketAddress;
@@ -46,7 +46,7 @@ public final class CounterDoor {
     private final String host;
     private final int port;
     private final HttpLimits limits;
-    private final WholeAnswer page = Page.load();
+    private final CompleteHttpReply page = CounterPage.load();
 
     CounterDoor(String host, int port, HttpLimits limits) {
         this.host = host;
@@ -67,7 +67,7 @@ public final class CounterDoor {
      */
     public Mono<Open> open(RaftClient<Long, CounterQuery, CounterResult> client, Mono<List<MemberStatus>> members) {
         Mono<ClusterJson.Cluster> cluster =
-                members.map(statuses -> ClusterJson.Cluster.of(statuses, Optional.empty(), Votes.UNKNOWN));
+                members.map(statuses -> ClusterJson.Cluster.of(statuses, Optional.empty(), VoterSets.UNKNOWN));
         return open(client, (routes, requests) -> new ClusterRoutes(cluster, requests).addTo(routes));
     }
 
@@ -96,7 +96,7 @@ public final class CounterDoor {
                         .andThen((routes, requests) -> new MonitoringRoutes(node, registry, requests).addTo(routes)));
     }
 
-    private static BiConsumer<HttpServerRoutes, Requests> routesOf(
+    private static BiConsumer<HttpServerRoutes, CommonRequestHandling> routesOf(
             RaftNode<Long, CounterQuery, CounterResult> node, boolean changesMembers) {
         return (routes, requests) -> {
             ClusterMembers members = new ClusterMembers(() -> Optional.of(node), requests.scheduler());
@@ -125,13 +125,14 @@ public final class CounterDoor {
     }
 
     private Mono<Open> open(
-            RaftClient<Long, CounterQuery, CounterResult> client, BiConsumer<HttpServerRoutes, Requests> cluster) {
+            RaftClient<Long, CounterQuery, CounterResult> client,
+            BiConsumer<HttpServerRoutes, CommonRequestHandling> cluster) {
         return Mono.defer(() -> {
             LoopResources loops = LoopResources.create("http", 1, true);
             Scheduler executor = Schedulers.fromExecutorService(loops.onServer(LoopResources.DEFAULT_NATIVE));
             Sinks.Empty<Void> closing = Sinks.empty();
-            Requests requests = new Requests(limits, executor, closing.asMono());
-            HttpConnections connections = new HttpConnections(limits);
+            CommonRequestHandling requests = new CommonRequestHandling(limits, executor, closing.asMono());
+            ConnectionLimit connections = new ConnectionLimit(limits);
             return HttpServer.create()
                     .runOn(loops)
                     .host(host)
@@ -151,7 +152,7 @@ public final class CounterDoor {
         });
     }
 
-    private void addPage(HttpServerRoutes routes, Requests requests) {
+    private void addPage(HttpServerRoutes routes, CommonRequestHandling requests) {
         requests.getAndHead(routes, "/", query -> {
             query.requireNone();
             return Mono.just(page);

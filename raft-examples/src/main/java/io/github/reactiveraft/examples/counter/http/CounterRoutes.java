@@ -8,10 +8,10 @@ import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.examples.counter.CounterQuery;
 import io.github.reactiveraft.examples.counter.CounterResult;
-import io.github.reactiveraft.examples.http.Answer;
+import io.github.reactiveraft.examples.http.CommonRequestHandling;
+import io.github.reactiveraft.examples.http.CompleteHttpReply;
+import io.github.reactiveraft.examples.http.HttpReply;
 import io.github.reactiveraft.examples.http.RequestQuery;
-import io.github.reactiveraft.examples.http.Requests;
-import io.github.reactiveraft.examples.http.WholeAnswer;
 import java.util.OptionalLong;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -27,14 +27,14 @@ final class CounterRoutes {
     private static final String LAST_EVENT_ID = "last-event-id";
 
     private final RaftClient<Long, CounterQuery, CounterResult> client;
-    private final Requests requests;
+    private final CommonRequestHandling requests;
 
     /** The answer to an add, and an event of a watch. */
     record Counted(long value, long index) {}
 
     private record Current(long value) {}
 
-    CounterRoutes(RaftClient<Long, CounterQuery, CounterResult> client, Requests requests) {
+    CounterRoutes(RaftClient<Long, CounterQuery, CounterResult> client, CommonRequestHandling requests) {
         this.client = client;
         this.requests = requests;
     }
@@ -48,7 +48,7 @@ final class CounterRoutes {
         requests.wrongMethod(routes, "/counter", "GET, HEAD");
     }
 
-    private Mono<Answer> add(HttpServerRequest request) {
+    private Mono<HttpReply> add(HttpServerRequest request) {
         long delta = RequestQuery.of(request.uri()).onlyNumber("delta");
         Mono<CounterResult> late = Mono.error(() -> new RaftException.OutcomeUnknown(
                 "No answer within " + requests.limits().answer() + ": read the value before adding again", null));
@@ -56,23 +56,23 @@ final class CounterRoutes {
                 .timeout(requests.limits().answer(), late, requests.scheduler())
                 .publishOn(requests.scheduler())
                 .map(result -> result instanceof CounterResult.Value value
-                        ? WholeAnswer.ok(new Counted(value.value(), value.index()))
+                        ? CompleteHttpReply.ok(new Counted(value.value(), value.index()))
                         : outOfRange(delta, result));
     }
 
-    private static Answer outOfRange(long delta, CounterResult result) {
+    private static HttpReply outOfRange(long delta, CounterResult result) {
         long value = ((CounterResult.OutOfRange) result).value();
         String message = "Adding " + delta + " to " + value + " leaves the range of 64 bits; nothing was changed";
-        return WholeAnswer.problem(409, "out of range", message);
+        return CompleteHttpReply.problem(409, "out of range", message);
     }
 
-    private Mono<Answer> value(RequestQuery query) {
+    private Mono<HttpReply> value(RequestQuery query) {
         query.requireNone();
         return requests.inTime(client.read(CounterQuery.VALUE))
-                .map(result -> WholeAnswer.ok(new Current(((CounterResult.Value) result).value())));
+                .map(result -> CompleteHttpReply.ok(new Current(((CounterResult.Value) result).value())));
     }
 
-    private Mono<Answer> watch(HttpServerRequest request) {
+    private Mono<HttpReply> watch(HttpServerRequest request) {
         String lastEventId = request.requestHeaders().get(LAST_EVENT_ID);
         OptionalLong from = RequestQuery.of(request.uri()).onlyNumberIfAny("from");
         return changes(from, lastEventId == null ? "" : lastEventId)

@@ -3,7 +3,7 @@ package io.github.reactiveraft.examples.counter.http;
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.examples.counter.CounterResult;
-import io.github.reactiveraft.examples.http.Answer;
+import io.github.reactiveraft.examples.http.HttpReply;
 import io.github.reactiveraft.examples.http.Json;
 import io.github.reactiveraft.examples.http.ServerSentEvents;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ import reactor.netty.http.server.HttpServerResponse;
  * @param changes the changes to send
  * @param events sends them
  */
-record EventStream(Flux<Change<CounterResult>> changes, ServerSentEvents events) implements Answer {
+record EventStream(Flux<Change<CounterResult>> changes, ServerSentEvents events) implements HttpReply {
 
     /** Small, because the nodes keep the changes for slow watchers anyway. */
     private static final int PREFETCH = 32;

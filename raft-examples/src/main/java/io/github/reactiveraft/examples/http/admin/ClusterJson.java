@@ -33,7 +33,7 @@ public final class ClusterJson {
             List<Member> nodes,
             @Nullable Diagnosed diagnosis,
             @Nullable MembersChange change) {
-        public static Cluster of(List<MemberStatus> members, Optional<Diagnosis> diagnosis, Votes votes) {
+        public static Cluster of(List<MemberStatus> members, Optional<Diagnosis> diagnosis, VoterSets votes) {
             return new Cluster(
                     members.stream().map(member -> Member.of(member, votes)).toList(),
                     diagnosis.map(Diagnosed::of).orElse(null),
@@ -92,7 +92,7 @@ public final class ClusterJson {
             @Nullable Diagnosed diagnosis,
             Map<String, Position> switches,
             @Nullable MembersChange change) {
-        static SwitchedCluster of(NodeSwitches of, Votes votes) {
+        static SwitchedCluster of(NodeSwitches of, VoterSets votes) {
             Map<String, Position> switches = new TreeMap<>();
             of.positions().forEach((node, position) -> switches.put(node.value(), position));
             Cluster cluster = Cluster.of(of.statuses(), of.diagnosis(), votes);
@@ -115,7 +115,7 @@ public final class ClusterJson {
             @Nullable String problem,
             @Nullable String vote) {
 
-        static Member of(MemberStatus member, Votes votes) {
+        static Member of(MemberStatus member, VoterSets votes) {
             Optional<RaftStatus> status = member.status();
             return new Member(
                     member.node().value(),

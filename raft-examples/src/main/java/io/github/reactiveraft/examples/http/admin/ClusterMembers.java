@@ -37,14 +37,14 @@ public final class ClusterMembers {
     }
 
     /** Who votes; without a leader, as it was known last. */
-    public Mono<Votes> votes() {
+    public Mono<VoterSets> votes() {
         return Mono.justOrEmpty(nodes.get())
                 .filter(node -> node.status().leader().isPresent())
                 .flatMap(node -> node.admin().members().doOnNext(known::set).then(node.targetMembers()))
                 .timeout(TIMEOUT, executor)
                 .onErrorComplete()
-                .map(target -> new Votes(known.get(), target))
-                .switchIfEmpty(Mono.fromSupplier(() -> new Votes(known.get(), null)));
+                .map(target -> new VoterSets(known.get(), target))
+                .switchIfEmpty(Mono.fromSupplier(() -> new VoterSets(known.get(), null)));
     }
 
     /** Changes the members; see {@link RaftAdmin#changeMembers}. */

@@ -1,9 +1,9 @@
 package io.github.reactiveraft.examples.http.admin;
 
-import io.github.reactiveraft.examples.http.Answer;
+import io.github.reactiveraft.examples.http.CommonRequestHandling;
+import io.github.reactiveraft.examples.http.CompleteHttpReply;
+import io.github.reactiveraft.examples.http.HttpReply;
 import io.github.reactiveraft.examples.http.RequestQuery;
-import io.github.reactiveraft.examples.http.Requests;
-import io.github.reactiveraft.examples.http.WholeAnswer;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerRoutes;
 
@@ -11,9 +11,9 @@ import reactor.netty.http.server.HttpServerRoutes;
 public final class ClusterRoutes {
 
     private final Mono<ClusterJson.Cluster> cluster;
-    private final Requests requests;
+    private final CommonRequestHandling requests;
 
-    public ClusterRoutes(Mono<ClusterJson.Cluster> cluster, Requests requests) {
+    public ClusterRoutes(Mono<ClusterJson.Cluster> cluster, CommonRequestHandling requests) {
         this.cluster = cluster;
         this.requests = requests;
     }
@@ -23,8 +23,8 @@ public final class ClusterRoutes {
         requests.wrongMethod(routes, "/cluster", "GET, HEAD");
     }
 
-    private Mono<Answer> cluster(RequestQuery query) {
+    private Mono<HttpReply> cluster(RequestQuery query) {
         query.requireNone();
-        return requests.inTime(cluster).map(WholeAnswer::ok);
+        return requests.inTime(cluster).map(CompleteHttpReply::ok);
     }
 }

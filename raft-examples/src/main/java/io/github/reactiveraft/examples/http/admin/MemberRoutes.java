@@ -1,11 +1,11 @@
 package io.github.reactiveraft.examples.http.admin;
 
-import io.github.reactiveraft.examples.http.Answer;
+import io.github.reactiveraft.examples.http.CommonRequestHandling;
+import io.github.reactiveraft.examples.http.CompleteHttpReply;
+import io.github.reactiveraft.examples.http.HttpReply;
 import io.github.reactiveraft.examples.http.RefusedRequest;
 import io.github.reactiveraft.examples.http.RequestQuery;
-import io.github.reactiveraft.examples.http.Requests;
-import io.github.reactiveraft.examples.http.SameOrigin;
-import io.github.reactiveraft.examples.http.WholeAnswer;
+import io.github.reactiveraft.examples.http.SameOriginCheck;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerRoutes;
@@ -15,9 +15,9 @@ public final class MemberRoutes {
 
     private final ClusterMembers members;
     private final boolean isAllowed;
-    private final Requests requests;
+    private final CommonRequestHandling requests;
 
-    public MemberRoutes(ClusterMembers members, boolean isAllowed, Requests requests) {
+    public MemberRoutes(ClusterMembers members, boolean isAllowed, CommonRequestHandling requests) {
         this.isAllowed = isAllowed;
         this.members = members;
         this.requests = requests;
@@ -31,18 +31,18 @@ public final class MemberRoutes {
     }
 
     /** The change goes on if the client goes away. */
-    private Mono<Answer> change(HttpServerRequest request) {
+    private Mono<HttpReply> change(HttpServerRequest request) {
         if (!isAllowed) {
-            throw new RefusedRequest(
-                    WholeAnswer.problem(403, "administrators only", "This cluster is secured: use 'raft members'"));
+            throw new RefusedRequest(CompleteHttpReply.problem(
+                    403, "administrators only", "This cluster is secured: use 'raft members'"));
         }
-        SameOrigin.require(request.requestHeaders());
+        SameOriginCheck.require(request.requestHeaders());
         WantedMembers wanted = WantedMembers.of(RequestQuery.of(request.uri()));
-        return Mono.just(new StepStream(members.change(wanted), requests.events()));
+        return Mono.just(new MemberStepStream(members.change(wanted), requests.events()));
     }
 
-    private Mono<Answer> plan(RequestQuery query) {
+    private Mono<HttpReply> plan(RequestQuery query) {
         return requests.inTime(members.plan(WantedMembers.of(query)).collectList())
-                .map(steps -> WholeAnswer.ok(ClusterJson.Plan.of(steps)));
+                .map(steps -> CompleteHttpReply.ok(ClusterJson.Plan.of(steps)));
     }
 }

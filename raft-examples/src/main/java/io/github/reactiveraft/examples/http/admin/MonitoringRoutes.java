@@ -3,10 +3,10 @@ package io.github.reactiveraft.examples.http.admin;
 import io.github.reactiveraft.api.Health;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.cli.node.Probe;
-import io.github.reactiveraft.examples.http.Answer;
+import io.github.reactiveraft.examples.http.CommonRequestHandling;
+import io.github.reactiveraft.examples.http.CompleteHttpReply;
+import io.github.reactiveraft.examples.http.HttpReply;
 import io.github.reactiveraft.examples.http.RequestQuery;
-import io.github.reactiveraft.examples.http.Requests;
-import io.github.reactiveraft.examples.http.WholeAnswer;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -24,9 +24,9 @@ public final class MonitoringRoutes {
 
     private final RaftNode<?, ?, ?> node;
     private final PrometheusMeterRegistry registry;
-    private final Requests requests;
+    private final CommonRequestHandling requests;
 
-    public MonitoringRoutes(RaftNode<?, ?, ?> node, PrometheusMeterRegistry registry, Requests requests) {
+    public MonitoringRoutes(RaftNode<?, ?, ?> node, PrometheusMeterRegistry registry, CommonRequestHandling requests) {
         this.node = node;
         this.registry = registry;
         this.requests = requests;
@@ -39,10 +39,11 @@ public final class MonitoringRoutes {
         add(
                 routes,
                 "/metrics",
-                () -> new WholeAnswer(200, METRICS_HEADERS, registry.scrape().getBytes(StandardCharsets.UTF_8)));
+                () -> new CompleteHttpReply(
+                        200, METRICS_HEADERS, registry.scrape().getBytes(StandardCharsets.UTF_8)));
     }
 
-    private void add(HttpServerRoutes routes, String path, Supplier<Answer> answer) {
+    private void add(HttpServerRoutes routes, String path, Supplier<HttpReply> answer) {
         var handler = requests.answeringAlways(request -> {
             RequestQuery.of(request.uri()).requireNone();
             return Mono.fromSupplier(answer);
@@ -51,8 +52,8 @@ public final class MonitoringRoutes {
         requests.wrongMethod(routes, path, "GET, HEAD");
     }
 
-    private Answer answer(Probe probe) {
+    private HttpReply answer(Probe probe) {
         Health health = node.health();
-        return WholeAnswer.json(probe.status(health), Probe.Body.of(health));
+        return CompleteHttpReply.json(probe.status(health), Probe.Body.of(health));
     }
 }

@@ -1,11 +1,11 @@
 package io.github.reactiveraft.examples.http.admin;
 
 import io.github.reactiveraft.api.NodeId;
-import io.github.reactiveraft.examples.http.Answer;
+import io.github.reactiveraft.examples.http.CommonRequestHandling;
+import io.github.reactiveraft.examples.http.CompleteHttpReply;
+import io.github.reactiveraft.examples.http.HttpReply;
 import io.github.reactiveraft.examples.http.RequestQuery;
-import io.github.reactiveraft.examples.http.Requests;
-import io.github.reactiveraft.examples.http.SameOrigin;
-import io.github.reactiveraft.examples.http.WholeAnswer;
+import io.github.reactiveraft.examples.http.SameOriginCheck;
 import io.github.reactiveraft.examples.members.NodeSwitches;
 import java.util.function.Function;
 import reactor.core.publisher.Mono;
@@ -17,9 +17,9 @@ public final class SwitchRoutes {
 
     private final NodeSwitches switches;
     private final ClusterMembers members;
-    private final Requests requests;
+    private final CommonRequestHandling requests;
 
-    public SwitchRoutes(NodeSwitches switches, ClusterMembers members, Requests requests) {
+    public SwitchRoutes(NodeSwitches switches, ClusterMembers members, CommonRequestHandling requests) {
         this.switches = switches;
         this.members = members;
         this.requests = requests;
@@ -37,22 +37,22 @@ public final class SwitchRoutes {
         requests.wrongMethod(routes, path, "POST");
     }
 
-    private Mono<Answer> cluster(RequestQuery query) {
+    private Mono<HttpReply> cluster(RequestQuery query) {
         query.requireNone();
         return cluster();
     }
 
-    private Mono<Answer> cluster() {
+    private Mono<HttpReply> cluster() {
         return members.votes()
                 .publishOn(requests.scheduler())
-                .map(votes -> WholeAnswer.ok(ClusterJson.SwitchedCluster.of(switches, votes)));
+                .map(votes -> CompleteHttpReply.ok(ClusterJson.SwitchedCluster.of(switches, votes)));
     }
 
     /**
      * A start or stop continues even if it takes longer than the request may; the list of members shows its progress.
      */
-    private Mono<Answer> change(HttpServerRequest request, Function<NodeId, Mono<Void>> change) {
-        SameOrigin.require(request.requestHeaders());
+    private Mono<HttpReply> change(HttpServerRequest request, Function<NodeId, Mono<Void>> change) {
+        SameOriginCheck.require(request.requestHeaders());
         RequestQuery.of(request.uri()).requireNone();
         return requests.inTime(change.apply(node(request)).thenReturn(true)).flatMap(done -> cluster());
     }

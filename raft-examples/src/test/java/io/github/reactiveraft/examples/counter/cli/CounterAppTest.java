@@ -129,7 +129,7 @@ class CounterAppTest {
             assertOneLine("Cannot listen for HTTP on 127.0.0.1:" + busy.getLocalPort() + ": Address already in use");
         }
 
-        assertThat(start(node("n1", port, 0)).door().address().getPort()).isPositive();
+        assertThat(start(node("n1", port, 0)).httpServer().address().getPort()).isPositive();
     }
 
     @Test
@@ -176,6 +176,6 @@ class CounterAppTest {
                 .singleElement()
                 .asString()
                 .contains("n1", arguments[4], directory.toString())
-                .contains("http://127.0.0.1:" + service.door().address().getPort() + "/");
+                .contains("http://127.0.0.1:" + service.httpServer().address().getPort() + "/");
     }
 }

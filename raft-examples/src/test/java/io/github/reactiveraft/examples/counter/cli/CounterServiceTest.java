@@ -57,7 +57,8 @@ class CounterServiceTest {
     }
 
     private HttpResponse<String> add(CounterService service, int delta) throws Exception {
-        URI uri = URI.create("http://127.0.0.1:" + service.door().address().getPort() + "/counter/add?delta=" + delta);
+        URI uri = URI.create(
+                "http://127.0.0.1:" + service.httpServer().address().getPort() + "/counter/add?delta=" + delta);
         HttpRequest request =
                 HttpRequest.newBuilder(uri).POST(BodyPublishers.noBody()).build();
         return client.send(request, BodyHandlers.ofString());
@@ -80,7 +81,8 @@ class CounterServiceTest {
     void demoCountsAndIsWatchedOnWhicheverNodeStops(@TempDir Path data) throws Exception {
         CounterService service = demo(data);
         value(service);
-        URI watch = URI.create("http://127.0.0.1:" + service.door().address().getPort() + "/counter/watch");
+        URI watch =
+                URI.create("http://127.0.0.1:" + service.httpServer().address().getPort() + "/counter/watch");
         HttpResponse<Stream<String>> watching =
                 client.send(HttpRequest.newBuilder(watch).build(), BodyHandlers.ofLines());
 

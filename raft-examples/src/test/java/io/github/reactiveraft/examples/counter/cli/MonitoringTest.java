@@ -81,7 +81,7 @@ class MonitoringTest {
     }
 
     private static String address(CounterService service) {
-        return "127.0.0.1:" + service.door().address().getPort();
+        return "127.0.0.1:" + service.httpServer().address().getPort();
     }
 
     private String get(CounterService service, String path) throws Exception {

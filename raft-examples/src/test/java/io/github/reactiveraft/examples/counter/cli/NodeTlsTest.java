@@ -105,7 +105,8 @@ class NodeTlsTest {
                 node("--tls=" + directory.resolve("n1")).blockOptional(LIMIT).orElseThrow();
         try {
             HttpClient http = HttpClient.newConnection()
-                    .baseUrl("http://127.0.0.1:" + service.door().address().getPort());
+                    .baseUrl(
+                            "http://127.0.0.1:" + service.httpServer().address().getPort());
 
             assertThat(body(http.put().uri("/cluster/members?set=n1"))).contains("administrators only");
             assertThat(body(http.get().uri("/metrics"))).contains("raft_tls_expiry{");

@@ -15,15 +15,15 @@ final class MemberDisks {
 
     private final PrefixLog committed;
     /** The latest one is the last. */
-    private final SortedMap<NodeId, List<PendingDisk>> disks = new TreeMap<>();
+    private final SortedMap<NodeId, List<DiskWithPendingWrites>> disks = new TreeMap<>();
 
     MemberDisks(Collection<NodeId> nodes, PrefixLog committed) {
         this.committed = committed;
-        nodes.forEach(node -> disks.put(node, new ArrayList<>(List.of(new PendingDisk(committed)))));
+        nodes.forEach(node -> disks.put(node, new ArrayList<>(List.of(new DiskWithPendingWrites(committed)))));
     }
 
-    private List<PendingDisk> all(NodeId node) {
-        List<PendingDisk> all = disks.get(node);
+    private List<DiskWithPendingWrites> all(NodeId node) {
+        List<DiskWithPendingWrites> all = disks.get(node);
         if (all == null) {
             throw new IllegalArgumentException(node + " is not one of the members " + disks.keySet());
         }
@@ -31,20 +31,20 @@ final class MemberDisks {
     }
 
     /** The disk that a node has now. */
-    PendingDisk present(NodeId node) {
-        List<PendingDisk> all = all(node);
+    DiskWithPendingWrites present(NodeId node) {
+        List<DiskWithPendingWrites> all = all(node);
         return all.get(all.size() - 1);
     }
 
     /** A node gets an empty disk. */
     void replace(NodeId node) {
-        all(node).add(new PendingDisk(committed));
+        all(node).add(new DiskWithPendingWrites(committed));
     }
 
     /** What the disk holds or held that has the data with this number; 0 stands for the first data of a node. */
     DiskImage image(NodeId node, long data) {
         return all(node).stream()
-                .map(PendingDisk::image)
+                .map(DiskWithPendingWrites::image)
                 .filter(image -> image.incarnation()
                         .filter(incarnation -> incarnation.drawn() == data)
                         .isPresent())

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.mutants;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -33,11 +34,10 @@ final class PlainCompiler implements AutoCloseable {
                 "-proc:none",
                 "-nowarn",
                 "-implicit:none",
-                "-sourcepath",
-                Overlay.RECIPES.resolve(ROOT).toString(),
                 "-g:none",
                 "-cp",
-                System.getProperty("java.class.path"),
+                // On a source path, the compiler would find a module-info, and look for modules.
+                System.getProperty("java.class.path") + File.pathSeparator + Overlay.RECIPES.resolve(ROOT),
                 "-d",
                 directory.toString());
         List<Source> units = sources.entrySet().stream()

@@ -5,7 +5,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
-import io.github.reactiveraft.core.backup.internal.file.Retention.Saved;
+import io.github.reactiveraft.core.backup.internal.file.BackupRetention.Saved;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
 import java.io.IOException;
@@ -135,7 +135,7 @@ public final class BackupSchedule {
         }
         // Those with later names were saved before the clock was set back.
         others.sort(Comparator.comparing(other -> other.name().compareTo(newest) < 0));
-        for (Saved replaced : Retention.replacedBy(BackupFiles.describe(saved.file()), others, keepCount)) {
+        for (Saved replaced : BackupRetention.replacedBy(BackupFiles.describe(saved.file()), others, keepCount)) {
             AtomicFile.deleteIfExists(disk, replaced.name());
         }
         return saved;

@@ -4,7 +4,7 @@ import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
-import io.github.reactiveraft.core.replicated.SnapshotStart;
+import io.github.reactiveraft.core.replicated.SnapshotHeaderCollector;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -59,7 +59,7 @@ public final class BackupReader {
         content.mark(PEEK_BYTES);
         ByteBuffer records = ByteBuffer.wrap(content.readNBytes(PEEK_BYTES));
         content.reset();
-        SnapshotStart start = new SnapshotStart();
+        SnapshotHeaderCollector start = new SnapshotHeaderCollector();
         while (!start.isFull() && records.remaining() >= Integer.BYTES) {
             int length = Math.min(records.getInt(), records.remaining());
             if (length <= 0) {

@@ -12,7 +12,7 @@ import io.github.reactiveraft.api.model.RaftResponse.Forwarded.Outcome;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.PeerException;
 import io.github.reactiveraft.api.spi.RaftTransport;
-import io.github.reactiveraft.core.protocol.Binding;
+import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerRetry;
@@ -114,7 +114,7 @@ public final class LeaderForwarding {
      */
     private Mono<RaftResponse> send(NodeId leader, Forward request, long repeatsLeft) {
         return Mono.defer(() -> transport.peer(leader).call(request))
-                .flatMap(reply -> repeatsLeft > 0 && Binding.asksForHandshake(reply.response())
+                .flatMap(reply -> repeatsLeft > 0 && ClusterBindingState.asksForHandshake(reply.response())
                         ? Mono.delay(group.timing().heartbeat(), group.loop())
                                 .then(send(leader, request, repeatsLeft - 1))
                         : Mono.just(reply.response()));

@@ -56,7 +56,7 @@ public final class BootstrapCheck {
     private final GroupContext group;
     private final RaftTransport transport;
     private final RaftLoop loop;
-    private final EstablishedLogCheck establishedLog;
+    private final BootstrapGracePeriod establishedLog;
     private final StatusPublisher publisher;
     private final PeerClients peers;
     /** {@link Membership#NONE} for a node that joined the cluster, until another member tells it. */
@@ -76,7 +76,7 @@ public final class BootstrapCheck {
             RaftTransport transport,
             RaftLoop loop,
             Membership initialMembers,
-            EstablishedLogCheck establishedLog,
+            BootstrapGracePeriod establishedLog,
             StatusPublisher publisher,
             PeerClients peers) {
         this.group = group;

@@ -10,7 +10,7 @@ import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.core.protocol.BootstrapRules;
-import io.github.reactiveraft.core.protocol.Handshakes;
+import io.github.reactiveraft.core.protocol.LatestHandshakes;
 import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
@@ -47,7 +47,7 @@ public final class NodeDiagnosis {
     private final RaftTransport transport;
     private final Supplier<List<PeerClient>> peers;
     private final Supplier<RaftView> views;
-    private final InboundContacts contacts;
+    private final InboundRequestTracker contacts;
     private final Problems problems;
     private final LoopDelayMonitor pulse;
     private @Nullable Diagnosis reported;
@@ -67,7 +67,7 @@ public final class NodeDiagnosis {
             RaftTransport transport,
             Supplier<List<PeerClient>> peers,
             Supplier<RaftView> views,
-            InboundContacts contacts,
+            InboundRequestTracker contacts,
             Problems problems) {
         this.group = group;
         this.transport = transport;
@@ -101,7 +101,7 @@ public final class NodeDiagnosis {
      */
     private static @Nullable Diagnosis successor(RaftView view, List<NodeId> unreachable) {
         ClusterIdentity own = view.binding().bound();
-        for (Handshakes.Received received : view.binding().handshakes().latest()) {
+        for (LatestHandshakes.Received received : view.binding().handshakes().latest()) {
             ClusterIdentity other = received.handshake().cluster();
             NodeId node = received.from().node();
             if (own != null && other != null && other.parent().equals(Optional.of(own.id()))) {

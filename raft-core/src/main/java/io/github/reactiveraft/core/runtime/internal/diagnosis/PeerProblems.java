@@ -200,7 +200,7 @@ final class PeerProblems {
 
     private MemberProblem overloaded(Refused refusal) {
         for (StorageHealth health : new StorageHealth[] {StorageHealth.FULL, StorageHealth.STALLED}) {
-            if (refusal.equals(DiskRefusal.of(health))) {
+            if (refusal.equals(DiskRefusalMessage.of(health))) {
                 return health == StorageHealth.FULL
                         ? problem(Cause.DISK_FULL, "takes no entries, as the disk is full", "free some space on %s")
                         : problem(Cause.DISK_STALLED, "takes no entries, as the disk has stalled", SEE_TO_DISK);

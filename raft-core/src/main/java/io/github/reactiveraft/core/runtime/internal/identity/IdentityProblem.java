@@ -6,7 +6,7 @@ import io.github.reactiveraft.api.Diagnosis.Cause;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.core.protocol.BootstrapRules;
 import io.github.reactiveraft.core.protocol.Handshake.Listing;
-import io.github.reactiveraft.core.protocol.Handshakes.Received;
+import io.github.reactiveraft.core.protocol.LatestHandshakes.Received;
 import io.github.reactiveraft.core.protocol.RaftView;
 import java.util.Comparator;
 import java.util.List;

@@ -6,9 +6,9 @@ import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.spi.StorageException;
-import io.github.reactiveraft.core.protocol.Binding;
+import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.protocol.Event;
-import io.github.reactiveraft.core.protocol.Handshakes;
+import io.github.reactiveraft.core.protocol.LatestHandshakes;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
@@ -37,7 +37,7 @@ public final class NodeIdentity {
     private final RaftLoop loop;
     private final PeerClients peers;
     private final StatusPublisher publisher;
-    private final HandshakeRounds rounds;
+    private final PeriodicHandshakes rounds;
 
     /** The clusters of strangers that were reported, by name; on the loop only. */
     private final SortedMap<NodeId, ClusterIdentity> strangers = new TreeMap<>();
@@ -57,13 +57,13 @@ public final class NodeIdentity {
         this.loop = loop;
         this.peers = peers;
         this.publisher = publisher;
-        this.rounds = new HandshakeRounds(group, loop, peers);
+        this.rounds = new PeriodicHandshakes(group, loop, peers);
     }
 
     /** Runs as long as the node, and tells the core when the storage has the id. */
     public Flux<Event> events() {
         Mono<Event> bound = loop.milestones()
-                .filter(view -> view.binding().stage() == Binding.Stage.WRITING)
+                .filter(view -> view.binding().stage() == ClusterBindingState.Stage.WRITING)
                 .next()
                 .mapNotNull(view -> view.binding().cluster())
                 .flatMap(this::write);
@@ -108,7 +108,7 @@ public final class NodeIdentity {
     private void reportStrangers(RaftView view) {
         ClusterIdentity own = view.binding().bound();
         SortedMap<NodeId, ClusterIdentity> now = new TreeMap<>();
-        for (Handshakes.Received received : view.binding().handshakes().latest()) {
+        for (LatestHandshakes.Received received : view.binding().handshakes().latest()) {
             NodeId node = received.from().node();
             ClusterIdentity other = received.handshake().cluster();
             if (own != null && other != null && received.handshake().isBound() && !other.equals(own)) {
@@ -150,7 +150,7 @@ public final class NodeIdentity {
 
     /** Gives the core a new id, for a cluster that has none; on the loop only. */
     public void offerId() {
-        Binding binding = loop.view().binding();
+        ClusterBindingState binding = loop.view().binding();
         if (!binding.hasId() && binding.options().allowedLevel() > 0) {
             loop.emit(new Event.IdentityOffered(ClusterId.random(group.random()), peers.addresses()));
         }

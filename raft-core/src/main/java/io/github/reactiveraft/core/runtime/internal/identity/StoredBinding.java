@@ -5,7 +5,7 @@ import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.spi.ClusterIdentityStorage;
 import io.github.reactiveraft.api.spi.LogStorage;
-import io.github.reactiveraft.core.protocol.Binding;
+import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.protocol.IdentityOptions;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import java.util.Optional;
@@ -21,18 +21,18 @@ public final class StoredBinding {
     private StoredBinding() {}
 
     /** Blocks. Logs which features are off, and why. */
-    public static Binding read(NodeParts parts, Recovered recovered, ClusterOptions settings) {
+    public static ClusterBindingState read(NodeParts parts, Recovered recovered, ClusterOptions settings) {
         Optional<ClusterIdentityStorage> storage = parts.storage().clusterIdentity();
         boolean carriesMessages = parts.transport().carriesMessages();
         int supported = storage.isPresent() ? ClusterOptions.FEATURE_LEVEL : 0;
         int allowed = carriesMessages ? Math.min(supported, settings.maxFeatureLevel()) : 0;
-        Binding unbound = Binding.unbound(
+        ClusterBindingState unbound = ClusterBindingState.unbound(
                 recovered.incarnation().drawn(),
                 new IdentityOptions(
                         supported, allowed, settings.isBootstrapStrict(), carriesMessages, settings.maxFeatureLevel()));
         Optional<ClusterIdentity> bound = storage.flatMap(ClusterIdentityStorage::read);
         if (bound.isPresent()) {
-            return unbound.at(Binding.Stage.BOUND, bound.get());
+            return unbound.at(ClusterBindingState.Stage.BOUND, bound.get());
         }
         if (settings.isBootstrapStrict() && !carriesMessages) {
             throw new IllegalStateException("A strict bootstrap needs handshakes, which this transport does not carry:"
@@ -52,7 +52,8 @@ public final class StoredBinding {
     }
 
     /** The entry with the id is the last change of the members: no other follows before the leader is bound. */
-    private static Binding withProposal(Binding unbound, LogStorage storage, Recovered recovered) {
+    private static ClusterBindingState withProposal(
+            ClusterBindingState unbound, LogStorage storage, Recovered recovered) {
         SortedMap<Long, Membership> changes = recovered.memberships();
         if (changes == null || changes.isEmpty()) {
             return unbound;

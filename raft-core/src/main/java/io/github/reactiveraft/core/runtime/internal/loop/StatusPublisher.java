@@ -11,7 +11,7 @@ import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.RoleChange;
 import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.api.session.TakeUntil;
-import io.github.reactiveraft.core.protocol.Binding;
+import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.protocol.RaftView;
 import java.util.List;
 import java.util.Optional;
@@ -97,7 +97,7 @@ public final class StatusPublisher {
      * Whether the node has nothing but what a bootstrap with an id has written, and is not bound yet. From any thread.
      */
     public boolean isBootstrapping() {
-        Binding binding = view.binding();
+        ClusterBindingState binding = view.binding();
         return !binding.isBound()
                 && binding.options().allowedLevel() > 0
                 && (binding.entryIndex() == 1 || view.log().lastIndex() == 0);

@@ -4,7 +4,7 @@ import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
 import io.github.reactiveraft.core.runtime.internal.compat.LegacyMemberCheck;
-import io.github.reactiveraft.core.runtime.internal.compat.ReadmissionWithoutId;
+import io.github.reactiveraft.core.runtime.internal.compat.LegacyReadmission;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
@@ -16,9 +16,9 @@ import reactor.core.publisher.Mono;
 /** Builds the parts of this package for one node. */
 public final class MemberParts {
 
-    private final MembershipAnswers answers;
+    private final MembershipRequestHandler answers;
     private final MembershipRequests requests;
-    private final MembershipUpkeep upkeep;
+    private final AutomaticMembershipChanges upkeep;
     private final VersionSwitch versions;
     private final Mono<Void> readmissionsWithoutId;
 
@@ -34,10 +34,10 @@ public final class MemberParts {
         MembershipProposer proposer = new MembershipProposer(group, loop, peers, roles);
         versions = new VersionSwitch(group, loop, peers, proposer, legacy, replica, frontend);
         NewMemberCheck newcomers = new NewMemberCheck(group, loop, peers, versions);
-        upkeep = new MembershipUpkeep(group, loop, peers, roles, legacy);
-        answers = new MembershipAnswers(group, loop, proposer, versions, newcomers, legacy);
+        upkeep = new AutomaticMembershipChanges(group, loop, peers, roles, legacy);
+        answers = new MembershipRequestHandler(group, loop, proposer, versions, newcomers, legacy);
         requests = new MembershipRequests(group, publisher, peers, answers);
-        readmissionsWithoutId = new ReadmissionWithoutId(
+        readmissionsWithoutId = new LegacyReadmission(
                         group,
                         loop,
                         legacy,
@@ -46,7 +46,7 @@ public final class MemberParts {
                 .run(roles.otherData());
     }
 
-    public MembershipAnswers answers() {
+    public MembershipRequestHandler answers() {
         return answers;
     }
 

@@ -46,15 +46,19 @@ public final class MembershipRequests {
     private final GroupContext group;
     private final StatusPublisher publisher;
     private final PeerClients peers;
-    private final MembershipAnswers own;
+    private final MembershipRequestHandler own;
     private final Duration timeout;
 
-    MembershipRequests(GroupContext group, StatusPublisher publisher, PeerClients peers, MembershipAnswers own) {
+    MembershipRequests(GroupContext group, StatusPublisher publisher, PeerClients peers, MembershipRequestHandler own) {
         this(group, publisher, peers, own, group.settings().sessions().patience());
     }
 
     private MembershipRequests(
-            GroupContext group, StatusPublisher publisher, PeerClients peers, MembershipAnswers own, Duration timeout) {
+            GroupContext group,
+            StatusPublisher publisher,
+            PeerClients peers,
+            MembershipRequestHandler own,
+            Duration timeout) {
         this.group = group;
         this.publisher = publisher;
         this.peers = peers;
@@ -84,11 +88,11 @@ public final class MembershipRequests {
 
     public Flux<MemberStep> change(Members wanted) {
         Mono<MembershipReport> begun = Mono.defer(() -> {
-            Bytes request = MembershipAnswers.encode(wanted.version(), membership(wanted));
+            Bytes request = MembershipRequestHandler.encode(wanted.version(), membership(wanted));
             Forward forward = new Forward(Forward.Kind.CHANGE_MEMBERS, request);
             return ask(
                     own.change(request),
-                    leader -> leader.call(forward, timeouts(MembershipAnswers.BEGIN_TIMEOUTS)),
+                    leader -> leader.call(forward, timeouts(MembershipRequestHandler.BEGIN_TIMEOUTS)),
                     MembershipRequests::report);
         });
         return report().flatMapMany(before -> begun.concatWith(later())
@@ -102,11 +106,12 @@ public final class MembershipRequests {
     /** Takes the steps of a leader whose new members are all ready. Fails if the leader would refuse the change. */
     public Flux<PlannedStep> plan(Members wanted) {
         Mono<Bytes> checked = Mono.defer(() -> {
-            Bytes request = MembershipAnswers.encode(wanted.version(), membership(wanted));
+            Bytes request = MembershipRequestHandler.encode(wanted.version(), membership(wanted));
             return ask(
                     own.check(request),
                     leader -> leader.send(
-                            MessageType.CHECK_CHANGE.message(request), timeouts(MembershipAnswers.BEGIN_TIMEOUTS)),
+                            MessageType.CHECK_CHANGE.message(request),
+                            timeouts(MembershipRequestHandler.BEGIN_TIMEOUTS)),
                     // A leader of an earlier release cannot check a change without making it.
                     (leader, response) ->
                             PeerClient.isUnknown(response) ? Bytes.empty() : LeaderForwarding.result(leader, response));

@@ -9,7 +9,7 @@ import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.RaftResponse.Status;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.PeerReply;
-import io.github.reactiveraft.core.protocol.Binding;
+import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.protocol.Handshake;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
@@ -93,7 +93,7 @@ final class NewMemberCheck {
     }
 
     private void requireSameCluster(Sender from) {
-        Binding binding = loop.view().binding();
+        ClusterBindingState binding = loop.view().binding();
         ClusterIdentity own = binding.cluster();
         Handshake told = binding.handshakes().of(from);
         if (own != null && (told == null || !binding.isBound())) {

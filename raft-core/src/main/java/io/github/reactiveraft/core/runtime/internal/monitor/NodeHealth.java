@@ -8,7 +8,7 @@ import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.api.model.Membership;
-import io.github.reactiveraft.core.protocol.Binding;
+import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.RaftView;
@@ -29,7 +29,7 @@ public final class NodeHealth implements StepObserver {
     private final NodeId self;
 
     private final Duration timeout;
-    private final QuorumContact contact;
+    private final LastQuorumContact contact;
     private final CatchUpCheck catchUp;
     private final StepObserver next;
 
@@ -38,7 +38,7 @@ public final class NodeHealth implements StepObserver {
         this.self = group.self();
 
         this.timeout = group.timing().electionTimeoutMax();
-        this.contact = new QuorumContact(group.time());
+        this.contact = new LastQuorumContact(group.time());
         this.catchUp = new CatchUpCheck(group);
         this.next = next;
     }
@@ -137,7 +137,7 @@ public final class NodeHealth implements StepObserver {
     }
 
     /** While two sets of voters decide, one that is only in the new set cannot stand in for a member that stops. */
-    private boolean counts(Membership members, Binding binding) {
+    private boolean counts(Membership members, ClusterBindingState binding) {
         boolean votes = (members.isJoint() ? members.outgoing() : members.voters()).contains(self);
         boolean hasItsData =
                 members.dataOf(self) == binding.directory() || (members.dataOf(self) == 0 && !binding.hasId());

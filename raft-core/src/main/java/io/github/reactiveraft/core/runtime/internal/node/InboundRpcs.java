@@ -22,7 +22,7 @@ import io.github.reactiveraft.core.protocol.Effect.Reply;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.PeerMet;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.internal.diagnosis.DiskRefusal;
+import io.github.reactiveraft.core.runtime.internal.diagnosis.DiskRefusalMessage;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import java.util.SortedMap;
@@ -163,7 +163,7 @@ public final class InboundRpcs implements RequestHandler {
         AppendEntries heartbeat = new AppendEntries(
                 append.term(), append.leader(), append.previous(), append.commitIndex(), EntryBatch.empty());
         return step(rpcId -> new Event.AppendReceived(rpcId, from, heartbeat))
-                .map(response -> response instanceof Appended ? DiskRefusal.of(storage) : response);
+                .map(response -> response instanceof Appended ? DiskRefusalMessage.of(storage) : response);
     }
 
     private Mono<RaftResponse> step(LongFunction<Event> event) {

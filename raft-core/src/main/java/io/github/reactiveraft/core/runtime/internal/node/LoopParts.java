@@ -4,10 +4,10 @@ import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftTransport;
-import io.github.reactiveraft.core.protocol.Binding;
+import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.core.protocol.RaftCore;
-import io.github.reactiveraft.core.runtime.internal.diagnosis.InboundContacts;
+import io.github.reactiveraft.core.runtime.internal.diagnosis.InboundRequestTracker;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.log.EntryTimestamps;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
@@ -27,7 +27,7 @@ final class LoopParts {
     final EntryTimestamps logClock;
     final Handshaker handshaker;
     final PeerClients peers;
-    final InboundContacts contacts;
+    final InboundRequestTracker contacts;
     final NodeHealth health;
     final NodeMeters meters;
     final RaftLoop loop;
@@ -41,14 +41,14 @@ final class LoopParts {
             GroupContext group,
             RaftTransport transport,
             Recovered recovered,
-            Binding binding,
+            ClusterBindingState binding,
             Supplier<Effect.Handler> effects,
             Consumer<PeerReply> heard,
             Consumer<Throwable> failure) {
         logClock = new EntryTimestamps(group, recovered.lastTimestamp());
         handshaker = new Handshaker(group, transport, this::loop, logClock, this::introduced);
         peers = new PeerClients(group, transport, () -> loop().view(), heard, handshaker);
-        contacts = new InboundContacts(group, peers, logClock);
+        contacts = new InboundRequestTracker(group, peers, logClock);
         health = new NodeHealth(group, contacts);
         meters = new NodeMeters(group, health);
         RaftCore core = new RaftCore(group.self(), recovered, binding);

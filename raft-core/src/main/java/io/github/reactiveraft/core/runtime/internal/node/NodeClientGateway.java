@@ -33,7 +33,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.member.MembershipRequests;
 import io.github.reactiveraft.core.runtime.internal.monitor.NodeMeters;
-import io.github.reactiveraft.core.runtime.internal.peer.ClusterSurvey;
+import io.github.reactiveraft.core.runtime.internal.peer.MemberStatusCollector;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +57,7 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
     /** What answers requests about the cluster as a whole. */
     record Cluster(
             MembershipRequests memberships,
-            ClusterSurvey survey,
+            MemberStatusCollector survey,
             NodeDiagnosis diagnosis,
             OperatorRequests operators) {}
 

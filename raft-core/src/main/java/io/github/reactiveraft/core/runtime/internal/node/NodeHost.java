@@ -7,7 +7,7 @@ import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.RaftTransport;
-import io.github.reactiveraft.core.protocol.Binding;
+import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
@@ -26,7 +26,7 @@ public final class NodeHost<C, Q, R> {
     public NodeHost(
             NodeParts parts,
             Recovered recovered,
-            Binding binding,
+            ClusterBindingState binding,
             StateMachine<C, Q, R> machine,
             ILoggerFactory loggers) {
         RaftSettings settings = parts.settings();

@@ -14,7 +14,7 @@ import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.api.spi.RequestHandler;
 import io.github.reactiveraft.api.spi.StorageException;
-import io.github.reactiveraft.core.protocol.Binding;
+import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.DiskStalled;
 import io.github.reactiveraft.core.protocol.Event.ElectionTimeout;
@@ -24,7 +24,7 @@ import io.github.reactiveraft.core.runtime.internal.admin.OperatorRequests;
 import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
 import io.github.reactiveraft.core.runtime.internal.client.StaleWatchGuard;
 import io.github.reactiveraft.core.runtime.internal.client.WatchRegistry;
-import io.github.reactiveraft.core.runtime.internal.compat.ChecksWithoutId;
+import io.github.reactiveraft.core.runtime.internal.compat.LegacyIdentityChecks;
 import io.github.reactiveraft.core.runtime.internal.diagnosis.NodeDiagnosis;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
@@ -40,8 +40,8 @@ import io.github.reactiveraft.core.runtime.internal.member.MembershipRequests;
 import io.github.reactiveraft.core.runtime.internal.monitor.ListenerMetrics;
 import io.github.reactiveraft.core.runtime.internal.monitor.NodeHealth;
 import io.github.reactiveraft.core.runtime.internal.monitor.NodeMeters;
-import io.github.reactiveraft.core.runtime.internal.peer.ClusterSurvey;
 import io.github.reactiveraft.core.runtime.internal.peer.LogRepair;
+import io.github.reactiveraft.core.runtime.internal.peer.MemberStatusCollector;
 import io.github.reactiveraft.core.runtime.internal.peer.MissingTailProbe;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import io.github.reactiveraft.core.runtime.internal.peer.RepairEntrySource;
@@ -81,7 +81,7 @@ public final class NodeRuntime<C, Q, R> {
     private final PeerClients peers;
     private final PeerParts identity;
     private final MemberParts members;
-    private final ClusterSurvey survey;
+    private final MemberStatusCollector survey;
     private final NodeDiagnosis diagnosis;
     private final NodeHealth health;
     private final NodeMeters meters;
@@ -105,7 +105,7 @@ public final class NodeRuntime<C, Q, R> {
             GroupStorage storage,
             RaftTransport transport,
             Recovered recovered,
-            Binding binding,
+            ClusterBindingState binding,
             StateMachine<C, Q, R> machine,
             ILoggerFactory loggers,
             Mono<Void> release) {
@@ -134,12 +134,13 @@ public final class NodeRuntime<C, Q, R> {
                 loop, machine, group, transport, publisher, base.logClock::now, Mono.defer(this::versions), meters);
         state = new StateParts<>(group, storage, machine, base, log, snapshots, roles, frontend);
 
-        ChecksWithoutId withoutId = new ChecksWithoutId(group, transport, loop, log, recovered, publisher, peers);
+        LegacyIdentityChecks withoutId =
+                new LegacyIdentityChecks(group, transport, loop, log, recovered, publisher, peers);
         NodeIdentity own = new NodeIdentity(group, storage, loop, peers, publisher, loggers);
         identity = new PeerParts(storage, loop, base.handshaker, own, withoutId);
         members = new MemberParts(group, loop, peers, roles, publisher, state.replica, frontend, withoutId.legacy());
 
-        survey = new ClusterSurvey(group, transport, peers::members, loop::view, publisher);
+        survey = new MemberStatusCollector(group, transport, peers::members, loop::view, publisher);
         NodeDiagnosis.Problems problems = identity.problems(publisher::status, base.logClock::problem);
         diagnosis = new NodeDiagnosis(group, transport, peers::members, loop::view, base.contacts, problems);
         operators = newOperatorRequests();
@@ -348,7 +349,7 @@ public final class NodeRuntime<C, Q, R> {
         return Optional.ofNullable(loop.view().binding().bound());
     }
 
-    public ClusterSurvey survey() {
+    public MemberStatusCollector survey() {
         return survey;
     }
 

@@ -6,7 +6,7 @@ import io.github.reactiveraft.api.spi.RequestHandler;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.ElectionTimeout;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.internal.compat.ChecksWithoutId;
+import io.github.reactiveraft.core.runtime.internal.compat.LegacyIdentityChecks;
 import io.github.reactiveraft.core.runtime.internal.diagnosis.NodeDiagnosis;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.identity.NodeIdentity;
@@ -23,7 +23,7 @@ final class PeerParts {
     private final RaftLoop loop;
     private final Handshaker handshaker;
     private final NodeIdentity identity;
-    private final ChecksWithoutId withoutId;
+    private final LegacyIdentityChecks withoutId;
     private final StaleCopyCheck staleCopy;
 
     PeerParts(
@@ -31,7 +31,7 @@ final class PeerParts {
             RaftLoop loop,
             Handshaker handshaker,
             NodeIdentity identity,
-            ChecksWithoutId withoutId) {
+            LegacyIdentityChecks withoutId) {
         this.loop = loop;
         this.handshaker = handshaker;
         this.identity = identity;
@@ -39,13 +39,13 @@ final class PeerParts {
         this.staleCopy = new StaleCopyCheck(storage, loop);
     }
 
-    ChecksWithoutId withoutId() {
+    LegacyIdentityChecks withoutId() {
         return withoutId;
     }
 
     /** Lets only members of the same cluster through to a handler. */
     RequestHandler gate(RequestHandler members) {
-        return new ClusterGate(loop, handshaker, identity, withoutId, members);
+        return new ClusterIdFilter(loop, handshaker, identity, withoutId, members);
     }
 
     /** What the core has to know; runs as long as the node. */

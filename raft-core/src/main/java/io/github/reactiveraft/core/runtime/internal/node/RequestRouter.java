@@ -15,9 +15,9 @@ import io.github.reactiveraft.api.spi.RequestHandler;
 import io.github.reactiveraft.core.runtime.internal.admin.OperatorRequests;
 import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
 import io.github.reactiveraft.core.runtime.internal.client.LeaderForwarding;
-import io.github.reactiveraft.core.runtime.internal.compat.MissedAdmissions;
+import io.github.reactiveraft.core.runtime.internal.compat.MissedReadmissionCheck;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
-import io.github.reactiveraft.core.runtime.internal.member.MembershipAnswers;
+import io.github.reactiveraft.core.runtime.internal.member.MembershipRequestHandler;
 import io.github.reactiveraft.core.runtime.internal.monitor.NodeMeters;
 import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
 import io.github.reactiveraft.core.runtime.internal.peer.RepairEntrySource;
@@ -30,7 +30,7 @@ import reactor.core.publisher.Mono;
 record RequestRouter(
         RaftLoop loop,
         RoleFlows roles,
-        MembershipAnswers memberships,
+        MembershipRequestHandler memberships,
         OperatorRequests operators,
         ClientFrontend<?, ?, ?> frontend,
         SnapshotCatalog snapshots,
@@ -71,7 +71,7 @@ record RequestRouter(
         }
         return switch (type) {
             case MEMBERS_REPORT -> memberships.report();
-            case COMMITTED_MEMBERS -> Mono.just(MissedAdmissions.answer(loop.view()));
+            case COMMITTED_MEMBERS -> Mono.just(MissedReadmissionCheck.answer(loop.view()));
             case UNDERSTOOD_VERSION -> memberships.understoodVersion();
             case VERSIONS_IN_FORCE -> memberships.versionsInForce();
             case CHECK_CHANGE -> memberships.check(message.payload());

@@ -13,7 +13,7 @@ import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftTransport;
-import io.github.reactiveraft.core.protocol.Binding;
+import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Handshake;
 import io.github.reactiveraft.core.protocol.RaftView;
@@ -70,7 +70,7 @@ public final class Handshaker {
 
     News newsFor(NodeId peer) {
         RaftView view = view();
-        Binding binding = view.binding();
+        ClusterBindingState binding = view.binding();
         Membership members = view.membership();
         return new News(
                 binding.cluster(),
@@ -136,7 +136,7 @@ public final class Handshaker {
     public Mono<RaftResponse> answer(Sender from, PeerMessage request) {
         RaftLoop loop = loops.get();
         Mono<RaftView> settled = loop.milestones()
-                .filter(view -> view.binding().isBound() || view.binding().stage() == Binding.Stage.UNBOUND)
+                .filter(view -> view.binding().isBound() || view.binding().stage() == ClusterBindingState.Stage.UNBOUND)
                 .next()
                 .timeout(group.timing().electionTimeoutMin(), Mono.empty(), group.loop());
         return loop.<RaftResponse>call(() -> received(from, decode(request.payload())))

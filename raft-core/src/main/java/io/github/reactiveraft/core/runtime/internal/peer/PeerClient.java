@@ -11,7 +11,7 @@ import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftPeer;
 import io.github.reactiveraft.api.spi.RaftTransport;
-import io.github.reactiveraft.core.protocol.Binding;
+import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.protocol.Handshake;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
@@ -38,7 +38,7 @@ public final class PeerClient implements RaftPeer {
     private final NodeId id;
     private final Consumer<PeerReply> onVerdict;
     private final @Nullable Handshaker handshaker;
-    private final PeerContact contact;
+    private final PeerContactHistory contact;
 
     private volatile @Nullable Sender answeredBy;
     private volatile Handshaker.@Nullable News told;
@@ -60,7 +60,7 @@ public final class PeerClient implements RaftPeer {
         this.id = id;
         this.onVerdict = onVerdict;
         this.handshaker = handshaker;
-        this.contact = new PeerContact(group.time(), group.timing());
+        this.contact = new PeerContactHistory(group.time(), group.timing());
     }
 
     @Override
@@ -137,7 +137,7 @@ public final class PeerClient implements RaftPeer {
     }
 
     /** How the latest requests to and from this peer went. */
-    public PeerContact contact() {
+    public PeerContactHistory contact() {
         return contact;
     }
 
@@ -158,7 +158,8 @@ public final class PeerClient implements RaftPeer {
                 .flatMap(reply -> proceed(handshaker.view(), reply, request));
         return Mono.defer(() -> isHandshakeDue()
                 ? both
-                : request.flatMap(reply -> Binding.asksForHandshake(reply.response()) ? both : Mono.just(reply)));
+                : request.flatMap(
+                        reply -> ClusterBindingState.asksForHandshake(reply.response()) ? both : Mono.just(reply)));
     }
 
     private static Mono<PeerReply> proceed(RaftView view, PeerReply handshake, Mono<PeerReply> request) {
@@ -211,7 +212,7 @@ public final class PeerClient implements RaftPeer {
         contact.answered(
                 request, reply, handshaker != null && !handshaker.view().recognises(reply.from()));
         boolean isVerdict = reply.response() instanceof Refused || reply.response() instanceof Status;
-        if (isVerdict && !Binding.asksForHandshake(reply.response())) {
+        if (isVerdict && !ClusterBindingState.asksForHandshake(reply.response())) {
             onVerdict.accept(reply);
         }
     }

@@ -6,7 +6,7 @@ import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.RaftResponse.Refused.Reason;
 import io.github.reactiveraft.api.model.Sender;
-import io.github.reactiveraft.core.protocol.Binding;
+import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.protocol.Handshake;
 import io.github.reactiveraft.core.protocol.RaftView;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ public final class PeerMismatch {
             return refusal;
         }
         if (own == null) {
-            return told.isBound() && !view.isEmpty() && view.binding().stage() == Binding.Stage.UNBOUND
+            return told.isBound() && !view.isEmpty() && view.binding().stage() == ClusterBindingState.Stage.UNBOUND
                     ? new Refused(
                             Reason.CLUSTER,
                             node + " belongs to cluster " + told.cluster() + ", and " + view.self()

@@ -16,8 +16,8 @@ import reactor.core.publisher.Sinks;
 
 /**
  * The election timer as a stream: emits {@link ContactLapsed} after the minimum timeout without contact,
- * {@link ElectionTimeout} after a random longer one (§5.2), and so on. {@link LeaderPunctuality} moves that one within
- * its range.
+ * {@link ElectionTimeout} after a random longer one (§5.2), and so on. {@link AdaptiveElectionTimeout} moves that one
+ * within its range.
  *
  * <p>A contact only stores the time. The running delay compares it at its end, and waits for the rest: so a contact
  * costs one clock reading, not a cancelled and a new timer. If this node itself stalled ({@link StallDetector}), the
@@ -28,13 +28,13 @@ public final class ElectionTimer {
     /** If the leader is probably down, the next member starts an election within this part of the shortest timeout. */
     private static final int FIRST_TURN_PART = 8;
 
-    /** Each further member starts one this part of the shortest timeout later. */
+    /** The turns of further members are this part of the shortest timeout apart. */
     private static final int TURN_PART = 2;
 
     private final GroupContext group;
     private final StallDetector stalls;
     private final Supplier<RaftView> views;
-    private final LeaderPunctuality punctuality;
+    private final AdaptiveElectionTimeout punctuality;
     private final Sinks.Many<Integer> earlyTurns = Sinks.many().multicast().directBestEffort();
     /** The last contact before the latest pre-vote that this node refused. */
     private final Sinks.Many<Long> refusals = Sinks.many().replay().latest();
@@ -44,7 +44,7 @@ public final class ElectionTimer {
 
     ElectionTimer(GroupContext group, Supplier<RaftView> views) {
         this.views = views;
-        this.punctuality = new LeaderPunctuality(group.timing());
+        this.punctuality = new AdaptiveElectionTimeout(group.timing());
         this.group = group;
         this.stalls = new StallDetector(group);
         this.lastContact = group.time().nanos();

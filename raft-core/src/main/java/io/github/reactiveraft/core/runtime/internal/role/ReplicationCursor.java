@@ -8,7 +8,7 @@ import io.github.reactiveraft.api.model.RaftResponse.Appended;
 import io.github.reactiveraft.core.protocol.AppendRequests;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.log.LogCache;
-import io.github.reactiveraft.core.runtime.internal.peer.RequestSize;
+import io.github.reactiveraft.core.runtime.internal.peer.PeerRequestSizer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicationCursor {
 
     private final RaftLimits limits;
-    private final RequestSize size;
+    private final PeerRequestSizer size;
     private final LogCache log;
     private EntryBatch loaded = EntryBatch.empty();
     private long nextIndex;
@@ -34,7 +34,7 @@ public final class ReplicationCursor {
     private boolean isProbing = true;
     private boolean isPaused;
 
-    public ReplicationCursor(RaftLimits limits, RequestSize size, LogCache log, RaftView view) {
+    public ReplicationCursor(RaftLimits limits, PeerRequestSizer size, LogCache log, RaftView view) {
         this.limits = limits;
         this.size = size;
         this.log = log;

@@ -13,7 +13,7 @@ import io.github.reactiveraft.api.model.RaftResponse.Appended;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.RaftResponse.SnapshotWanted;
 import io.github.reactiveraft.api.spi.PeerReply;
-import io.github.reactiveraft.core.protocol.Binding;
+import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.AppendAnswered;
 import io.github.reactiveraft.core.protocol.RaftView;
@@ -22,7 +22,7 @@ import io.github.reactiveraft.core.runtime.internal.log.CatchUpThrottle;
 import io.github.reactiveraft.core.runtime.internal.loop.DrainLoop;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerMismatch;
-import io.github.reactiveraft.core.runtime.internal.peer.RequestSize;
+import io.github.reactiveraft.core.runtime.internal.peer.PeerRequestSizer;
 import io.github.reactiveraft.core.runtime.internal.role.ReplicationCursor.Cut;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -46,7 +46,7 @@ final class ReplicationPipeline {
     private final GroupContext group;
     private final PeerClient peer;
     private final LeaderContext leadership;
-    private final RequestSize size;
+    private final PeerRequestSizer size;
     private final ReplicationCursor cursor;
     private final SnapshotOffer offer;
     private final CatchUpThrottle throttle;
@@ -77,7 +77,7 @@ final class ReplicationPipeline {
         this.peer = peer;
         this.leadership = leadership;
         RaftLimits limits = group.limits();
-        this.size = new RequestSize(limits.batchBytes(), limits.windowCount(), group.timing(), group.time());
+        this.size = new PeerRequestSizer(limits.batchBytes(), limits.windowCount(), group.timing(), group.time());
         this.cursor = new ReplicationCursor(limits, size, leadership.log(), leadership.view());
         this.offer = new SnapshotOffer(leadership.snapshots());
         this.throttle = leadership.log().catchUpThrottle();
@@ -306,7 +306,8 @@ final class ReplicationPipeline {
         if (request instanceof AppendEntries append) {
             toldCommit = Math.max(toldCommit, Math.min(append.commitIndex(), append.verifiedIndex()));
         }
-        return peer.ask(request, RequestSize.timeout(group.timing(), byteCount)).handle(this::dropUnrecognised);
+        return peer.ask(request, PeerRequestSizer.timeout(group.timing(), byteCount))
+                .handle(this::dropUnrecognised);
     }
 
     /** A member that lost its disk cannot help to commit, so it does not even count for check-quorum. */
@@ -343,7 +344,7 @@ final class ReplicationPipeline {
         if (response instanceof Appended || response instanceof AppendRejected || response instanceof SnapshotWanted) {
             leadership.quorumCheck().heard(peer.id());
             sink.next(new AppendAnswered(leadership.epoch(), reply.from(), verifiedIndex, round, response));
-        } else if (!Binding.asksForHandshake(response)) {
+        } else if (!ClusterBindingState.asksForHandshake(response)) {
             warnOnce("refuses: " + response);
         }
     }

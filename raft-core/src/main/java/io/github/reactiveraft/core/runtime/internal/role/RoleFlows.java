@@ -108,7 +108,7 @@ public final class RoleFlows {
         if (from.node().equals(view.leader())
                 && view.hasMet(from)
                 && view.membership().hasVoter(group.self())) {
-            electionTimer.expireEarly(LeaderPunctuality.turnAfter(from.node(), view));
+            electionTimer.expireEarly(AdaptiveElectionTimeout.turnAfter(from.node(), view));
         }
     }
 

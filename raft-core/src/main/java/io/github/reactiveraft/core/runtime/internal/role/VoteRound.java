@@ -11,7 +11,7 @@ import io.github.reactiveraft.api.model.RaftResponse.VoteReply;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftPeer;
 import io.github.reactiveraft.core.protocol.Ballot;
-import io.github.reactiveraft.core.protocol.Binding;
+import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.protocol.Event.BallotClosed;
 import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.protocol.RaftView;
@@ -83,7 +83,7 @@ final class VoteRound {
         }
         NodeId voter = reply.from().node();
         refusals.keySet().retainAll(voters.get().stream().map(RaftPeer::id).toList());
-        if (!Binding.asksForHandshake(reply.response())
+        if (!ClusterBindingState.asksForHandshake(reply.response())
                 && !reply.response().equals(refusals.put(voter, reply.response()))) {
             LOG.warn("No vote from peer={} but {}", voter, reply.response());
         }

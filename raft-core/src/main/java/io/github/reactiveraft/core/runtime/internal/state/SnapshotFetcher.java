@@ -14,7 +14,7 @@ import io.github.reactiveraft.core.runtime.StorageFailures;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
-import io.github.reactiveraft.core.runtime.internal.peer.RequestSize;
+import io.github.reactiveraft.core.runtime.internal.peer.PeerRequestSizer;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -145,7 +145,7 @@ public final class SnapshotFetcher {
         if (from >= fetch.byteCount()) {
             return Flux.empty();
         }
-        RequestSize size = new RequestSize(group.limits().batchBytes(), WINDOW, group.timing(), group.time());
+        PeerRequestSizer size = new PeerRequestSizer(group.limits().batchBytes(), WINDOW, group.timing(), group.time());
         AtomicLong next = new AtomicLong(from);
         return Flux.defer(() -> next.get() == from ? first(fetch, from, size) : following(fetch, next.get(), size))
                 .doOnNext(taken -> next.set(taken.end()))
@@ -153,14 +153,14 @@ public final class SnapshotFetcher {
                 .map(Taken::chunk);
     }
 
-    private Flux<Taken> first(Fetch fetch, long from, RequestSize size) {
+    private Flux<Taken> first(Fetch fetch, long from, PeerRequestSizer size) {
         long askedAt = group.time().nanos();
         return chunk(fetch, request(fetch, from, FIRST_BYTES), size)
                 .doOnNext(taken -> size.answeredAlone(askedAt))
                 .flux();
     }
 
-    private Flux<Taken> following(Fetch fetch, long from, RequestSize size) {
+    private Flux<Taken> following(Fetch fetch, long from, PeerRequestSizer size) {
         return Flux.<FetchSnapshot, Long>generate(() -> from, (offset, sink) -> {
                     if (offset >= fetch.byteCount()) {
                         sink.complete();
@@ -179,17 +179,17 @@ public final class SnapshotFetcher {
         return new FetchSnapshot(fetch.snapshot().lastIncluded(), offset, length);
     }
 
-    private Mono<Taken> chunk(Fetch fetch, FetchSnapshot request, RequestSize size) {
+    private Mono<Taken> chunk(Fetch fetch, FetchSnapshot request, PeerRequestSizer size) {
         return Mono.defer(() -> {
             long askedAt = group.time().nanos();
             return new PeerClient(group, transport, fetch.from().node(), verdict -> {})
-                    .call(request, RequestSize.timeout(group.timing(), (long) WINDOW * request.maxBytes()))
+                    .call(request, PeerRequestSizer.timeout(group.timing(), (long) WINDOW * request.maxBytes()))
                     .map(reply -> new Taken(request, checked(fetch, request, reply)))
                     .doOnNext(taken -> arrived(taken, askedAt, size));
         });
     }
 
-    private static void arrived(Taken taken, long askedAt, RequestSize size) {
+    private static void arrived(Taken taken, long askedAt, PeerRequestSizer size) {
         int length = taken.chunk().bytes().length();
         if (taken.isTooShort()) {
             size.limit(length);

@@ -69,7 +69,7 @@ public final class HardStateFile implements Closeable {
     }
 
     /** Opens the file without changing it. */
-    public static HardStateFile open(Disk disk, OwnerStamp owner) throws IOException {
+    public static HardStateFile open(Disk disk, FileOwner owner) throws IOException {
         String path = disk.locate(NAME);
         DiskFile file = disk.open(NAME, false);
         boolean opened = false;
@@ -83,7 +83,7 @@ public final class HardStateFile implements Closeable {
                         + ". It was moved here: put it back, and restore what was here before");
             }
             if (newest.isSuperseded()
-                    && !RecoveryFile.isDue(disk, owner, newest.state().term())) {
+                    && !ForcedRecoveryFile.isDue(disk, owner, newest.state().term())) {
                 throw StorageErrors.superseded(disk.locate(""));
             }
             opened = true;

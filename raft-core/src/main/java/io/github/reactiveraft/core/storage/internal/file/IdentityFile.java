@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record IdentityFile(
         int version,
-        OwnerStamp owner,
+        FileOwner owner,
         Membership initialMembers,
         @Nullable ClusterIdentity cluster) {
 
@@ -45,7 +45,7 @@ public record IdentityFile(
     private static final int MAX_BYTES = 256 * 1024;
 
     /** The file of a new directory. */
-    public IdentityFile(OwnerStamp owner, Membership initialMembers) {
+    public IdentityFile(FileOwner owner, Membership initialMembers) {
         this(initialMembers.equals(Membership.NONE) ? CHANGED_MEMBERS : PLAIN, owner, initialMembers, null);
     }
 
@@ -81,7 +81,7 @@ public record IdentityFile(
         ByteBuffer content = AtomicFile.read(disk, NAME, MAX_BYTES);
         ByteBuffer body = ChecksummedBlock.body(content, MAGIC, path, 0, CLUSTER_ID);
         try {
-            OwnerStamp owner = OwnerStamp.read(body);
+            FileOwner owner = FileOwner.read(body);
             SortedSet<NodeId> voters = new TreeSet<>();
             for (int count = Short.toUnsignedInt(body.getShort()); count > 0; count--) {
                 voters.add(NodeId.of(ChecksummedBlock.text(body)));
@@ -102,7 +102,7 @@ public record IdentityFile(
 
     /** Fails unless the directory was created for this node. The initial members in its settings may have changed. */
     public void requireSame(StorageIdentity asked, String directory) {
-        OwnerStamp asking = OwnerStamp.of(asked, owner.incarnation());
+        FileOwner asking = FileOwner.of(asked, owner.incarnation());
         if (!owner.equals(asking)) {
             throw StorageErrors.identity(directory + " belongs to " + owner + ", but was opened for " + asking
                     + ". Give this node its own directory, or correct its settings");

@@ -114,7 +114,8 @@ public final class StorageErrors {
     public static StorageException inUse(String directory) {
         return new StorageException(
                 Reason.IN_USE,
-                directory + " is in use by another node or process. Stop that one, or give this node its own directory",
+                directory
+                        + " is in use by another node or process. Stop that one first. Two nodes cannot share a directory",
                 null);
     }
 

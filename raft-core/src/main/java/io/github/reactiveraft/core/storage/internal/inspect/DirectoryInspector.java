@@ -13,19 +13,19 @@ import io.github.reactiveraft.core.storage.InspectedLog;
 import io.github.reactiveraft.core.storage.StorageInspection;
 import io.github.reactiveraft.core.storage.StorageVerdict;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
+import io.github.reactiveraft.core.storage.internal.file.FileOwner;
+import io.github.reactiveraft.core.storage.internal.file.ForcedRecoveryFile;
 import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
 import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
 import io.github.reactiveraft.core.storage.internal.file.MissingTailFile;
-import io.github.reactiveraft.core.storage.internal.file.OwnerStamp;
 import io.github.reactiveraft.core.storage.internal.file.ReadOnlyDisk;
-import io.github.reactiveraft.core.storage.internal.file.RecoveryFile;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import io.github.reactiveraft.core.storage.internal.log.FrameRun;
 import io.github.reactiveraft.core.storage.internal.log.LogIndex;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
 import io.github.reactiveraft.core.storage.internal.recovery.DirectoryInitializer;
+import io.github.reactiveraft.core.storage.internal.recovery.FileLogStorage;
 import io.github.reactiveraft.core.storage.internal.recovery.RestoredDirectory;
-import io.github.reactiveraft.core.storage.internal.recovery.SegmentedLog;
 import io.github.reactiveraft.core.storage.internal.snapshot.SnapshotName;
 import java.io.Closeable;
 import java.io.IOException;
@@ -43,7 +43,7 @@ public final class DirectoryInspector implements Closeable {
     private final LogInspector log;
     private @Nullable StorageInspection inspection;
     private Membership membership = Membership.NONE;
-    private @Nullable OwnerStamp owner;
+    private @Nullable FileOwner owner;
     private @Nullable ClusterIdentity cluster;
     private boolean isChosen;
 
@@ -73,8 +73,8 @@ public final class DirectoryInspector implements Closeable {
 
     /** Null if there is no lock file: then no node uses the directory, and creating the file would be a change. */
     private static @Nullable Closeable lock(Disk disk) throws IOException {
-        return disk.list("").contains(SegmentedLog.LOCK)
-                ? disk.lock(SegmentedLog.LOCK).orElseThrow(() -> StorageErrors.inUse(disk.locate("")))
+        return disk.list("").contains(FileLogStorage.LOCK)
+                ? disk.lock(FileLogStorage.LOCK).orElseThrow(() -> StorageErrors.inUse(disk.locate("")))
                 : null;
     }
 
@@ -117,7 +117,7 @@ public final class DirectoryInspector implements Closeable {
         return cluster;
     }
 
-    /** Whether the next start makes the node the only voter, see {@link RecoveryFile}. */
+    /** Whether the next start makes the node the only voter, see {@link ForcedRecoveryFile}. */
     public boolean isChosen() {
         return isChosen;
     }
@@ -133,7 +133,7 @@ public final class DirectoryInspector implements Closeable {
         if (owner == null) {
             throw new IllegalStateException("Nobody owns " + disk.locate(""));
         }
-        new RecoveryFile(owner, log.index().lastEntry(), term, first).create(writable);
+        new ForcedRecoveryFile(owner, log.index().lastEntry(), term, first).create(writable);
     }
 
     private void inspect() throws IOException {
@@ -237,10 +237,10 @@ public final class DirectoryInspector implements Closeable {
         }
     }
 
-    private void noteDecision(List<String> names, OwnerStamp expected, @Nullable HardState state) throws IOException {
-        String name = RecoveryFile.NAME;
+    private void noteDecision(List<String> names, FileOwner expected, @Nullable HardState state) throws IOException {
+        String name = ForcedRecoveryFile.NAME;
         try {
-            RecoveryFile decision = RecoveryFile.read(disk, names, expected);
+            ForcedRecoveryFile decision = ForcedRecoveryFile.read(disk, names, expected);
             if (decision != null) {
                 isChosen = state != null
                         && decision.isDue(state.term(), log.index().lastTerm());
@@ -285,7 +285,7 @@ public final class DirectoryInspector implements Closeable {
 
     /** Fails if a node has started meanwhile. That is possible only if there was no lock file. */
     void requireUndisturbed() throws IOException {
-        if (lock == null && disk.list("").contains(SegmentedLog.LOCK)) {
+        if (lock == null && disk.list("").contains(FileLogStorage.LOCK)) {
             throw StorageErrors.inUse(disk.locate(""));
         }
     }
@@ -298,7 +298,7 @@ public final class DirectoryInspector implements Closeable {
     }
 
     private static InspectedIdentity describe(IdentityFile file) {
-        OwnerStamp owner = file.owner();
+        FileOwner owner = file.owner();
         return new InspectedIdentity(
                 owner.cluster(), owner.group(), NodeId.of(owner.node()), owner.incarnation(), file.initialMembers());
     }

@@ -6,11 +6,11 @@ import io.github.reactiveraft.api.spi.StorageException.Reason;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.StorageVerdict;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
+import io.github.reactiveraft.core.storage.internal.file.FileOwner;
+import io.github.reactiveraft.core.storage.internal.file.ForcedRecoveryFile;
 import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
 import io.github.reactiveraft.core.storage.internal.file.HardStateSlot;
 import io.github.reactiveraft.core.storage.internal.file.HardStateSlots;
-import io.github.reactiveraft.core.storage.internal.file.OwnerStamp;
-import io.github.reactiveraft.core.storage.internal.file.RecoveryFile;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import java.io.IOException;
 import java.util.List;
@@ -33,7 +33,7 @@ final class HardStateInspector {
 
     /** The newest state, or null if no copy is readable. */
     @Nullable
-    HardState inspect(List<String> names, @Nullable OwnerStamp owner) throws IOException {
+    HardState inspect(List<String> names, @Nullable FileOwner owner) throws IOException {
         if (!names.contains(NAME)) {
             findings.refuse(StorageVerdict.UNUSABLE, NAME, 0, 0, StorageErrors.corrupt(path, 0, "it is missing"));
             return null;
@@ -65,7 +65,7 @@ final class HardStateInspector {
         }
         if (found.isSuperseded()
                 && (owner == null
-                        || !RecoveryFile.isDue(disk, owner, found.state().term()))) {
+                        || !ForcedRecoveryFile.isDue(disk, owner, found.state().term()))) {
             findings.supersede(NAME, size, StorageErrors.superseded(disk.locate("")));
         }
         return found.state();

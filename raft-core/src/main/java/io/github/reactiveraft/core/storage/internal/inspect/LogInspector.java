@@ -8,14 +8,14 @@ import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.InspectedLog;
 import io.github.reactiveraft.core.storage.InspectedSegment;
 import io.github.reactiveraft.core.storage.StorageVerdict;
-import io.github.reactiveraft.core.storage.internal.file.OwnerStamp;
+import io.github.reactiveraft.core.storage.internal.file.FileOwner;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import io.github.reactiveraft.core.storage.internal.log.FrameRun;
 import io.github.reactiveraft.core.storage.internal.log.LogIndex;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
 import io.github.reactiveraft.core.storage.internal.log.SegmentSequence;
 import io.github.reactiveraft.core.storage.internal.recovery.LogScan;
-import io.github.reactiveraft.core.storage.internal.recovery.ScannedLog;
+import io.github.reactiveraft.core.storage.internal.recovery.LogScanResult;
 import io.github.reactiveraft.core.storage.internal.snapshot.SnapshotName;
 import java.io.Closeable;
 import java.io.IOException;
@@ -55,14 +55,16 @@ final class LogInspector implements Closeable, LogScan.Report {
         return start;
     }
 
-    /** See {@code ScannedLog#lastKnown}. */
+    /** See {@code LogScanResult#lastKnown}. */
     EntryId lastKnown(long term) {
         return scan == null ? EntryId.NONE : scan.log().lastKnown(term);
     }
 
-    /** See {@link ScannedLog#isAlone}. */
+    /** See {@link LogScanResult#isAlone}. */
     boolean isAlone(String owner, Membership before) {
-        return scan == null ? ScannedLog.isOnlyVoter(owner, before) : scan.log().isAlone(owner, before);
+        return scan == null
+                ? LogScanResult.isOnlyVoter(owner, before)
+                : scan.log().isAlone(owner, before);
     }
 
     /** The positions of all readable entries, in order. Behind damage, these may have been in the log. */
@@ -81,14 +83,14 @@ final class LogInspector implements Closeable, LogScan.Report {
      * @param snapshot the last entry of the newest adopted snapshot, {@link EntryId#NONE} if there is none
      * @param isSuspect whether a start would find a damaged snapshot
      */
-    void inspect(List<String> names, @Nullable OwnerStamp owner, EntryId snapshot, boolean isSuspect)
+    void inspect(List<String> names, @Nullable FileOwner owner, EntryId snapshot, boolean isSuspect)
             throws IOException {
         List<String> found = Segment.inOrder(names);
         if (found.isEmpty()) {
             findings.refuse("", 0, 0, StorageErrors.corrupt(disk.locate(""), 0, "the log is missing"));
             return;
         }
-        OwnerStamp whose = owner == null ? anyOwner(found) : owner;
+        FileOwner whose = owner == null ? anyOwner(found) : owner;
         for (String name : found) {
             open(name, whose);
         }
@@ -113,7 +115,7 @@ final class LogInspector implements Closeable, LogScan.Report {
     }
 
     /** Opens a segment, or reports why a node could not. */
-    private void open(String name, OwnerStamp owner) throws IOException {
+    private void open(String name, FileOwner owner) throws IOException {
         try {
             Segment segment = Segment.open(disk, name, owner);
             opened.add(segment);
@@ -127,7 +129,7 @@ final class LogInspector implements Closeable, LogScan.Report {
     }
 
     /** The owner of the first readable segment, because the identity file is lost. */
-    private OwnerStamp anyOwner(List<String> names) throws IOException {
+    private FileOwner anyOwner(List<String> names) throws IOException {
         for (String name : names) {
             try {
                 return Segment.ownerOf(disk, name);
@@ -135,7 +137,7 @@ final class LogInspector implements Closeable, LogScan.Report {
                 // This is reported when the file is opened.
             }
         }
-        return new OwnerStamp("", "", "", 0);
+        return new FileOwner("", "", "", 0);
     }
 
     /** Replaces the log by the snapshot if the next start would. Call only if a start is possible. */

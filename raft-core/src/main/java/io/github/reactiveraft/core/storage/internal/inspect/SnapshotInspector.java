@@ -10,8 +10,8 @@ import io.github.reactiveraft.core.storage.DiskFile;
 import io.github.reactiveraft.core.storage.InspectedSnapshot;
 import io.github.reactiveraft.core.storage.StorageFinding;
 import io.github.reactiveraft.core.storage.StorageVerdict;
+import io.github.reactiveraft.core.storage.internal.file.FileOwner;
 import io.github.reactiveraft.core.storage.internal.file.MissingTailFile;
-import io.github.reactiveraft.core.storage.internal.file.OwnerStamp;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import io.github.reactiveraft.core.storage.internal.log.LogIndex;
 import io.github.reactiveraft.core.storage.internal.log.SegmentSequence;
@@ -53,7 +53,7 @@ final class SnapshotInspector {
      *
      * @param owner the expected one, or null to accept any
      */
-    void read(List<String> names, @Nullable OwnerStamp owner) throws IOException {
+    void read(List<String> names, @Nullable FileOwner owner) throws IOException {
         for (String name : names) {
             Optional<EntryId> id = SnapshotName.id(name);
             if (id.isPresent()) {
@@ -81,7 +81,7 @@ final class SnapshotInspector {
         return inspected;
     }
 
-    private void read(String name, EntryId id, @Nullable OwnerStamp owner) throws IOException {
+    private void read(String name, EntryId id, @Nullable FileOwner owner) throws IOException {
         SnapshotHeader header = header(name);
         boolean isSound = false;
         try {
@@ -107,8 +107,8 @@ final class SnapshotInspector {
     }
 
     /** The owner that the file names, because the identity file is lost. */
-    private static OwnerStamp anyOwner(@Nullable SnapshotHeader header) {
-        return header == null ? new OwnerStamp("", "", "", 0) : new OwnerStamp(header.cluster(), header.group(), "", 0);
+    private static FileOwner anyOwner(@Nullable SnapshotHeader header) {
+        return header == null ? new FileOwner("", "", "", 0) : new FileOwner(header.cluster(), header.group(), "", 0);
     }
 
     private boolean isSoundThroughout(SnapshotFile file) throws IOException {

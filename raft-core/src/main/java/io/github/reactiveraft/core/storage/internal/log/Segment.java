@@ -5,7 +5,7 @@ import io.github.reactiveraft.api.spi.StorageException.Reason;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.DiskFile;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
-import io.github.reactiveraft.core.storage.internal.file.OwnerStamp;
+import io.github.reactiveraft.core.storage.internal.file.FileOwner;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import java.io.Closeable;
 import java.io.IOException;
@@ -73,7 +73,7 @@ public final class Segment implements Closeable {
      *
      * @throws io.github.reactiveraft.api.spi.StorageException if it has another owner or another format version
      */
-    public static Segment open(Disk disk, String name, OwnerStamp owner) throws IOException {
+    public static Segment open(Disk disk, String name, FileOwner owner) throws IOException {
         String path = disk.locate(name);
         ByteBuffer start = AtomicFile.read(disk, name, SegmentHeader.MAX_BYTES);
         DiskFile file = disk.open(name, false);
@@ -90,12 +90,12 @@ public final class Segment implements Closeable {
     }
 
     /** The owner according to the header; fails if that cannot be read. */
-    public static OwnerStamp ownerOf(Disk disk, String name) throws IOException {
+    public static FileOwner ownerOf(Disk disk, String name) throws IOException {
         return SegmentHeader.decode(AtomicFile.read(disk, name, SegmentHeader.MAX_BYTES), disk.locate(name))
                 .owner();
     }
 
-    private static Segment validate(String name, ByteBuffer start, String path, DiskFile file, OwnerStamp owner)
+    private static Segment validate(String name, ByteBuffer start, String path, DiskFile file, FileOwner owner)
             throws IOException {
         long size = file.size();
         SegmentHeader header;
@@ -128,7 +128,7 @@ public final class Segment implements Closeable {
     }
 
     /** Rebuilds a header from the file's name. The magic of any frame near the start tells if it is reused. */
-    private static SegmentHeader fromName(String name, long size, OwnerStamp owner, ByteBuffer start) {
+    private static SegmentHeader fromName(String name, long size, FileOwner owner, ByteBuffer start) {
         SegmentHeader named = new SegmentHeader(number(name), firstIndex(name), 0, size, false, owner);
         start.order(ByteOrder.LITTLE_ENDIAN);
         for (int at = named.byteCount(); at <= start.limit() - Integer.BYTES; at++) {

@@ -2,7 +2,7 @@ package io.github.reactiveraft.core.storage.internal.log;
 
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.core.storage.internal.file.ChecksummedBlock;
-import io.github.reactiveraft.core.storage.internal.file.OwnerStamp;
+import io.github.reactiveraft.core.storage.internal.file.FileOwner;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -25,7 +25,7 @@ public record SegmentHeader(
         long previousTerm,
         long fileBytes,
         boolean isNewLog,
-        OwnerStamp owner,
+        FileOwner owner,
         boolean isReused) {
 
     /** The maximum length of a header: it has three names of at most 1 KiB. */
@@ -43,7 +43,7 @@ public record SegmentHeader(
 
     /** A header for a new file, which is full of zeros. */
     public SegmentHeader(
-            long number, long firstIndex, long previousTerm, long fileBytes, boolean isNewLog, OwnerStamp owner) {
+            long number, long firstIndex, long previousTerm, long fileBytes, boolean isNewLog, FileOwner owner) {
         this(number, firstIndex, previousTerm, fileBytes, isNewLog, owner, false);
     }
 
@@ -61,7 +61,7 @@ public record SegmentHeader(
                     previousTerm,
                     fileBytes,
                     (flags & NEW_LOG) != 0,
-                    OwnerStamp.read(body),
+                    FileOwner.read(body),
                     (flags & REUSED) != 0);
             // Throws if there can be no such entry.
             header.before();

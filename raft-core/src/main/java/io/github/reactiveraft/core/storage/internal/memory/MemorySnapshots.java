@@ -11,7 +11,7 @@ import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
 import io.github.reactiveraft.core.storage.internal.file.BackgroundWork;
-import io.github.reactiveraft.core.storage.internal.file.OwnerStamp;
+import io.github.reactiveraft.core.storage.internal.file.FileOwner;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import io.github.reactiveraft.core.storage.internal.log.AppendChecks;
 import io.github.reactiveraft.core.storage.internal.snapshot.FoundSnapshots;
@@ -27,7 +27,7 @@ public final class MemorySnapshots implements SnapshotStorage {
     private @Nullable SnapshotFiles snapshots;
 
     /** Opens the snapshots that were adopted before. */
-    public void open(OwnerStamp owner) {
+    public void open(FileOwner owner) {
         try {
             for (String name : disk.list("")) {
                 if (name.endsWith(AtomicFile.TEMPORARY)) {

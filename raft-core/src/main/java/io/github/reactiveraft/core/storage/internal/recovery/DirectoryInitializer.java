@@ -2,9 +2,9 @@ package io.github.reactiveraft.core.storage.internal.recovery;
 
 import io.github.reactiveraft.api.spi.StorageIdentity;
 import io.github.reactiveraft.core.storage.Disk;
+import io.github.reactiveraft.core.storage.internal.file.FileOwner;
 import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
 import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
-import io.github.reactiveraft.core.storage.internal.file.OwnerStamp;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
 import io.github.reactiveraft.core.storage.internal.log.SegmentHeader;
@@ -32,7 +32,7 @@ public final class DirectoryInitializer {
 
     public void run(List<String> names) throws IOException {
         requireUntouched(names);
-        OwnerStamp owner = OwnerStamp.of(identity, identity.newIncarnation());
+        FileOwner owner = FileOwner.of(identity, identity.newIncarnation());
         HardStateFile.create(disk, owner.incarnation());
         Segment.create(disk, new SegmentHeader(1, 1, 0, segmentBytes, false, owner))
                 .close();

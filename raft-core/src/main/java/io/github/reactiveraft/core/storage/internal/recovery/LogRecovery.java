@@ -33,7 +33,7 @@ final class LogRecovery {
     static final int SCAN_BYTES = 1024 * 1024;
 
     private final Disk disk;
-    private final OpenFiles files;
+    private final OpenDirectoryFiles files;
     private final LogIndex index;
     private final int entryBytes;
     private final EntryId snapshot;
@@ -42,7 +42,7 @@ final class LogRecovery {
     private List<LogIndex> stranded = List.of();
 
     /** @param index empty; receives the recovered log */
-    LogRecovery(Disk disk, OpenFiles files, LogIndex index, int entryBytes) {
+    LogRecovery(Disk disk, OpenDirectoryFiles files, LogIndex index, int entryBytes) {
         this.disk = disk;
         this.files = files;
         this.index = index;
@@ -127,7 +127,7 @@ final class LogRecovery {
         }
     }
 
-    private void requireOthers(ScannedLog log) {
+    private void requireOthers(LogScanResult log) {
         StorageException damage = report.firstDamage();
         Membership before = files.snapshots().membership(files.identity().initialMembers());
         if (damage != null && log.isAlone(files.identity().owner().node(), before)) {

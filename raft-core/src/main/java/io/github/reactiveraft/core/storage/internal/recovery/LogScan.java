@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a log from its first segment to its last, and continues behind damage; for starts and inspections.
- * {@link ScannedLog} decides which entries are valid.
+ * {@link LogScanResult} decides which entries are valid.
  */
 public final class LogScan {
 
-    private final ScannedLog log;
+    private final LogScanResult log;
     private final EntryId snapshot;
     private final SegmentScan frames;
     private final Report report;
@@ -58,14 +58,14 @@ public final class LogScan {
      * @param entryBytes the maximum length of a payload
      */
     public LogScan(LogIndex index, EntryId snapshot, Segment any, int entryBytes, Report report) {
-        this.log = new ScannedLog(index, snapshot);
+        this.log = new LogScanResult(index, snapshot);
         this.snapshot = snapshot;
         this.frames = new SegmentScan(new SegmentReadBuffer(any, LogRecovery.SCAN_BYTES), entryBytes);
         this.report = report;
         this.end = new SegmentScan.End(any.dataStart(), any.dataStart(), false);
     }
 
-    public ScannedLog log() {
+    public LogScanResult log() {
         return log;
     }
 

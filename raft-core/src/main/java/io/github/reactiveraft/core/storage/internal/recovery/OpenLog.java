@@ -27,7 +27,7 @@ import java.util.List;
 final class OpenLog {
 
     private final BackgroundWork background;
-    private final OpenFiles files;
+    private final OpenDirectoryFiles files;
     private final OpenIdentityFile identityFile;
     private final int entryBytes;
     private final LogIndex index = new LogIndex();
@@ -38,7 +38,8 @@ final class OpenLog {
     private final List<LogIndex> stranded;
 
     /** Recovers the log and stores the new opening number. Refuses unusable directories before any change. */
-    OpenLog(Disk disk, OpenFiles files, StorageIdentity identity, StorageSettings settings) throws IOException {
+    OpenLog(Disk disk, OpenDirectoryFiles files, StorageIdentity identity, StorageSettings settings)
+            throws IOException {
         this.background = new BackgroundWork(disk);
         this.files = files;
         this.identityFile = new OpenIdentityFile(disk, files.identity());

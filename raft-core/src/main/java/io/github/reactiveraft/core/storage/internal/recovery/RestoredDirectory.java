@@ -10,9 +10,9 @@ import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
 import io.github.reactiveraft.core.storage.internal.file.BackgroundWork;
+import io.github.reactiveraft.core.storage.internal.file.FileOwner;
 import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
 import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
-import io.github.reactiveraft.core.storage.internal.file.OwnerStamp;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import io.github.reactiveraft.core.storage.internal.log.Segment;
 import io.github.reactiveraft.core.storage.internal.log.SegmentHeader;
@@ -42,12 +42,12 @@ public final class RestoredDirectory {
         void writeTo(SnapshotWriter writer) throws IOException;
     }
 
-    public static void create(Disk disk, OwnerStamp owner, ClusterIdentity cluster, SnapshotMeta meta, Content content)
+    public static void create(Disk disk, FileOwner owner, ClusterIdentity cluster, SnapshotMeta meta, Content content)
             throws IOException {
         disk.createDirectories("");
         // Also before the lock, whose file would stay in a directory that was named by mistake.
         leftovers(disk);
-        Closeable lock = disk.lock(SegmentedLog.LOCK).orElseThrow(() -> StorageErrors.inUse(disk.locate("")));
+        Closeable lock = disk.lock(FileLogStorage.LOCK).orElseThrow(() -> StorageErrors.inUse(disk.locate("")));
         try (lock) {
             for (String name : leftovers(disk)) {
                 disk.delete(name);
@@ -68,7 +68,7 @@ public final class RestoredDirectory {
     /** The files of an interrupted restore; fails if there are any others. */
     private static List<String> leftovers(Disk disk) throws IOException {
         List<String> names = new ArrayList<>(disk.list(""));
-        names.remove(SegmentedLog.LOCK);
+        names.remove(FileLogStorage.LOCK);
         boolean isInterrupted = names.remove(MARKER);
         for (String name : names) {
             if (!isInterrupted || !isOwn(name)) {
@@ -89,7 +89,7 @@ public final class RestoredDirectory {
                 || SnapshotName.id(name).isPresent();
     }
 
-    private static void writeSnapshot(Disk disk, OwnerStamp owner, SnapshotMeta meta, Content content)
+    private static void writeSnapshot(Disk disk, FileOwner owner, SnapshotMeta meta, Content content)
             throws IOException {
         SnapshotFiles snapshots = new SnapshotFiles(disk, new BackgroundWork(disk), owner, new TreeMap<>(), () -> {});
         SnapshotWriter writer = snapshots.create(meta);
@@ -102,7 +102,7 @@ public final class RestoredDirectory {
         }
     }
 
-    private static void writeLog(Disk disk, OwnerStamp owner, EntryId last) throws IOException {
+    private static void writeLog(Disk disk, FileOwner owner, EntryId last) throws IOException {
         HardStateFile.create(disk, owner.incarnation());
         try (HardStateFile state = HardStateFile.open(disk, owner)) {
             state.write(HardState.INITIAL.inTerm(last.term(), null));

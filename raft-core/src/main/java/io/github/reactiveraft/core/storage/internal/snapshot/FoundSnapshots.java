@@ -5,7 +5,7 @@ import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
 import io.github.reactiveraft.core.storage.Disk;
-import io.github.reactiveraft.core.storage.internal.file.OwnerStamp;
+import io.github.reactiveraft.core.storage.internal.file.FileOwner;
 import io.github.reactiveraft.core.storage.internal.log.LogIndex;
 import java.io.IOException;
 import java.util.List;
@@ -27,7 +27,7 @@ public record FoundSnapshots(
     private static final Logger LOG = LoggerFactory.getLogger(FoundSnapshots.class);
 
     /** Checks all snapshots without changing them. */
-    public static FoundSnapshots in(Disk disk, List<String> names, OwnerStamp owner) throws IOException {
+    public static FoundSnapshots in(Disk disk, List<String> names, FileOwner owner) throws IOException {
         FoundSnapshots found = new FoundSnapshots(new TreeMap<>(), new TreeMap<>());
         for (String name : names) {
             Optional<EntryId> id = SnapshotName.id(name);
@@ -39,7 +39,7 @@ public record FoundSnapshots(
     }
 
     /** Checks one snapshot. Collects damage, but throws any other error. */
-    public void inspect(Disk disk, EntryId id, OwnerStamp owner) throws IOException {
+    public void inspect(Disk disk, EntryId id, FileOwner owner) throws IOException {
         try {
             sound.put(id, SnapshotFile.find(disk, id, owner));
         } catch (StorageException e) {

@@ -6,8 +6,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks an image and extracts its payloads while its bytes arrive in parts of any size. Checks each part as soon as it
- * is complete, and a length before using it. Must not be used after an error.
+ * Checks an image and extracts its payloads while its bytes arrive in buffers of any size. Checks each part as soon as
+ * it is complete, and a length before using it. Must not be used after an error.
  */
 final class SnapshotDecoder {
 
@@ -47,7 +47,7 @@ final class SnapshotDecoder {
     }
 
     /**
-     * Reads from a part until it is used up or a record ends.
+     * Reads from a buffer until it is used up or a record ends.
      *
      * @return the payload of that record, valid until the next call, or null if more bytes are needed
      */

@@ -5,7 +5,7 @@ import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.DiskFile;
 import io.github.reactiveraft.core.storage.internal.file.ChecksummedBlock;
-import io.github.reactiveraft.core.storage.internal.file.OwnerStamp;
+import io.github.reactiveraft.core.storage.internal.file.FileOwner;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -28,7 +28,7 @@ public final class SnapshotFile {
      *
      * @throws io.github.reactiveraft.api.spi.StorageException if it is damaged or has another owner
      */
-    public static SnapshotFile find(Disk disk, EntryId id, OwnerStamp owner) throws IOException {
+    public static SnapshotFile find(Disk disk, EntryId id, FileOwner owner) throws IOException {
         String name = SnapshotName.of(id);
         String path = disk.locate(name);
         try (DiskFile file = disk.open(name, false)) {

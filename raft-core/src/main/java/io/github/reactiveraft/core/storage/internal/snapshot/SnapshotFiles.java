@@ -10,7 +10,7 @@ import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.DiskFile;
 import io.github.reactiveraft.core.storage.DiskFullException;
 import io.github.reactiveraft.core.storage.internal.file.BackgroundWork;
-import io.github.reactiveraft.core.storage.internal.file.OwnerStamp;
+import io.github.reactiveraft.core.storage.internal.file.FileOwner;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -34,7 +34,7 @@ public final class SnapshotFiles implements SnapshotStorage {
 
     private final Disk disk;
     private final BackgroundWork background;
-    private final OwnerStamp owner;
+    private final FileOwner owner;
     private final Runnable onFull;
     private final NavigableMap<EntryId, SnapshotFile> adopted;
     private final List<SnapshotFileReader> readers = new ArrayList<>();
@@ -45,7 +45,7 @@ public final class SnapshotFiles implements SnapshotStorage {
     public SnapshotFiles(
             Disk disk,
             BackgroundWork background,
-            OwnerStamp owner,
+            FileOwner owner,
             NavigableMap<EntryId, SnapshotFile> adopted,
             Runnable onFull) {
         this.disk = disk;

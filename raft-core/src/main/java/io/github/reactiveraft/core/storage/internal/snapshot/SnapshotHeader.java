@@ -7,7 +7,7 @@ import io.github.reactiveraft.api.model.MembershipCodec;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.core.storage.DiskFile;
 import io.github.reactiveraft.core.storage.internal.file.ChecksummedBlock;
-import io.github.reactiveraft.core.storage.internal.file.OwnerStamp;
+import io.github.reactiveraft.core.storage.internal.file.FileOwner;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -87,7 +87,7 @@ public record SnapshotHeader(String cluster, String group, SnapshotMeta meta) {
     }
 
     /** Refuses a snapshot of another cluster or group. */
-    void requireSame(OwnerStamp owner, String path) {
+    void requireSame(FileOwner owner, String path) {
         if (!cluster.equals(owner.cluster()) || !group.equals(owner.group())) {
             throw StorageErrors.identity(path + " is a snapshot of cluster " + cluster + ", group " + group
                     + ", but this directory belongs to " + owner

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.core.storage.GoldenFiles;
 import io.github.reactiveraft.core.storage.SystemDisk;
-import io.github.reactiveraft.core.storage.internal.file.OwnerStamp;
+import io.github.reactiveraft.core.storage.internal.file.FileOwner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ class FrameTest {
     }
 
     private static Segment segment(Path directory, long incarnation) throws IOException {
-        OwnerStamp owner = OwnerStamp.of(GoldenFiles.IDENTITY, incarnation);
+        FileOwner owner = FileOwner.of(GoldenFiles.IDENTITY, incarnation);
         return Segment.create(new SystemDisk(directory), new SegmentHeader(1, 1, 0, 4096, false, owner));
     }
 

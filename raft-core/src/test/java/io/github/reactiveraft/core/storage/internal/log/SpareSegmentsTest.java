@@ -11,7 +11,7 @@ import io.github.reactiveraft.core.storage.GoldenFiles;
 import io.github.reactiveraft.core.storage.QuotaDisk;
 import io.github.reactiveraft.core.storage.SystemDisk;
 import io.github.reactiveraft.core.storage.internal.file.BackgroundWork;
-import io.github.reactiveraft.core.storage.internal.file.OwnerStamp;
+import io.github.reactiveraft.core.storage.internal.file.FileOwner;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -109,7 +109,7 @@ class SpareSegmentsTest {
     }
 
     private static SegmentHeader header(long number, long size) {
-        return new SegmentHeader(number, 1, 0, size, false, OwnerStamp.of(GoldenFiles.IDENTITY, 7));
+        return new SegmentHeader(number, 1, 0, size, false, FileOwner.of(GoldenFiles.IDENTITY, 7));
     }
 
     @Test

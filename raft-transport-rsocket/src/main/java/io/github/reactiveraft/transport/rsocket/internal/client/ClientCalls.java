@@ -26,7 +26,7 @@ import io.github.reactiveraft.transport.rsocket.internal.wire.Batch;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest.Operation;
-import io.github.reactiveraft.transport.rsocket.internal.wire.MembersText;
+import io.github.reactiveraft.transport.rsocket.internal.wire.MembersTextCodec;
 import io.github.reactiveraft.transport.rsocket.internal.wire.PositionCodec;
 import io.github.reactiveraft.transport.rsocket.internal.wire.TraceMetadata;
 import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
@@ -49,8 +49,8 @@ public final class ClientCalls implements ClientGateway {
     private final CallRouter leaderRoute;
     private final OperatorCalls operator;
     private final WatchCalls watches;
-    private final Batcher commands;
-    private final Batcher reads;
+    private final RequestBatcher commands;
+    private final RequestBatcher reads;
     private final @Nullable ReadBalancer balancer;
 
     public ClientCalls(ClusterLinks links, PinnedRequests requests, ClientSettings settings) {
@@ -66,8 +66,8 @@ public final class ClientCalls implements ClientGateway {
                 : null;
     }
 
-    private Batcher batcher(CallRouter route) {
-        return new Batcher((batcher, items) -> send(route, batcher, items));
+    private RequestBatcher batcher(CallRouter route) {
+        return new RequestBatcher((batcher, items) -> send(route, batcher, items));
     }
 
     @Override
@@ -159,24 +159,24 @@ public final class ClientCalls implements ClientGateway {
 
     @Override
     public Mono<Members> members() {
-        return question(ClientRequest.of(Operation.MEMBERS), MembersText::members);
+        return question(ClientRequest.of(Operation.MEMBERS), MembersTextCodec::members);
     }
 
     @Override
     public Flux<PlannedStep> plan(Members wanted) {
         return Mono.fromSupplier(() -> ClientRequest.of(Operation.PLAN, encoded(wanted)))
-                .flatMap(request -> question(request, MembersText::plan))
+                .flatMap(request -> question(request, MembersTextCodec::plan))
                 .flatMapIterable(steps -> steps);
     }
 
     @Override
     public Mono<List<MemberStatus>> cluster() {
-        return aboutCluster(MembersText::statuses);
+        return aboutCluster(MembersTextCodec::statuses);
     }
 
     @Override
     public Mono<Diagnosis> diagnose() {
-        return aboutCluster(MembersText::diagnosis);
+        return aboutCluster(MembersTextCodec::diagnosis);
     }
 
     @Override
@@ -221,7 +221,7 @@ public final class ClientCalls implements ClientGateway {
 
     /** It can be asked again, so a missing or unreadable answer is no different from a member that does not serve. */
     private <T> Mono<T> question(ClientRequest request, Mono<Answer> asked, Function<String, T> reader) {
-        return asked.map(answer -> reader.apply(MembersText.text(answer.data())))
+        return asked.map(answer -> reader.apply(MembersTextCodec.text(answer.data())))
                 .onErrorMap(failure -> questionFailure(request, failure));
     }
 
@@ -236,7 +236,7 @@ public final class ClientCalls implements ClientGateway {
 
     private static Bytes encoded(Members wanted) {
         try {
-            return MembersText.bytes(MembersText.of(wanted));
+            return MembersTextCodec.bytes(MembersTextCodec.of(wanted));
         } catch (IllegalArgumentException invalid) {
             throw new RaftException.Rejected(String.valueOf(invalid.getMessage()), invalid);
         }
@@ -266,7 +266,7 @@ public final class ClientCalls implements ClientGateway {
 
     private static @Nullable MemberStep step(Payload payload) {
         try {
-            return MembersText.step(payload.getDataUtf8());
+            return MembersTextCodec.step(payload.getDataUtf8());
         } finally {
             payload.release();
         }
@@ -305,11 +305,12 @@ public final class ClientCalls implements ClientGateway {
     }
 
     /** Sends a batch; a single item goes as an ordinary request. */
-    private Mono<Void> send(CallRouter route, Batcher batcher, List<Batcher.Item> items) {
+    private Mono<Void> send(CallRouter route, RequestBatcher batcher, List<RequestBatcher.Item> items) {
         if (items.size() == 1) {
             return sendAlone(route, items.get(0));
         }
-        List<ClientRequest> batch = items.stream().map(Batcher.Item::request).toList();
+        List<ClientRequest> batch =
+                items.stream().map(RequestBatcher.Item::request).toList();
         return ask(route, () -> requests.batch(batch), (target, payload) -> batchAnswer(items.size(), target, payload))
                 .map(answer -> complete(route, batcher, items, answer))
                 .doOnError(failure -> batcher.deferSends(() -> items.forEach(item -> item.fail(failure))))
@@ -319,7 +320,7 @@ public final class ClientCalls implements ClientGateway {
                 .then();
     }
 
-    private Mono<Void> sendAlone(CallRouter route, Batcher.Item item) {
+    private Mono<Void> sendAlone(CallRouter route, RequestBatcher.Item item) {
         return ask(route, item.request())
                 .doOnNext(answer -> item.succeed(answer.data()))
                 .doOnError(item::fail)
@@ -342,12 +343,12 @@ public final class ClientCalls implements ClientGateway {
     }
 
     /** Completes the items, and returns those that must be sent again, alone. */
-    private List<Batcher.Item> complete(
-            CallRouter route, Batcher batcher, List<Batcher.Item> items, BatchAnswer answer) {
-        List<Batcher.Item> tooLarge = new ArrayList<>();
+    private List<RequestBatcher.Item> complete(
+            CallRouter route, RequestBatcher batcher, List<RequestBatcher.Item> items, BatchAnswer answer) {
+        List<RequestBatcher.Item> tooLarge = new ArrayList<>();
         batcher.deferSends(() -> {
             for (int i = 0; i < items.size(); i++) {
-                Batcher.Item item = items.get(i);
+                RequestBatcher.Item item = items.get(i);
                 Batch.Answer outcome = answer.answers().get(i);
                 if (outcome instanceof Batch.Answer.Done done) {
                     item.succeed(done.result());

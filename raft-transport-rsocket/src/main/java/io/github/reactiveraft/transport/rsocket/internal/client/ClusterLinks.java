@@ -19,7 +19,7 @@ import io.github.reactiveraft.transport.rsocket.internal.connection.OpenChannels
 import io.github.reactiveraft.transport.rsocket.internal.connection.PeerLink;
 import io.github.reactiveraft.transport.rsocket.internal.tls.TlsDialer;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
-import io.github.reactiveraft.transport.rsocket.internal.wire.MembersText;
+import io.github.reactiveraft.transport.rsocket.internal.wire.MembersTextCodec;
 import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
 import io.netty.channel.ChannelOption;
 import io.rsocket.Payload;
@@ -95,7 +95,7 @@ public final class ClusterLinks {
         UnaryOperator<TcpClient> tcp = dialer == null ? settings.tcp() : this::withTcpTimeout;
         this.connector = new Connector(loops, channels, tcp, PAYLOAD_BYTES, FRAGMENT_BYTES);
         this.admission = StartQueue.SHARED.admission(settings.seeds(), started.asMono(), earlyEnds(), timers());
-        this.binding = new ClusterBinding(new NodeSurvey(this, settings, lookup), settings.clusterId(), timers());
+        this.binding = new ClusterBinding(new NodeDiscovery(this, settings, lookup), settings.clusterId(), timers());
         this.tracker = new LeaderTracker(settings.seeds(), this::reportsOfOwnCluster, timers());
         this.subscription =
                 Flux.merge(listen(), surveyWithoutLeader(), leaveWaitingRooms()).subscribe();
@@ -267,7 +267,7 @@ public final class ClusterLinks {
         return connection(member)
                 .flatMap(open -> open.socket()
                         .requestStream(request.payload(settings.prefix()))
-                        .map(NodeSurvey::text)
+                        .map(NodeDiscovery::text)
                         .next())
                 .map(ClusterId::parse)
                 .onErrorComplete();
@@ -322,7 +322,7 @@ public final class ClusterLinks {
     /** A leader that can be understood is of use, even if the members cannot. */
     private static @Nullable Members members(String text) {
         try {
-            return text.isEmpty() ? null : MembersText.members(text);
+            return text.isEmpty() ? null : MembersTextCodec.members(text);
         } catch (IllegalArgumentException malformed) {
             return null;
         }

@@ -9,7 +9,7 @@ import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest.Operation;
-import io.github.reactiveraft.transport.rsocket.internal.wire.MembersText;
+import io.github.reactiveraft.transport.rsocket.internal.wire.MembersTextCodec;
 import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
 import io.rsocket.Payload;
 import java.time.Duration;
@@ -37,7 +37,7 @@ final class OperatorCalls {
     }
 
     Mono<NodeId> transfer(@Nullable NodeId voter) {
-        return ask(leader(), request(Operation.TRANSFER, voter), answer -> NodeId.of(MembersText.text(answer)));
+        return ask(leader(), request(Operation.TRANSFER, voter), answer -> NodeId.of(MembersTextCodec.text(answer)));
     }
 
     /** A member of release 0.1 does not know the route. While there is one, no other version is in force. */
@@ -45,7 +45,7 @@ final class OperatorCalls {
         return ask(
                         leader(),
                         ClientRequest.of(Operation.VERSIONS),
-                        answer -> CommandVersions.parse(MembersText.text(answer)))
+                        answer -> CommandVersions.parse(MembersTextCodec.text(answer)))
                 .onErrorReturn(failure -> ClientErrors.isUnknownRoute(failure, prefix), CommandVersions.parse("1"));
     }
 
@@ -68,7 +68,7 @@ final class OperatorCalls {
     }
 
     private static ClientRequest request(Operation operation, @Nullable NodeId node) {
-        return ClientRequest.of(operation, MembersText.bytes(node == null ? "" : node.value()));
+        return ClientRequest.of(operation, MembersTextCodec.bytes(node == null ? "" : node.value()));
     }
 
     private <T> Mono<T> ask(Mono<Endpoint> member, ClientRequest request, Function<Bytes, T> reader) {

@@ -22,7 +22,7 @@ final class ReadBalancer {
     private static final Duration FAILURE_PAUSE = Duration.ofSeconds(1);
 
     private final Supplier<List<Endpoint>> present;
-    private final Function<CallRouter, Batcher> batchers;
+    private final Function<CallRouter, RequestBatcher> batchers;
     private final Scheduler timers;
     private final AtomicInteger nextIndex = new AtomicInteger();
     private volatile Turn turn = new Turn(List.of(), List.of());
@@ -34,7 +34,7 @@ final class ReadBalancer {
      * @param present the members now, one or more; the same list until they change
      * @param batchers create the batcher of a route
      */
-    ReadBalancer(Supplier<List<Endpoint>> present, Function<CallRouter, Batcher> batchers, Scheduler timers) {
+    ReadBalancer(Supplier<List<Endpoint>> present, Function<CallRouter, RequestBatcher> batchers, Scheduler timers) {
         this.present = present;
         this.batchers = batchers;
         this.timers = timers;
@@ -86,7 +86,7 @@ final class ReadBalancer {
     private final class Member implements CallRouter {
 
         private final Target target;
-        private final Batcher reads;
+        private final RequestBatcher reads;
         private final AtomicInteger inFlight = new AtomicInteger();
         private volatile long pausedUntilNanos = timers.now(TimeUnit.NANOSECONDS);
 

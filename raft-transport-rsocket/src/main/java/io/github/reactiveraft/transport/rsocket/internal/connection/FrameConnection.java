@@ -24,7 +24,7 @@ import reactor.netty.Connection;
 
 /**
  * The TCP connection below RSocket. It limits what RSocket's own leaves unbounded: requests, by
- * {@link RequestAdmission}; partly received answers, by {@link PartialPayloads}; frames that the other side does not
+ * {@link RequestAdmission}; partly received answers, by {@link FragmentLimit}; frames that the other side does not
  * read, by {@link FrameWriter}. An accepted connection reads no more requests while many bytes of answers wait for a
  * slow reader.
  */
@@ -54,7 +54,7 @@ public final class FrameConnection implements DuplexConnection {
     /** Null if this side opened the connection, and so gets no requests. */
     private final @Nullable RequestAdmission admission;
 
-    private final PartialPayloads partialAnswers;
+    private final FragmentLimit partialAnswers;
 
     private boolean isPaused;
     private final Sinks.Empty<Void> closed = Sinks.empty();
@@ -67,7 +67,7 @@ public final class FrameConnection implements DuplexConnection {
         this.buffers = new CompositeAllocator(channel.alloc());
         this.budget = budget;
         this.admission = admission;
-        this.partialAnswers = new PartialPayloads(maxPartialBytes(payloadBytes));
+        this.partialAnswers = new FragmentLimit(maxPartialBytes(payloadBytes));
         long maxQueuedBytes = admission == null ? Long.MAX_VALUE : MAX_QUEUED_BYTES + maxPartialBytes(payloadBytes);
         this.outbound = new FrameWriter(channel, budget, maxQueuedBytes, this::onQueueChange);
         int maxFrameBytes = frameBytes(payloadBytes);

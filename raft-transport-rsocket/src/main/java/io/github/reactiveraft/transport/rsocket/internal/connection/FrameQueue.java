@@ -51,7 +51,7 @@ final class FrameQueue {
             urgent.add(frame);
         } else if (known != null) {
             known.frames.add(frame);
-        } else if (PartialPayloads.hasMore(frame)) {
+        } else if (FragmentLimit.hasMore(frame)) {
             Stream stream = new Stream(id, addedCount);
             stream.frames.add(frame);
             fragmented.put(id, stream);
@@ -99,7 +99,7 @@ final class FrameQueue {
         ByteBuf fragment = first.frames.remove();
         if (first.frames.isEmpty()) {
             streams.remove();
-        } else if (!PartialPayloads.hasMore(fragment)) {
+        } else if (!FragmentLimit.hasMore(fragment)) {
             // The payload is complete: other payloads go before further frames of this stream.
             streams.remove();
             fragmented.put(first.id, first);

@@ -113,7 +113,7 @@ public final class RequestAdmission {
             // Memory that is taken now would never be released.
             return Verdict.SKIPPED;
         }
-        boolean hasMore = PartialPayloads.hasMore(header);
+        boolean hasMore = FragmentLimit.hasMore(header);
         if (refused.contains(stream)) {
             if (!hasMore) {
                 refused.remove(stream);

@@ -21,7 +21,7 @@ import io.github.reactiveraft.transport.rsocket.internal.tls.Permissions;
 import io.github.reactiveraft.transport.rsocket.internal.wire.Batch;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
-import io.github.reactiveraft.transport.rsocket.internal.wire.MembersText;
+import io.github.reactiveraft.transport.rsocket.internal.wire.MembersTextCodec;
 import io.github.reactiveraft.transport.rsocket.internal.wire.PositionCodec;
 import io.github.reactiveraft.transport.rsocket.internal.wire.TraceMetadata;
 import io.netty.buffer.Unpooled;
@@ -55,7 +55,7 @@ final class ClientRequestHandler implements RSocket {
     private final ClientGateway gateway;
     private final Function<NodeId, String> addresses;
     private final NodeId self;
-    private final ClusterCheck cluster;
+    private final ClusterIdCheck cluster;
     private final String prefix;
     private final int maxBytes;
     private final FrameConnection connection;
@@ -77,7 +77,7 @@ final class ClientRequestHandler implements RSocket {
         this.addresses = addresses;
         this.prefix = ClientRequest.prefix(local.cluster(), local.group());
         this.self = local.self().node();
-        this.cluster = new ClusterCheck(self, gateway);
+        this.cluster = new ClusterIdCheck(self, gateway);
         this.maxBytes = local.entryBytes();
         this.connection = connection;
         connection.refuseWith((stream, header) -> () -> connection.sendFrame(
@@ -180,31 +180,32 @@ final class ClientRequestHandler implements RSocket {
             case WATCH, TOPIC, LEADERS, BACKUP, LOCAL_BACKUP -> Mono.error(wrongInteraction("response", "stream"));
             case MEMBERS -> text(request, members(request));
             case PLAN ->
-                text(request, gateway.plan(wanted(request)).collectList().map(MembersText::of));
+                text(request, gateway.plan(wanted(request)).collectList().map(MembersTextCodec::of));
             case CLUSTER ->
                 text(
                         request,
                         gateway.cluster()
-                                .flatMap(members -> gateway.diagnose().map(found -> MembersText.of(found, members))));
+                                .flatMap(members ->
+                                        gateway.diagnose().map(found -> MembersTextCodec.of(found, members))));
         };
     }
 
     private Mono<String> members(ClientRequest request) {
         return request.data().length() == 0
-                ? gateway.members().map(MembersText::of)
+                ? gateway.members().map(MembersTextCodec::of)
                 : Mono.error(new RaftException.Rejected("To change the members, request a stream of the steps", null));
     }
 
     private static Members wanted(ClientRequest request) {
         try {
-            return MembersText.members(MembersText.text(request.data()));
+            return MembersTextCodec.members(MembersTextCodec.text(request.data()));
         } catch (IllegalArgumentException malformed) {
             throw new RaftException.Rejected("Malformed members: " + malformed.getMessage(), malformed);
         }
     }
 
     private Mono<Reply> text(ClientRequest request, Mono<String> text) {
-        return text.map(MembersText::bytes).map(answer -> {
+        return text.map(MembersTextCodec::bytes).map(answer -> {
             requireMemory(request, answer);
             return () -> payload(answer);
         });
@@ -281,7 +282,7 @@ final class ClientRequestHandler implements RSocket {
                         .flux();
             case LEADERS -> request.withMembers() ? leadersAndMembers() : leaders();
             case MEMBERS ->
-                gateway.members(wanted(request)).map(step -> () -> DefaultPayload.create(MembersText.of(step)));
+                gateway.members(wanted(request)).map(step -> () -> DefaultPayload.create(MembersTextCodec.of(step)));
             case BACKUP, LOCAL_BACKUP ->
                 backup(request)
                         .concatMap(this::whenRoom, 1)
@@ -320,7 +321,7 @@ final class ClientRequestHandler implements RSocket {
                 located = address.isEmpty() ? located : located.at(node.value(), address);
             }
         }
-        return MembersText.of(located);
+        return MembersTextCodec.of(located);
     }
 
     private Flux<Change<Bytes>> watch(ClientRequest request) {

@@ -34,7 +34,7 @@ public final class ConnectionAuthorizer {
     private final Authorizer authorizer;
     private final String cluster;
     private final NodeId self;
-    private final TlsWatch watch;
+    private final TlsReloader watch;
     private final DenialLog denials;
     private final AtomicInteger plainCount = new AtomicInteger();
 
@@ -44,7 +44,7 @@ public final class ConnectionAuthorizer {
         this.cluster = local.cluster();
         this.self = local.self().node();
         this.denials = new DenialLog(self.value());
-        this.watch = new TlsWatch(tls, self.value(), this::requireOwn);
+        this.watch = new TlsReloader(tls, self.value(), this::requireOwn);
     }
 
     /** A member does not use what the others would refuse. */
@@ -61,7 +61,7 @@ public final class ConnectionAuthorizer {
         return watch.start();
     }
 
-    public TlsWatch watch() {
+    public TlsReloader watch() {
         return watch;
     }
 

@@ -27,7 +27,7 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
     private static final int MAX_BYTES = 128 * 1024;
     private static final int MAX_SECONDS = 10;
 
-    private final TlsWatch watch;
+    private final TlsReloader watch;
     private final DenialLog denials;
     private @Nullable Future<?> deadline;
     private String peer = "";
@@ -35,7 +35,7 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
     private boolean hasFailed;
     private long byteCount;
 
-    HandshakeHandler(TlsWatch watch, DenialLog denials) {
+    HandshakeHandler(TlsReloader watch, DenialLog denials) {
         this.watch = watch;
         this.denials = denials;
     }

@@ -38,7 +38,7 @@ public final class KeyMaterial {
     private final SslProvider waitingClient;
     private final @Nullable SslProvider server;
 
-    KeyMaterial(KeyFiles.@Nullable OwnKey key, List<X509Certificate> authorities)
+    KeyMaterial(KeyParser.@Nullable OwnKey key, List<X509Certificate> authorities)
             throws GeneralSecurityException, IOException {
         this.own = new CertificateChain(key == null ? List.of() : key.chain());
         this.authorities = authorities;
@@ -59,7 +59,7 @@ public final class KeyMaterial {
     private static SslContext context(SslContextBuilder builder) throws SSLException {
         return builder.sslProvider(io.netty.handler.ssl.SslProvider.JDK)
                 .protocols(PROTOCOL)
-                .trustManager(new DeferredTrust())
+                .trustManager(new DeferredTrustManager())
                 .build();
     }
 

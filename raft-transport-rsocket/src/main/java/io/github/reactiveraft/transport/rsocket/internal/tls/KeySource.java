@@ -54,8 +54,8 @@ public final class KeySource {
                 List.of(keyStore, trustStore),
                 DEFAULT_INTERVAL,
                 contents -> new KeyMaterial(
-                        named(keyStore, () -> KeyFiles.storedKey(contents.get(0), forKey)),
-                        named(trustStore, () -> KeyFiles.storedCertificates(contents.get(1), forTrust))));
+                        named(keyStore, () -> KeyParser.storedKey(contents.get(0), forKey)),
+                        named(trustStore, () -> KeyParser.storedCertificates(contents.get(1), forTrust))));
     }
 
     private static <T> T named(Path store, Source<T> content) throws GeneralSecurityException {
@@ -74,9 +74,9 @@ public final class KeySource {
                         new KeyMaterial(null, PemKeys.authorities(PemFile.parse(authorities, contents.get(0)), null)));
     }
 
-    /** For keys that come as {@link KeyFiles#encoded} gives them. */
+    /** For keys that come as {@link KeyParser#encoded} gives them. */
     public static KeySource supplied(String name, Source<List<byte[]>> encoded) {
-        return new KeySource("TLS keys of " + name, encoded, DEFAULT_INTERVAL, KeyFiles::decoded);
+        return new KeySource("TLS keys of " + name, encoded, DEFAULT_INTERVAL, KeyParser::decoded);
     }
 
     public KeySource checkedEvery(Duration time) {

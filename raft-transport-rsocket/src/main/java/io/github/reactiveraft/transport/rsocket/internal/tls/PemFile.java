@@ -92,7 +92,7 @@ final class PemFile {
     /** A binary file has no label that tells what it is. */
     private void readDer(byte[] content) {
         try {
-            certificates.addAll(KeyFiles.derCertificates(content));
+            certificates.addAll(KeyParser.derCertificates(content));
         } catch (CertificateException noCertificate) {
             keys.add(content);
         }
@@ -152,7 +152,7 @@ final class PemFile {
 
     private void readCertificates(String label, byte[] der) {
         try {
-            certificates.addAll(KeyFiles.derCertificates(der));
+            certificates.addAll(KeyParser.derCertificates(der));
         } catch (CertificateException malformed) {
             if (label.equals("TRUSTED CERTIFICATE")) {
                 // They may forbid a use, so they must not be dropped silently.

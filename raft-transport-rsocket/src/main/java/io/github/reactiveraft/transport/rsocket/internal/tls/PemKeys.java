@@ -41,7 +41,7 @@ final class PemKeys {
     private PemKeys() {}
 
     /** The two may be the same file. */
-    static KeyFiles.OwnKey own(PemFile certificateFile, PemFile keyFile) throws GeneralSecurityException, IOException {
+    static KeyParser.OwnKey own(PemFile certificateFile, PemFile keyFile) throws GeneralSecurityException, IOException {
         List<X509Certificate> certificates = certificateFile.certificates();
         List<byte[]> keys = keyFile.keys();
         for (byte[] encoded : keys) {
@@ -54,7 +54,7 @@ final class PemKeys {
                                 keyFile.path(),
                                 keys.size());
                     }
-                    return new KeyFiles.OwnKey(key, chain(certificate, certificateFile));
+                    return new KeyParser.OwnKey(key, chain(certificate, certificateFile));
                 }
             }
         }
@@ -80,7 +80,7 @@ final class PemKeys {
             try {
                 PrivateKey key =
                         KeyFactory.getInstance(wanted.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
-                if (KeyFiles.isPair(key, wanted)) {
+                if (KeyParser.isPair(key, wanted)) {
                     return key;
                 }
             } catch (InvalidKeySpecException | InvalidKeyException | SignatureException other) {

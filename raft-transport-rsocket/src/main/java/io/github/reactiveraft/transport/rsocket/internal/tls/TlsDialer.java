@@ -22,11 +22,12 @@ import reactor.core.publisher.Mono;
  * @param token of a client, asked for each connection
  */
 public record TlsDialer(
-        TlsWatch watch,
+        TlsReloader watch,
         DenialLog denials,
         String cluster,
         @Nullable NodeId expected,
-        @Nullable Supplier<String> token) implements Connector.Dialer {
+        @Nullable Supplier<String> token)
+        implements Connector.Dialer {
 
     /** Uses the present key material. */
     @Override

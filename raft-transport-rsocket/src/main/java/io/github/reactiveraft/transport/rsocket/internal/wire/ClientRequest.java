@@ -144,7 +144,7 @@ public record ClientRequest(
     @Nullable
     public NodeId member() {
         try {
-            return data.length() == 0 ? null : NodeId.of(MembersText.text(data));
+            return data.length() == 0 ? null : NodeId.of(MembersTextCodec.text(data));
         } catch (IllegalArgumentException malformed) {
             throw new RaftException.Rejected("Malformed name of a member: " + malformed.getMessage(), malformed);
         }
@@ -278,7 +278,7 @@ public record ClientRequest(
         }
         int limit = switch (operation) {
             case BATCH -> Math.max(maxBytes, Batch.MAX_BYTES);
-            case MEMBERS, PLAN, TRANSFER, SNAPSHOT, BACKUP, LOCAL_BACKUP -> MembersText.MAX_BYTES;
+            case MEMBERS, PLAN, TRANSFER, SNAPSHOT, BACKUP, LOCAL_BACKUP -> MembersTextCodec.MAX_BYTES;
             case TOPIC -> MAX_TOPIC_BYTES;
             default -> maxBytes;
         };

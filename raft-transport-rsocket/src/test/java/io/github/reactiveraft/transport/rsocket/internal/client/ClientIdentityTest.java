@@ -22,7 +22,7 @@ import io.github.reactiveraft.transport.rsocket.TextClients;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest.Operation;
-import io.github.reactiveraft.transport.rsocket.internal.wire.MembersTextTest;
+import io.github.reactiveraft.transport.rsocket.internal.wire.MembersTextCodecTest;
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import java.net.InetAddress;
@@ -260,7 +260,7 @@ class ClientIdentityTest {
         Diagnosis withMember = client.admin().diagnose().block(Peers.SOON);
         member.stop().block(Peers.SOON);
 
-        assertThat(withMember).isEqualTo(MembersTextTest.DIAGNOSIS);
+        assertThat(withMember).isEqualTo(MembersTextCodecTest.DIAGNOSIS);
         assertThat(client.admin().diagnose().map(Diagnosis::cause).block(Peers.SOON))
                 .isEqualTo(Diagnosis.Cause.NOT_ADDED);
     }

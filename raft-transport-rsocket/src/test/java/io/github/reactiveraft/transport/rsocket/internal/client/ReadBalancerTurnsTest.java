@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.RaftException.Unavailable;
 import io.github.reactiveraft.api.model.Bytes;
-import io.github.reactiveraft.transport.rsocket.internal.client.Batcher.Item;
+import io.github.reactiveraft.transport.rsocket.internal.client.RequestBatcher.Item;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest.Operation;
@@ -28,7 +28,9 @@ class ReadBalancerTurnsTest {
     private final VirtualTimeScheduler timers = VirtualTimeScheduler.create();
     private final List<Endpoint> asked = new ArrayList<>();
     private final ReadBalancer reads = new ReadBalancer(
-            () -> List.of(GOOD, SILENT, FAILING), route -> new Batcher((batcher, items) -> ask(route, items)), timers);
+            () -> List.of(GOOD, SILENT, FAILING),
+            route -> new RequestBatcher((batcher, items) -> ask(route, items)),
+            timers);
 
     @AfterEach
     void stop() {
@@ -74,7 +76,7 @@ class ReadBalancerTurnsTest {
     void memberIsFreeAgainWhenItsAnswerIsHeard() {
         ReadBalancer two = new ReadBalancer(
                 () -> List.of(GOOD, Endpoint.toReach("other:4")),
-                route -> new Batcher((batcher, items) -> {
+                route -> new RequestBatcher((batcher, items) -> {
                     asked.add(route.target().endpoint());
                     items.forEach(item -> item.succeed(Bytes.empty()));
                     return Mono.empty();

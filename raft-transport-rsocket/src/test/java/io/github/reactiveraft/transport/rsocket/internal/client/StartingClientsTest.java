@@ -15,7 +15,7 @@ import io.github.reactiveraft.transport.rsocket.internal.connection.PeerLink;
 import io.github.reactiveraft.transport.rsocket.internal.tls.DenialLog;
 import io.github.reactiveraft.transport.rsocket.internal.tls.KeySource;
 import io.github.reactiveraft.transport.rsocket.internal.tls.TlsDialer;
-import io.github.reactiveraft.transport.rsocket.internal.tls.TlsWatch;
+import io.github.reactiveraft.transport.rsocket.internal.tls.TlsReloader;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
@@ -120,7 +120,7 @@ class StartingClientsTest {
                     timeouts.add(tcp.configuration().options().get(ChannelOption.CONNECT_TIMEOUT_MILLIS));
                     return tcp;
                 });
-        TlsWatch unread = new TlsWatch(KeySource.trusting(Path.of("ca.pem")), "client", any -> {});
+        TlsReloader unread = new TlsReloader(KeySource.trusting(Path.of("ca.pem")), "client", any -> {});
         links.add(new ClusterLinks(settings, new TlsDialer(unread, new DenialLog("client"), "orders", null, null)));
 
         links.get(0).connect(settings.seeds().get(0)).onErrorComplete().block(Peers.SOON);

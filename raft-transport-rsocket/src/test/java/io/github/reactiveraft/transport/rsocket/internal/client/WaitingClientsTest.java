@@ -17,7 +17,7 @@ import io.github.reactiveraft.transport.rsocket.internal.server.WaitingRoom;
 import io.github.reactiveraft.transport.rsocket.internal.tls.DenialLog;
 import io.github.reactiveraft.transport.rsocket.internal.tls.KeySource;
 import io.github.reactiveraft.transport.rsocket.internal.tls.TlsDialer;
-import io.github.reactiveraft.transport.rsocket.internal.tls.TlsWatch;
+import io.github.reactiveraft.transport.rsocket.internal.tls.TlsReloader;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
 import io.rsocket.Payload;
@@ -77,7 +77,7 @@ class WaitingClientsTest {
     void aStartingClientSaysSoBeforeItsTlsHandshake(@TempDir Path directory)
             throws IOException, GeneralSecurityException {
         Path authority = Files.writeString(directory.resolve("ca.pem"), TlsTest.certificatePem());
-        TlsWatch watch = new TlsWatch(KeySource.trusting(authority), "client", any -> {});
+        TlsReloader watch = new TlsReloader(KeySource.trusting(authority), "client", any -> {});
         watch.start().block(Peers.SOON);
 
         start(List.of(busyNode), new TlsDialer(watch, new DenialLog("client"), "orders", null, null));

@@ -15,7 +15,7 @@ final class HandshakeHandlerTest {
 
     private final Quiet quiet = Quiet.about(DenialLog.class);
     private final DenialLog denials = new DenialLog("n1");
-    private final TlsWatch watch = new TlsWatch(KeySource.trusting(Path.of("never-read")), "n1", any -> {});
+    private final TlsReloader watch = new TlsReloader(KeySource.trusting(Path.of("never-read")), "n1", any -> {});
     private final EmbeddedChannel channel = new EmbeddedChannel(new HandshakeHandler(watch, denials));
 
     @AfterEach

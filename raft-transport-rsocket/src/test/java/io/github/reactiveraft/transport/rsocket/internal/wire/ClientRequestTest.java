@@ -8,7 +8,7 @@ import io.github.reactiveraft.api.RaftException.Rejected;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.ClientGateway;
-import io.github.reactiveraft.transport.rsocket.internal.server.ClusterCheck;
+import io.github.reactiveraft.transport.rsocket.internal.server.ClusterIdCheck;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest.Operation;
 import io.rsocket.Payload;
 import io.rsocket.util.DefaultPayload;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 public class ClientRequestTest {
 
     public static final String PREFIX = ClientRequest.prefix("orders", "main");
-    public static final ClusterCheck WITHOUT_ID = new ClusterCheck(NodeId.of("n1"), ClientGateway.NONE);
+    public static final ClusterIdCheck WITHOUT_ID = new ClusterIdCheck(NodeId.of("n1"), ClientGateway.NONE);
     private static final Bytes DATA = Bytes.of(new byte[] {1, 2, 3});
 
     public static Stream<ClientRequest> requests() {

@@ -7,7 +7,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.core.backup.Backup;
-import io.github.reactiveraft.core.backup.internal.file.Restore;
+import io.github.reactiveraft.core.backup.internal.file.BackupRestorer;
 import io.github.reactiveraft.core.backup.internal.format.BackupReader;
 import io.github.reactiveraft.core.storage.LostMajority;
 import io.github.reactiveraft.core.storage.RaftStorage;
@@ -268,9 +268,9 @@ final class Repairs<C, Q, R> {
         Instant now = restoredAt;
         boolean isOnEveryMember = hosts.size() > 1 || (site.random().nextInt(3) == 0 && intent.isDecided());
         for (Host<C, Q, R> host : hosts) {
-            Restore restore = isOnEveryMember
-                    ? Restore.onEveryMember(backup, host.id(), members, now, now)
-                    : Restore.onOneNode(backup, host.id(), members, now, site.random());
+            BackupRestorer restore = isOnEveryMember
+                    ? BackupRestorer.onEveryMember(backup, host.id(), members, now, now)
+                    : BackupRestorer.onOneNode(backup, host.id(), members, now, site.random());
             CrashDisk disk = new CrashDisk();
             restore.into(disk, new ByteArrayInputStream(file), (done, all) -> {});
             host.configure(intent.voters());

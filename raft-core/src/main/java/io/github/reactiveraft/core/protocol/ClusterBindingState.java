@@ -1,0 +1,135 @@
+package io.github.reactiveraft.core.protocol;
+
+import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.model.EntryBatch;
+import io.github.reactiveraft.api.model.EntryId;
+import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.api.model.RaftResponse;
+import io.github.reactiveraft.api.model.RaftResponse.Refused;
+import io.github.reactiveraft.api.model.RaftResponse.Refused.Reason;
+import io.github.reactiveraft.api.model.Sender;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which cluster this node belongs to, and what other nodes have said of theirs. See {@code docs/operate/identity.md}.
+ * Immutable.
+ *
+ * @param directory the id of this node's own directory
+ * @param cluster the cluster that the node is bound to, that it is being bound to, or that its log proposes
+ * @param entryIndex the entry that proposes the cluster; 0 if there is none, or if the node is bound
+ */
+public record ClusterBindingState(
+        long directory,
+        IdentityOptions options,
+        Stage stage,
+        @Nullable ClusterIdentity cluster,
+        long entryIndex,
+        LatestHandshakes handshakes) {
+
+    /** The sender repeats its request after a handshake. Nodes of earlier releases ask again later. */
+    private static final String HANDSHAKE_FIRST = "The receiver has had no handshake from this start of the sender yet";
+
+    /** How far a node is on the way to its cluster. It never goes back. */
+    public enum Stage {
+        /** The node belongs to no cluster id yet, though its log may propose one. */
+        UNBOUND,
+
+        /** The cluster is decided, and the entries of a bootstrap that has failed are being removed. */
+        CLEARING,
+
+        /** The cluster is decided, and its id is to be written to the storage. */
+        WRITING,
+
+        /** The storage has the id. */
+        BOUND
+    }
+
+    /** A node whose storage has no cluster id, and whose log proposes none. */
+    public static ClusterBindingState unbound(long directory, IdentityOptions options) {
+        return new ClusterBindingState(directory, options, Stage.UNBOUND, null, 0, LatestHandshakes.NONE);
+    }
+
+    /** The same node, with this entry as the one that proposes a cluster. */
+    public ClusterBindingState proposing(long index, @Nullable ClusterIdentity identity) {
+        return new ClusterBindingState(directory, options, stage, identity, index, handshakes);
+    }
+
+    /** The same node at a later stage. */
+    public ClusterBindingState at(Stage next, ClusterIdentity identity) {
+        return new ClusterBindingState(
+                directory, options, next, identity, next == Stage.BOUND ? 0 : entryIndex, handshakes);
+    }
+
+    ClusterBindingState with(LatestHandshakes latest) {
+        return new ClusterBindingState(directory, options, stage, cluster, entryIndex, latest);
+    }
+
+    /** Follows a change of the log: the removal of everything from an index on, unless that is 0, and new entries. */
+    ClusterBindingState after(long truncateFrom, EntryBatch entries) {
+        if (stage != Stage.UNBOUND) {
+            return this;
+        }
+        ClusterBindingState kept = truncateFrom > 0 && truncateFrom <= entryIndex ? proposing(0, null) : this;
+        SortedMap<Long, ClusterIdentity> proposed = entries.clusterIdentities();
+        return proposed.isEmpty() ? kept : kept.proposing(proposed.lastKey(), proposed.get(proposed.lastKey()));
+    }
+
+    public boolean isBound() {
+        return stage == Stage.BOUND;
+    }
+
+    /** The cluster that the node belongs to for good; null if it is not bound. */
+    public @Nullable ClusterIdentity bound() {
+        return isBound() ? cluster : null;
+    }
+
+    /** Whether the membership alone says which directories count, because the node is bound or its log has an id. */
+    public boolean hasId() {
+        return cluster != null;
+    }
+
+    /** Whether the node has nothing to lose: it is not bound, and its log is empty or begins with a bootstrap. */
+    public boolean isEmpty(EntryId lastKnownEntry) {
+        return stage == Stage.UNBOUND && (entryIndex == 1 || lastKnownEntry.equals(EntryId.NONE));
+    }
+
+    /** Whether the node sends a handshake before anything else, and expects one. */
+    public boolean needsHandshakes() {
+        return options.startsHandshakes() || hasId();
+    }
+
+    /**
+     * The check that every request passes first: why a sender's messages must change nothing here, or null if it
+     * belongs to the same cluster.
+     */
+    public @Nullable Refused refusal(Sender from, Membership members) {
+        Handshake told = handshakes.of(from);
+        if (told != null && cluster != null && isBound() && told.isBoundTo(cluster)) {
+            return null;
+        }
+        if (stage == Stage.UNBOUND && (told == null ? !needsHandshakes() : !told.isBound())) {
+            return null;
+        }
+        if (told != null && told.isBound() && isBound()) {
+            return new Refused(
+                    Reason.CLUSTER, from.node() + " belongs to cluster " + told.cluster() + ", not to " + cluster);
+        }
+        // A node of release 0.2 introduces itself again after SENDER, but takes it for a wrong list of initial members.
+        return new Refused(
+                members.isPlain() && !members.equals(Membership.NONE) ? Reason.NOT_RUNNING : Reason.SENDER,
+                HANDSHAKE_FIRST);
+    }
+
+    /** Whether this answer asks for a handshake. */
+    public static boolean asksForHandshake(RaftResponse response) {
+        return response instanceof Refused refused && refused.message().equals(HANDSHAKE_FIRST);
+    }
+
+    /** Whether this very node votes in a membership. It may come across a former voter of its name in the log. */
+    boolean votesIn(Membership membership, NodeId self, boolean isInitialMember) {
+        long named = membership.dataOf(self);
+        return membership.hasVoter(self) && (named == 0 ? isInitialMember && !hasId() : named == directory);
+    }
+}

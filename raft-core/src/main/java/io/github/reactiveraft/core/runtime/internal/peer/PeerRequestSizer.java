@@ -1,0 +1,128 @@
+package io.github.reactiveraft.core.runtime.internal.peer;
+
+import io.github.reactiveraft.api.RaftTiming;
+import io.github.reactiveraft.api.spi.NodeTime;
+import java.time.Duration;
+
+/**
+ * How many bytes of data a request to one peer, or its answer, may have: as many as the connection carries in a moment,
+ * so that heartbeats get through in between, and no more than the peer takes. It begins small, doubles when data arrive
+ * in time, and halves when they are held up. On the loop only.
+ */
+public final class PeerRequestSizer {
+
+    private static final int MIN_BYTES = 1024;
+    private static final int FIRST_BYTES = 4 * 1024;
+    /** What the slowest usable connection carries in an election timeout. */
+    private static final int MIN_CARRIED_BYTES = 16 * 1024;
+
+    private final NodeTime time;
+    /** How long earlier requests may delay one. */
+    private final long maxDelay;
+
+    private final int window;
+
+    private int maxBytes;
+    private int bytes;
+    /** Requests from before the size changed tell nothing of the present one. */
+    private long changedAt;
+    /** How long an answer takes if nothing else is under way. */
+    private long latency;
+    /** When the latest request without data was sent that was not delayed: all data before it had arrived. */
+    private long clearedAt;
+
+    /** How many requests of the present size were answered in time: a whole window must be. */
+    private int inTimeCount;
+
+    private boolean needsProbe;
+
+    /** @param window how many requests may be under way together */
+    public PeerRequestSizer(int maxBytes, int window, RaftTiming timing, NodeTime time) {
+        this.window = window;
+        this.time = time;
+        this.maxDelay = timing.electionTimeoutMin().toNanos() / 2;
+        this.maxBytes = maxBytes;
+        this.bytes = Math.min(maxBytes, FIRST_BYTES);
+        this.changedAt = time.nanos();
+        this.clearedAt = changedAt;
+    }
+
+    /** How long to wait for this many bytes in an answer or before it: asking again would take as long again. */
+    public static Duration timeout(RaftTiming timing, long byteCount) {
+        return timing.electionTimeoutMax().multipliedBy(1 + byteCount / MIN_CARRIED_BYTES);
+    }
+
+    /** The most bytes of data for the next request; a single entry may exceed it. */
+    public int bytes() {
+        return bytes;
+    }
+
+    /** Data arrived. If that took long, the connection or the peer's disk is slow: a request without data tells. */
+    public void answered(int byteCount, long sentAt) {
+        if (isDelayed(sentAt) && clearedAt - sentAt <= 0) {
+            needsProbe = true;
+            inTimeCount = 0;
+        } else if (byteCount > bytes / 2 && sentAt - changedAt >= 0 && ++inTimeCount >= window) {
+            change(Math.min(maxBytes, 2 * bytes));
+        }
+    }
+
+    /** Whether a request without data should show how long that takes. */
+    public boolean needsProbe() {
+        return needsProbe;
+    }
+
+    /** A request was answered while nothing else was under way: so any answer takes this long. */
+    public void answeredAlone(long sentAt) {
+        needsProbe = false;
+        clearedAt = sentAt;
+        long taken = time.nanos() - sentAt;
+        // At most doubled at a time, because abandoned data may still have been before it.
+        latency = latency == 0 ? taken : Math.min(taken, 2 * latency);
+    }
+
+    /** A request without data, for which no disk is needed, was answered while data were under way. */
+    public void answeredWithoutData(long sentAt) {
+        needsProbe = false;
+        if (isDelayed(sentAt)) {
+            delayed(sentAt);
+        } else {
+            clearedAt = sentAt;
+        }
+    }
+
+    /** The connection carries less than was sent. */
+    public void delayed(long sentAt) {
+        if (sentAt - changedAt >= 0) {
+            change(bytes / 2);
+        }
+    }
+
+    public void unanswered(long sentAt) {
+        if (sentAt - changedAt >= 0) {
+            change(Math.min(FIRST_BYTES, bytes / 2));
+        }
+    }
+
+    /** The peer never takes this much at a time. */
+    public void refused() {
+        limit(Math.max(Math.min(maxBytes, MIN_BYTES), bytes / 2));
+    }
+
+    /** The peer never takes more than this at a time. */
+    public void limit(int byteCount) {
+        maxBytes = byteCount;
+        change(Math.min(maxBytes, bytes));
+    }
+
+    private boolean isDelayed(long sentAt) {
+        return time.nanos() - sentAt > latency + maxDelay;
+    }
+
+    private void change(int next) {
+        needsProbe = false;
+        inTimeCount = 0;
+        bytes = Math.max(Math.min(maxBytes, MIN_BYTES), next);
+        changedAt = time.nanos();
+    }
+}

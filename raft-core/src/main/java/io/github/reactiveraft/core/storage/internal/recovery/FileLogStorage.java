@@ -1,0 +1,288 @@
+package io.github.reactiveraft.core.storage.internal.recovery;
+
+import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.model.EntryBatch;
+import io.github.reactiveraft.api.model.EntryId;
+import io.github.reactiveraft.api.model.Recovered;
+import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.api.model.StrandedRun;
+import io.github.reactiveraft.api.spi.ClusterIdentityStorage;
+import io.github.reactiveraft.api.spi.LogStorage;
+import io.github.reactiveraft.api.spi.LogWrite;
+import io.github.reactiveraft.api.spi.SnapshotReader;
+import io.github.reactiveraft.api.spi.SnapshotReceiver;
+import io.github.reactiveraft.api.spi.SnapshotStorage;
+import io.github.reactiveraft.api.spi.SnapshotWriter;
+import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.api.spi.StorageException.Reason;
+import io.github.reactiveraft.api.spi.StorageIdentity;
+import io.github.reactiveraft.core.storage.Disk;
+import io.github.reactiveraft.core.storage.DiskFullException;
+import io.github.reactiveraft.core.storage.StorageSettings;
+import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
+import io.github.reactiveraft.core.storage.internal.file.MissingTailFile;
+import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The storage of one node in a directory. After a failed write it refuses all further use: the content of the disk is
+ * unknown, and a later successful sync would prove nothing. Only a full disk is harmless, because space is allocated
+ * before anything else is changed.
+ */
+public final class FileLogStorage implements LogStorage {
+
+    public static final String LOCK = "lock";
+
+    private static final Logger LOG = LoggerFactory.getLogger(FileLogStorage.class);
+
+    private final Disk disk;
+    private final StorageSettings settings;
+    private @Nullable Closeable lock;
+    private @Nullable OpenDirectoryFiles files;
+    private @Nullable OpenLog log;
+    private final SnapshotStorage openSnapshots = new OpenSnapshots();
+    private boolean failed;
+
+    public FileLogStorage(Disk disk, StorageSettings settings) {
+        this.disk = disk;
+        this.settings = settings;
+    }
+
+    @Override
+    public Recovered open(StorageIdentity identity) {
+        requireSound();
+        if (lock != null) {
+            throw StorageErrors.inUse(directory());
+        }
+        boolean opened = false;
+        try {
+            disk.createDirectories("");
+            lock = disk.lock(LOCK).orElseThrow(() -> StorageErrors.inUse(directory()));
+            Recovered recovered = recover(identity);
+            opened = true;
+            return recovered;
+        } catch (IOException e) {
+            throw StorageErrors.unfinished(directory(), "Opening", e);
+        } finally {
+            if (!opened) {
+                release();
+            }
+        }
+    }
+
+    private Recovered recover(StorageIdentity identity) throws IOException {
+        List<String> names = disk.list("");
+        RestoredDirectory.requireFinished(disk, names);
+        if (!names.contains(IdentityFile.NAME)) {
+            new DirectoryInitializer(disk, identity, settings.segmentBytes()).run(names);
+        }
+        OpenDirectoryFiles found = OpenDirectoryFiles.open(disk, identity);
+        files = found;
+        ForcedRecoveryWriter era = ForcedRecoveryWriter.read(disk, found);
+        OpenLog recovering = new OpenLog(disk, found, identity, settings);
+        log = recovering;
+        return era.begin(recovering);
+    }
+
+    @Override
+    public void write(List<LogWrite> writes) {
+        OpenLog open = requireOpen();
+        // If anything interrupts the write, even an Error, memory and disk differ.
+        failed = true;
+        try {
+            prepare(open, writes);
+            open.write(writes);
+        } catch (IOException e) {
+            throw StorageErrors.io(directory(), "Writing to", e);
+        }
+        failed = false;
+    }
+
+    /** A full disk is the only harmless failure, because nothing was written yet. */
+    private void prepare(OpenLog open, List<LogWrite> writes) throws IOException {
+        try {
+            open.prepare(writes);
+        } catch (DiskFullException e) {
+            failed = false;
+            throw StorageErrors.full(directory(), e);
+        }
+    }
+
+    @Override
+    public void prepareAhead() {
+        OpenLog open = requireOpen();
+        failed = true;
+        try {
+            open.prepareAhead();
+        } catch (IOException e) {
+            throw StorageErrors.io(directory(), "Writing to", e);
+        }
+        failed = false;
+    }
+
+    @Override
+    public EntryBatch read(long fromIndex, int maxBytes) {
+        try {
+            return requireOpen().read(fromIndex, maxBytes);
+        } catch (IOException e) {
+            throw StorageErrors.io(directory(), "Reading from", e);
+        }
+    }
+
+    @Override
+    public EntryBatch readStranded(StrandedRun run, long fromIndex, int maxBytes) {
+        try {
+            return requireOpen().readStranded(run, fromIndex, maxBytes);
+        } catch (IOException e) {
+            throw StorageErrors.io(directory(), "Reading from", e);
+        }
+    }
+
+    @Override
+    public void supersede() {
+        OpenLog open = requireOpen();
+        failed = true;
+        try {
+            open.supersede();
+        } catch (IOException e) {
+            throw StorageErrors.io(directory(), "Writing to", e);
+        }
+        failed = false;
+    }
+
+    @Override
+    public void settled() {
+        requireOpen();
+        failed = true;
+        try {
+            MissingTailFile.delete(disk);
+        } catch (IOException e) {
+            throw StorageErrors.io(directory(), "Writing to", e);
+        }
+        failed = false;
+    }
+
+    @Override
+    public SnapshotStorage snapshots() {
+        return openSnapshots;
+    }
+
+    @Override
+    public Optional<ClusterIdentityStorage> clusterIdentity() {
+        return Optional.of(new OpenClusterIdentity());
+    }
+
+    @Override
+    public void close() {
+        OpenLog open = log;
+        if (open != null && !failed) {
+            quietly(open::finish);
+        }
+        release();
+    }
+
+    private void release() {
+        if (log != null) {
+            quietly(log::stopBackground);
+            log.snapshots().close();
+            log = null;
+        }
+        if (files != null) {
+            quietly(files);
+            files = null;
+        }
+        // Last, because another node may open the files as soon as the lock is free.
+        if (lock != null) {
+            quietly(lock);
+            lock = null;
+        }
+    }
+
+    /** Only logs failures: nobody handles them, and everything acknowledged is durable already. */
+    private void quietly(Closeable action) {
+        try {
+            action.close();
+        } catch (IOException | RuntimeException | Error e) {
+            // The lock must be released in any case.
+            LOG.warn("Closing {} was not complete; nothing is lost", directory(), e);
+        }
+    }
+
+    private OpenLog requireOpen() {
+        requireSound();
+        OpenLog open = log;
+        if (open == null) {
+            throw new StorageException(Reason.IO, directory() + " is not open", null);
+        }
+        return open;
+    }
+
+    private void requireSound() {
+        if (failed) {
+            throw new StorageException(
+                    Reason.IO,
+                    directory()
+                            + " was closed after a failed write, whose effect on the disk is unknown. Start the node"
+                            + " again: it then reads the directory again",
+                    null);
+        }
+    }
+
+    private String directory() {
+        return disk.locate("");
+    }
+
+    /** Gives access to the snapshots while the log is open. */
+    private final class OpenSnapshots implements SnapshotStorage {
+
+        @Override
+        public SnapshotWriter create(SnapshotMeta meta) {
+            return requireOpen().snapshots().create(meta);
+        }
+
+        @Override
+        public SnapshotReceiver receive(SnapshotMeta meta, long byteCount) {
+            return requireOpen().snapshots().receive(meta, byteCount);
+        }
+
+        @Override
+        public Optional<SnapshotReader> open(EntryId lastIncluded) {
+            return requireOpen().snapshots().open(lastIncluded);
+        }
+
+        @Override
+        public void putAside(EntryId lastIncluded) {
+            requireOpen().snapshots().putAside(lastIncluded);
+        }
+    }
+
+    /** Gives access to the cluster id while the log is open. */
+    private final class OpenClusterIdentity implements ClusterIdentityStorage {
+
+        @Override
+        public Optional<ClusterIdentity> read() {
+            return Optional.ofNullable(requireOpen().identityFile().file().cluster());
+        }
+
+        @Override
+        public void write(ClusterIdentity identity) {
+            OpenIdentityFile open = requireOpen().identityFile();
+            failed = true;
+            try {
+                open.replace(open.file().boundTo(identity));
+            } catch (DiskFullException e) {
+                failed = false;
+                throw StorageErrors.full(directory(), e);
+            } catch (IOException e) {
+                throw StorageErrors.io(directory(), "Writing to", e);
+            }
+            failed = false;
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package io.github.reactiveraft.core.runtime.internal.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.api.RaftLimits;
+import io.github.reactiveraft.core.runtime.Bench;
+import org.junit.jupiter.api.Test;
+
+class PeerRequestSizerTest {
+
+    private static final int KIB = 1024;
+
+    private final Bench bench = new Bench();
+    private final int most = RaftLimits.defaults().batchBytes();
+    private final PeerRequestSizer size =
+            new PeerRequestSizer(most, 1, bench.group().settings().timing(), bench.time);
+
+    @Test
+    void growsToTheLimitWithinAFewAnswersThatComeInTime() {
+        assertThat(size.bytes()).isEqualTo(4 * KIB);
+
+        for (int i = 0; i < 6; i++) {
+            answer(size.bytes(), 1);
+        }
+
+        assertThat(size.bytes()).isEqualTo(most);
+    }
+
+    @Test
+    void growsOnceForAllThatWereUnderWayTogether() {
+        long sentAt = bench.time.nanos();
+        bench.passMillis(1);
+
+        for (int i = 0; i < 8; i++) {
+            size.answered(4 * KIB, sentAt);
+        }
+
+        assertThat(size.bytes()).isEqualTo(8 * KIB);
+    }
+
+    @Test
+    void growsWhenAWholeWindowCameThroughInTime() {
+        PeerRequestSizer ofThree =
+                new PeerRequestSizer(most, 3, bench.group().settings().timing(), bench.time);
+
+        ofThree.answered(4 * KIB, bench.time.nanos());
+        ofThree.answered(4 * KIB, bench.time.nanos());
+        int before = ofThree.bytes();
+        ofThree.answered(4 * KIB, bench.time.nanos());
+
+        assertThat(before).isEqualTo(4 * KIB);
+        assertThat(ofThree.bytes()).isEqualTo(8 * KIB);
+    }
+
+    @Test
+    void smallRequestsProveNothingOfLargeOnes() {
+        for (int i = 0; i < 100; i++) {
+            answer(100, 1);
+        }
+
+        assertThat(size.bytes()).isEqualTo(4 * KIB);
+    }
+
+    @Test
+    void heartbeatThatIsHeldUpHalvesIt() {
+        answer(4 * KIB, 1);
+
+        beat(1_000, false);
+
+        assertThat(size.bytes()).isEqualTo(4 * KIB);
+    }
+
+    /** A disk is no slower for large requests than for small ones, so they must not become small. */
+    @Test
+    void slowDiskBehindAFastLineIsSentAsMuchAsEver() {
+        for (int i = 0; i < 6; i++) {
+            long sentAt = bench.time.nanos();
+            bench.passMillis(900);
+            size.answered(size.bytes(), sentAt);
+            assertThat(size.needsProbe()).isTrue();
+            long again = bench.time.nanos();
+            beat(1, false);
+            assertThat(size.needsProbe()).isFalse();
+            bench.passMillis(900);
+            size.answered(size.bytes(), again - 1);
+        }
+
+        assertThat(size.bytes()).isEqualTo(most);
+    }
+
+    @Test
+    void farPeerIsNoSlowOne() {
+        beat(400, true);
+
+        for (int i = 0; i < 6; i++) {
+            answer(size.bytes(), 420);
+        }
+
+        assertThat(size.bytes()).isEqualTo(most);
+    }
+
+    @Test
+    void whatIsRefusedIsNotTriedAgain() {
+        answer(4 * KIB, 1);
+
+        size.refused();
+        for (int i = 0; i < 6; i++) {
+            answer(size.bytes(), 1);
+        }
+
+        assertThat(size.bytes()).isEqualTo(4 * KIB);
+    }
+
+    @Test
+    void isNeverLessThanWhatEveryMemberTakes() {
+        for (int i = 0; i < 50; i++) {
+            long sentAt = bench.time.nanos();
+            bench.passMillis(1_000);
+            size.unanswered(sentAt);
+            size.refused();
+        }
+
+        assertThat(size.bytes()).isEqualTo(KIB);
+    }
+
+    private void answer(int byteCount, int afterMillis) {
+        long sentAt = bench.time.nanos();
+        bench.passMillis(afterMillis);
+        size.answered(byteCount, sentAt);
+    }
+
+    private void beat(int afterMillis, boolean isAlone) {
+        long sentAt = bench.time.nanos();
+        bench.passMillis(afterMillis);
+        if (isAlone) {
+            size.answeredAlone(sentAt);
+        } else {
+            size.answeredWithoutData(sentAt);
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package io.github.reactiveraft.recipes;
+
+import io.github.reactiveraft.api.RaftException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+/**
+ * Limits the ordinary requests of one {@link Recipes} that are under way; further ones wait here, in their order.
+ * Renewals go past it, so they neither queue behind the application's backlog nor find the client full. For any thread.
+ */
+final class InFlightLimit {
+    /** Well below what a client and a node let wait by default. */
+    private static final int MOST_SENT = 1_024;
+
+    private static final long MOST_SENT_BYTES = 8L << 20;
+
+    private static final int MOST_WAITING = 65_536;
+    private static final long MOST_WAITING_BYTES = 64L << 20;
+
+    // All guarded by this.
+    private final Set<Turn> waiting = new LinkedHashSet<>();
+    private long waitingBytes;
+    private int sentCount;
+    private long sentBytes;
+    private boolean isNarrow;
+    private boolean isSending;
+
+    private static final class Turn {
+        private final int bytes;
+        private final Sinks.Empty<Void> start = Sinks.empty();
+        private boolean isSent;
+
+        Turn(int bytes) {
+            this.bytes = bytes;
+        }
+    }
+
+    /** Subscribes to the request when it is its turn. */
+    <T> Mono<T> inTurn(int bytes, Mono<T> request) {
+        return Mono.defer(() -> {
+            Turn turn = new Turn(bytes);
+            Mono<T> sent = request.doOnError(RaftException.Unavailable.class, this::failWaiting);
+            return (enter(turn) ? sent : turn.start.asMono().then(sent)).doFinally(signal -> leave(turn));
+        });
+    }
+
+    /** While a renewal is late, only one request is under way: the cluster has enough to do. */
+    void narrow(boolean isRenewalLate) {
+        synchronized (this) {
+            isNarrow = isRenewalLate;
+        }
+        sendWaiting();
+    }
+
+    /** Returns whether it may be sent at once. */
+    private synchronized boolean enter(Turn turn) {
+        if (waiting.isEmpty() && !isSending && fits(turn)) {
+            markSent(turn);
+            return true;
+        }
+        if (waiting.size() >= MOST_WAITING || waitingBytes + turn.bytes > MOST_WAITING_BYTES) {
+            throw new RaftException.Overloaded(waiting.size() + " requests of " + waitingBytes
+                    + " bytes are waiting in these recipes already: send less at a time");
+        }
+        waiting.add(turn);
+        waitingBytes += turn.bytes;
+        return false;
+    }
+
+    private boolean fits(Turn turn) {
+        return sentCount == 0 || (!isNarrow && sentCount < MOST_SENT && sentBytes + turn.bytes <= MOST_SENT_BYTES);
+    }
+
+    private void markSent(Turn turn) {
+        turn.isSent = true;
+        sentCount++;
+        sentBytes += turn.bytes;
+    }
+
+    private void leave(Turn turn) {
+        synchronized (this) {
+            if (turn.isSent) {
+                sentCount--;
+                sentBytes -= turn.bytes;
+            } else if (waiting.remove(turn)) {
+                waitingBytes -= turn.bytes;
+            }
+        }
+        sendWaiting();
+    }
+
+    /** One thread at a time, which keeps the order, and the stack flat if requests end at once. */
+    private void sendWaiting() {
+        synchronized (this) {
+            if (isSending || waiting.isEmpty()) {
+                return;
+            }
+            isSending = true;
+        }
+        for (Turn next = takeNext(); next != null; next = takeNext()) {
+            next.start.emitEmpty(Sinks.EmitFailureHandler.FAIL_FAST);
+        }
+    }
+
+    private synchronized @Nullable Turn takeNext() {
+        Turn next = waiting.isEmpty() ? null : waiting.iterator().next();
+        if (next == null || !fits(next)) {
+            isSending = false;
+            return null;
+        }
+        waiting.remove(next);
+        waitingBytes -= next.bytes;
+        markSent(next);
+        return next;
+    }
+
+    /** Otherwise each portion would wait for the whole timeout of the client, one after the other. */
+    private void failWaiting(RaftException cause) {
+        List<Turn> failed;
+        synchronized (this) {
+            failed = List.copyOf(waiting);
+            waiting.clear();
+            waitingBytes = 0;
+        }
+        String message = String.valueOf(cause.getMessage());
+        failed.forEach(turn ->
+                turn.start.emitError(new RaftException.Unavailable(message), Sinks.EmitFailureHandler.FAIL_FAST));
+    }
+}

@@ -1,0 +1,87 @@
+package io.github.reactiveraft.recipes;
+
+import io.github.reactiveraft.recipes.MessageTypes.Command;
+import io.github.reactiveraft.recipes.MessageTypes.Numeric;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Rate limits of command version 1, which {@link TokenBucketRules} succeeds. They use the generic cell rate algorithm:
+ * permits cost time, and the log's time pays the debt off. A limiter without debt takes no room.
+ */
+final class LegacyRateLimitRules {
+
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    /** Paid debts are removed together, because each expiry may cost an entry of the log. */
+    private static final long CLEANUP_MILLIS = 10_000;
+
+    private LegacyRateLimitRules() {}
+
+    /** @param at the log's time at which the debt was so many nanoseconds */
+    record Debt(String name, long at, long nanos) implements Row {
+        @Override
+        public RowKey key() {
+            return RowKey.of(name);
+        }
+
+        @Override
+        public long expiresAt() {
+            return cleanupAfter(at + toMillis(nanos));
+        }
+
+        long nanosAt(long time) {
+            return time - at >= toMillis(nanos) ? 0 : nanos - (time - at) * NANOS_PER_MILLI;
+        }
+    }
+
+    /**
+     * Answers with the milliseconds until the permits may be used; or with -1, and takes nothing, if that is too long.
+     *
+     * @param cost of the permits, in nanoseconds
+     * @param burst the debt that needs no waiting, in nanoseconds
+     * @param longestWait in milliseconds
+     */
+    record Reserve(String name, long cost, long burst, long longestWait) implements Command<Numeric> {
+        Reserve {
+            Limits.checkName(name);
+            Limits.check("A burst in nanoseconds", burst, 1, 2 * Limits.LONGEST_TIME.toNanos());
+            Limits.check("A cost in nanoseconds", cost, 1, burst);
+            Limits.checkMillis(longestWait);
+        }
+
+        @Override
+        public Numeric apply(RecipeState store) {
+            Optional<TokenBucketRules.Take> shared = TokenBucketRules.translate(store, this);
+            if (shared.isPresent()) {
+                TokenBucketRules.Decided decided = shared.get().apply(store);
+                return new Numeric(decided.isAllowed() ? decided.millis() : -1);
+            }
+            Optional<Debt> old = store.table(Debt.class).get(RowKey.of(name));
+            long debt = cost + old.map(row -> row.nanosAt(store.now())).orElse(0L);
+            long wait = toMillis(Math.max(0, debt - burst));
+            if (wait > longestWait) {
+                return new Numeric(-1);
+            }
+            if (old.isEmpty()) {
+                QuotaRules.requireSpaceForData(store);
+            }
+            store.put(new Debt(name, store.now(), debt));
+            return new Numeric(wait);
+        }
+
+        @Override
+        public List<String> touched() {
+            return List.of(name);
+        }
+    }
+
+    static long cleanupAfter(long time) {
+        return (time / CLEANUP_MILLIS + 1) * CLEANUP_MILLIS;
+    }
+
+    /** Rounds up. */
+    private static long toMillis(long nanos) {
+        return (nanos + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI;
+    }
+}

@@ -1,0 +1,142 @@
+package io.github.reactiveraft.recipes;
+
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.recipes.MessageTypes.Event;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The whole replicated state: tables of rows, and the log's position and time. Commands and queries work on it. */
+final class RecipeState {
+
+    /** For each table and command, so that many keys that expire together do not stall the node. */
+    private static final int MOST_EXPIRIES = 1_000;
+
+    /** In the order of the schema's numbers, which is the same on all replicas. */
+    private final Map<Class<?>, Table<Row>> tables = new LinkedHashMap<>();
+
+    private final List<Event> events = new ArrayList<>();
+    private Position position;
+
+    /** As of the present command. It is no part of the state, so queries must not use it. */
+    private @Nullable ClusterId clusterId;
+
+    /** The command version in force at the present command. Queries must not use it either. */
+    private int version = 1;
+
+    /** Of the latest command. It is the first record of a snapshot. */
+    record Position(long index, long term, long time) {}
+
+    RecipeState(Position position) {
+        this.position = position;
+        Schema.TYPES.stream()
+                .map(Map.Entry::getValue)
+                .filter(Row.class::isAssignableFrom)
+                .forEach(type -> tables.put(type, new Table<>()));
+    }
+
+    /** Ends a command that has changed nothing; its caller gets the same. */
+    static RaftException.Rejected refusal(String reason) {
+        return new RaftException.Rejected(reason, null);
+    }
+
+    @SuppressWarnings("unchecked") // put() keeps each row in the table of its own class.
+    <R extends Row> Table<R> table(Class<R> type) {
+        return (Table<R>) tableOf(type);
+    }
+
+    private Table<Row> tableOf(Class<?> type) {
+        return Objects.requireNonNull(tables.get(type), "A row is missing in the schema");
+    }
+
+    void put(Row row) {
+        tableOf(row.getClass()).put(row);
+    }
+
+    void remove(Row row) {
+        tableOf(row.getClass()).remove(row.key());
+    }
+
+    void emit(Event event) {
+        events.add(event);
+    }
+
+    /** Takes back events that the present command has emitted. */
+    void withdraw(Predicate<Event> which) {
+        events.removeIf(which);
+    }
+
+    long index() {
+        return position.index();
+    }
+
+    /** The log's time, in milliseconds since the epoch. */
+    long now() {
+        return position.time();
+    }
+
+    Position position() {
+        return position;
+    }
+
+    int version() {
+        return version;
+    }
+
+    /** What all rows count as. */
+    long byteCount() {
+        long sum = 0;
+        for (Table<Row> table : tables.values()) {
+            sum += table.byteCount();
+        }
+        return sum;
+    }
+
+    Optional<ClusterId> clusterId() {
+        return Optional.ofNullable(clusterId);
+    }
+
+    void moveTo(Position next, @Nullable ClusterId cluster, int commandVersion) {
+        version = commandVersion;
+        position = next;
+        clusterId = cluster;
+    }
+
+    void expire() {
+        tables.values().forEach(table -> table.expire(this, MOST_EXPIRIES));
+    }
+
+    long nextExpiry() {
+        long next = Row.NEVER;
+        for (Table<Row> table : tables.values()) {
+            next = Math.min(next, table.nextExpiry());
+        }
+        return next;
+    }
+
+    void drainEvents(Consumer<Event> consumer) {
+        events.forEach(consumer);
+        events.clear();
+    }
+
+    /** The position, then all rows. Only references are copied. */
+    Queue<Object> records() {
+        Queue<Object> records = new ArrayDeque<>(List.of(position));
+        tables.values().forEach(table -> records.addAll(table.all()));
+        return records;
+    }
+
+    /** Covers sizes and times, not contents. Empty tables add nothing, so a later release may have more of them. */
+    long digest() {
+        return 31 * byteCount() + nextExpiry();
+    }
+}

@@ -1,0 +1,124 @@
+package io.github.reactiveraft.transport.rsocket.internal.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.transport.rsocket.Peers;
+import io.github.reactiveraft.transport.rsocket.internal.client.RequestBatcher.Item;
+import io.github.reactiveraft.transport.rsocket.internal.wire.Batch;
+import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
+import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest.Operation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import reactor.core.Disposable;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+class RequestBatcherTest {
+
+    private record Sent(List<Item> items, Sinks.Empty<Void> end) {
+
+        void answer(RequestBatcher batcher) {
+            batcher.deferSends(() -> items.forEach(item -> item.succeed(Bytes.empty())));
+            end.tryEmitEmpty();
+        }
+    }
+
+    private final List<Sent> sent = new ArrayList<>();
+    private final RequestBatcher batcher = new RequestBatcher((self, items) -> {
+        Sent next = new Sent(items, Sinks.empty());
+        sent.add(next);
+        return next.end().asMono();
+    });
+
+    private Mono<Bytes> request(int length) {
+        return batcher.send(new ClientRequest(Operation.READ, null, -1, Bytes.of(new byte[length])));
+    }
+
+    private void ask(int count, int length) {
+        IntStream.range(0, count).forEach(i -> request(length).subscribe());
+    }
+
+    private List<Integer> sizes() {
+        return sent.stream().map(each -> each.items().size()).toList();
+    }
+
+    @Test
+    void firstTwoRequestsAreSentAtOnce() {
+        ask(2, 10);
+
+        assertThat(sizes()).containsExactly(1, 1);
+    }
+
+    @Test
+    void laterRequestsAreBatched() {
+        ask(7, 10);
+        assertThat(sizes()).containsExactly(1, 1);
+
+        sent.get(0).answer(batcher);
+        assertThat(sizes()).containsExactly(1, 1, 5);
+    }
+
+    @Test
+    void fullBatchIsSentAtOnce() {
+        ask(2 + Batch.MAX_COUNT + 5, 0);
+        assertThat(sizes()).containsExactly(1, 1, Batch.MAX_COUNT);
+
+        ask(5, Batch.MAX_BYTES / 4 - 100);
+        assertThat(sizes().subList(0, 4)).startsWith(1, 1, Batch.MAX_COUNT);
+        sent.forEach(each -> assertThat(each.items().stream()
+                        .mapToInt(item -> Batch.encodedBytes(item.request()))
+                        .sum())
+                .isLessThanOrEqualTo(Batch.MAX_BYTES));
+    }
+
+    @Test
+    void requestsThatFollowABatchAreBatched() {
+        ask(2, 10);
+        IntStream.range(0, 5)
+                .forEach(i -> request(10).flatMap(answer -> request(10)).subscribe());
+        sent.get(0).answer(batcher);
+        sent.get(1).answer(batcher);
+
+        sent.get(2).answer(batcher);
+
+        assertThat(sizes()).containsExactly(1, 1, 5, 5);
+    }
+
+    @Test
+    void cancelledRequestIsNotSent() {
+        ask(2, 10);
+        Disposable withdrawn = request(10).subscribe();
+        ask(1, 10);
+        withdrawn.dispose();
+
+        sent.get(0).answer(batcher);
+
+        assertThat(sizes()).containsExactly(1, 1, 1);
+    }
+
+    @Test
+    void concurrentRequestsAreAllAnswered() throws InterruptedException {
+        RequestBatcher direct = new RequestBatcher((self, items) -> Mono.fromRunnable(() -> self.deferSends(
+                () -> items.forEach(item -> item.succeed(item.request().data())))));
+        List<Thread> threads = IntStream.range(0, 4)
+                .mapToObj(i -> new Thread(() -> {
+                    for (int n = 0; n < 2_000; n++) {
+                        assertThat(direct.send(new ClientRequest(Operation.READ, null, -1, Bytes.of(new byte[n % 7])))
+                                        .block(Peers.SOON))
+                                .isNotNull();
+                    }
+                }))
+                .toList();
+        List<Throwable> failures = new ArrayList<>();
+        threads.forEach(thread -> thread.setUncaughtExceptionHandler((which, failure) -> failures.add(failure)));
+        threads.forEach(Thread::start);
+        for (Thread thread : threads) {
+            thread.join();
+        }
+
+        assertThat(failures).isEmpty();
+    }
+}
