@@ -64,7 +64,7 @@ public final class BallastCounter implements StateMachine<byte[], Long, Long> {
     public Publisher<ByteBuffer> snapshot() {
         return Flux.concat(
                 Chunks.of(Codec.int64().encode(sum)),
-                Flux.range(0, ballast.mib()).map(any -> ByteBuffer.wrap(ballast.chunk())));
+                Flux.range(0, ballast.mib()).map(any -> ByteBuffer.wrap(ballast.piece())));
     }
 
     @Override

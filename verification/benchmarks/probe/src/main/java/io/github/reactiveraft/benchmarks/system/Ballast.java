@@ -24,7 +24,7 @@ public record Ballast(int mib) {
     }
 
     /** The MiB; must not be changed. */
-    public byte[] chunk() {
+    public byte[] piece() {
         return BLOCK;
     }
 
