@@ -37,6 +37,9 @@ public final class Cluster implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(20);
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(30);
     /** The additional time for a load's last calls, or for noticing a stall. */
+    /** For locks, each call in flight has a client of its own, and a busy cluster admits those one by one. */
+    private static final Duration CONNECT_TIME = Duration.ofMillis(200);
+
     private static final Duration EXTRA_TIME = Duration.ofSeconds(60);
 
     private static final Duration OPERATION_TIMEOUT = Duration.ofMinutes(3);
@@ -139,7 +142,10 @@ public final class Cluster implements AutoCloseable {
     public long awaitFirst() {
         LoadSpec one = LoadSpec.closed(Mode.WRITE, Long.BYTES, 1, Duration.ZERO, START_TIMEOUT)
                 .withPause(PAUSE);
-        return client.ask(one.words("first"), "first", START_TIMEOUT.plus(EXTRA_TIME))
+        return client.ask(
+                        one.words("first"),
+                        "first",
+                        START_TIMEOUT.plus(EXTRA_TIME).plus(CONNECT_TIME.multipliedBy(spec.inFlight())))
                 .number("at");
     }
 
