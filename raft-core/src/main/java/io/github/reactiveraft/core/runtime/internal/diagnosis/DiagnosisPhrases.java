@@ -8,14 +8,18 @@ final class DiagnosisPhrases {
 
     private DiagnosisPhrases() {}
 
-    /** The message of the innermost cause, which is the operating system's. */
+    /**
+     * The message of the innermost cause, which is the operating system's, without the system call that Netty names.
+     */
     static String message(Throwable failure) {
         Throwable cause = failure;
         while (cause.getCause() != null) {
             cause = cause.getCause();
         }
         String message = cause.getMessage();
-        return message == null || message.isEmpty() ? cause.toString() : message;
+        return message == null || message.isEmpty()
+                ? cause.toString()
+                : message.replaceFirst("^\\w+\\(\\.\\.\\) failed[^:]*: ", "");
     }
 
     /** With one unit, rounded down: 600 ms, 12 s, 5 min, 3 h, 2 days. */

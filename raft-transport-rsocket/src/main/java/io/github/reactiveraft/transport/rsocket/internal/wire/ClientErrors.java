@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.RaftException.Denied;
 import io.github.reactiveraft.api.RaftException.Denied.Reason;
 import io.rsocket.exceptions.ApplicationErrorException;
 import io.rsocket.exceptions.RejectedSetupException;
+import java.nio.channels.ClosedChannelException;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -81,7 +82,13 @@ public final class ClientErrors {
         }
         return error instanceof ApplicationErrorException || error instanceof RejectedSetupException
                 ? decode(node, String.valueOf(error.getMessage()), error)
-                : new RaftException.OutcomeUnknown(node + " gave no answer: " + error, error);
+                : new RaftException.OutcomeUnknown(node + " gave no answer: " + describe(error), error);
+    }
+
+    private static String describe(Throwable error) {
+        return error instanceof ClosedChannelException
+                ? "the connection was closed. If it never answers, check that this is its Raft port"
+                : error.toString();
     }
 
     /**

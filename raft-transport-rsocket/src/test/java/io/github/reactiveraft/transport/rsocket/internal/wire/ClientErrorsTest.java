@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.RaftException.Compacted;
 import io.github.reactiveraft.api.RaftException.Rejected;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest.Operation;
 import io.rsocket.exceptions.ApplicationErrorException;
+import java.nio.channels.ClosedChannelException;
 import org.junit.jupiter.api.Test;
 
 class ClientErrorsTest {
@@ -42,5 +43,12 @@ class ClientErrorsTest {
         assertThat(ClientErrors.withAdvice(refused, ClientRequest.prefix("bills", "main"), Operation.MEMBERS))
                 .as("of another cluster")
                 .isSameAs(refused);
+    }
+
+    @Test
+    void closedConnectionIsDescribedInWords() {
+        assertThat(ClientErrors.decode("n1", new ClosedChannelException()))
+                .isInstanceOf(RaftException.OutcomeUnknown.class)
+                .hasMessageStartingWith("n1 gave no answer: the connection was closed");
     }
 }
