@@ -36,10 +36,11 @@ public final class Cluster implements AutoCloseable {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration PAUSE = Duration.ofMillis(20);
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(30);
-    /** The additional time for a load's last calls, or for noticing a stall. */
+
     /** For locks, each call in flight has a client of its own, and a busy cluster admits those one by one. */
     private static final Duration CONNECT_TIME = Duration.ofMillis(200);
 
+    /** The additional time for a load's last calls, or for noticing a stall. */
     private static final Duration EXTRA_TIME = Duration.ofSeconds(60);
 
     private static final Duration OPERATION_TIMEOUT = Duration.ofMinutes(3);

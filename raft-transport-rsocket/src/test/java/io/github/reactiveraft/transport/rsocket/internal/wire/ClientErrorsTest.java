@@ -2,6 +2,7 @@ package io.github.reactiveraft.transport.rsocket.internal.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftException.Compacted;
 import io.github.reactiveraft.api.RaftException.Rejected;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest.Operation;
