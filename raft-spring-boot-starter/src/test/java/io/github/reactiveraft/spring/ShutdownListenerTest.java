@@ -105,7 +105,7 @@ class ShutdownListenerTest extends ApplicationFixture {
     @Test
     void eachKindOfRecipeIsKnownToHaveAWatchOrNot() {
         assertThat(RecipeName.kinds())
-                .as("If a new kind has a watch, add it to OpenWatches and to the test above")
+                .as("If a new kind has a watch, add it to WatchShutdown and to the test above")
                 .filteredOn(kind -> !WatchShutdown.WATCHED_KINDS.contains(kind))
                 .containsExactly("counter", "ids", "lock", "queue", "rate", "semaphore");
     }

@@ -60,7 +60,7 @@ class FacadeOnlyTest {
     @ArchTest
     static final ArchRule nettyAndRSocketStayBehindTheTransport = noClasses()
             .that()
-            .haveNameNotMatching(".*\\.http\\.HttpConnections?")
+            .haveNameNotMatching(".*\\.http\\.(ConnectionLimit|RequestReadTimeout)")
             .should()
             .dependOnClassesThat(resideInAnyPackage("io.netty..", "io.rsocket..")
                     .and(not(nameMatching("io\\.netty\\.handler\\.codec\\.http\\.HttpHeaders"))))
