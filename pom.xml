@@ -104,7 +104,7 @@
         <test.jvm.options/>
         <test.jvm.denied/>
         <test.jvm.pages/>
-        <!-- The phase that writes the class path for scripts/evidence; none in a quick build. -->
+        <!-- The phase of steps that resolve the dependencies of tests; none in a quick build, which may lack them. -->
         <test.class.path.phase>package</test.class.path.phase>
         <!-- A Maven repository with what is published, and the phase that fills it; none in modules that are not published. -->
         <release.folder>${maven.multiModuleProjectDirectory}/target/release</release.folder>

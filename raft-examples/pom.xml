@@ -125,6 +125,7 @@
                         <goals>
                             <goal>test-jar</goal>
                         </goals>
+                        <phase>${test.class.path.phase}</phase>
                     </execution>
                 </executions>
             </plugin>
