@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
+import java.lang.module.ModuleDescriptor.Requires;
 import java.lang.module.ModuleFinder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The modules export the packages that the manual calls API, and no others. */
+/** The modules export the packages that the manual calls API, and no others, and require what users need. */
 class ExportsIT {
 
     private static final String PREFIX = "io.github.reactiveraft.";
@@ -35,6 +36,35 @@ class ExportsIT {
                     .as(module.name())
                     .containsExactlyInAnyOrderElementsOf(names.subList(2, names.size()));
         }
+    }
+
+    /** With release 0.2, a program that required only the recipes could start a node. */
+    @Test
+    void recipesBringWhatStartsANode() {
+        assertThat(required("raft-recipes", Requires.Modifier.TRANSITIVE))
+                .contains(PREFIX + "core", PREFIX + "transport.rsocket");
+    }
+
+    /** The starter brings this module also to applications without Micrometer, whose start must not fail. */
+    @Test
+    void micrometerIsOptional() {
+        assertThat(required("raft-micrometer", Requires.Modifier.STATIC))
+                .contains("micrometer.core", "micrometer.observation");
+    }
+
+    /** Netty 4.1 cannot require it, because its jars are automatic modules. */
+    @Test
+    void transportRequiresWhatNettyNeeds() {
+        assertThat(descriptor("raft-transport-rsocket").requires())
+                .extracting(Requires::name)
+                .contains("jdk.unsupported");
+    }
+
+    private static List<String> required(String artifact, Requires.Modifier modifier) {
+        return descriptor(artifact).requires().stream()
+                .filter(each -> each.modifiers().contains(modifier))
+                .map(Requires::name)
+                .toList();
     }
 
     private static String name(MatchResult code) {
