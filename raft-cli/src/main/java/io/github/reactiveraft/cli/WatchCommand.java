@@ -76,7 +76,7 @@ final class WatchCommand extends ConnectedCommand {
             return connected(ClusterCommand.ANY_BYTES, this::watchAll);
         }
         if (from != null) {
-            throw new IllegalArgumentException("The watch of a map begins with its present keys: leave out --from");
+            throw new IllegalArgumentException("The watch of a map begins with its current keys: leave out --from");
         }
         return connected(
                 new RecipeMachine(), client -> watchMap(Recipes.over(client).map(name, Codec.bytes())));

@@ -43,7 +43,7 @@ public final class NodeOptions {
             required = true,
             paramLabel = "HOST:PORT",
             converter = AddressConverter.class,
-            description = "Where to listen for HTTP; port 0 for any free one.")
+            description = "Where to listen for HTTP; port 0 for any free one. Required.")
     private @Nullable Address http;
 
     @Mixin

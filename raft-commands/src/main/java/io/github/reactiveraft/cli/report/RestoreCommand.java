@@ -48,7 +48,7 @@ public final class RestoreCommand extends ReportingCommand {
     @Option(
             names = "--moment",
             paramLabel = "TIME",
-            description = "Restore as release 0.2 did: on every member, with the same file, --members and present time,"
+            description = "Restore as release 0.2 did: on every member, with the same file, --members and current time,"
                     + " such as 2030-01-31T09:00:00Z. Take a new time for each restore.")
     private @Nullable Instant moment;
 

@@ -91,7 +91,7 @@ class ClientCallsTest {
     }
 
     // snippet: compacted
-    /** The present total, then each later one. A subscriber that falls too far behind skips to the present. */
+    /** The current total, then each later one. A subscriber that falls too far behind skips to the latest. */
     static Flux<Long> totals(RaftClient<Long, String, Long> client) {
         return Flux.defer(() -> {
             ReadToken token = ReadToken.start();
