@@ -33,6 +33,7 @@
         <module>raft-transport-rsocket</module>
         <module>raft-config</module>
         <module>raft-micrometer</module>
+        <module>raft-tables</module>
         <module>raft-recipes</module>
         <module>raft-commands</module>
         <module>raft-cli</module>
@@ -53,6 +54,7 @@
         <jspecify.version>1.0.1</jspecify.version>
         <micrometer.version>1.18.0</micrometer.version>
         <netty.version>4.2.21.Final</netty.version>
+        <pcollections.version>5.0.0</pcollections.version>
         <reactor.version>2026.0.0</reactor.version>
         <rsocket.version>1.1.5</rsocket.version>
         <slf4j.version>2.0.20</slf4j.version>
@@ -188,6 +190,11 @@
             </dependency>
             <dependency>
                 <groupId>io.github.reactiveraft</groupId>
+                <artifactId>raft-tables</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.github.reactiveraft</groupId>
                 <artifactId>raft-recipes</artifactId>
                 <version>${project.version}</version>
             </dependency>
@@ -206,6 +213,11 @@
                 <groupId>org.jspecify</groupId>
                 <artifactId>jspecify</artifactId>
                 <version>${jspecify.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.pcollections</groupId>
+                <artifactId>pcollections</artifactId>
+                <version>${pcollections.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.slf4j</groupId>

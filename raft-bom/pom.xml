@@ -43,6 +43,11 @@
             </dependency>
             <dependency>
                 <groupId>io.github.reactiveraft</groupId>
+                <artifactId>raft-tables</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.github.reactiveraft</groupId>
                 <artifactId>raft-recipes</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -1,0 +1,24 @@
+package io.github.reactiveraft.tables;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * The value of a record's field where the JSON has none, such as in rows that were written before the field was added.
+ * A field with this value is left out of the JSON, so a default cannot be changed later.
+ *
+ * <pre>{@code
+ * record Seat(String customer, @Default("0") int price, @Default("[]") List<String> extras) {}
+ * }</pre>
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.RECORD_COMPONENT)
+public @interface Default {
+
+    /** The value as text, without quotes; {@code []} for a list or a set, and <code>{}</code> for a map. */
+    String value();
+}

@@ -1,0 +1,156 @@
+package io.github.reactiveraft.tables.internal.json;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.TokenStreamFactory;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
+
+/** Reads and writes JSON. Replicas compare the bytes, so every option that affects them is set here. */
+public final class Json {
+
+    /** How deep objects and arrays may be nested in one value. */
+    public static final int MAX_DEPTH = 64;
+
+    /** The most chars in the key of a map. */
+    static final int MAX_NAME_LENGTH = 512;
+
+    /** Messages wrap values in a few more levels. */
+    private static final int ENVELOPE_DEPTH = 8;
+
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .streamWriteConstraints(
+                    StreamWriteConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(MAX_DEPTH + ENVELOPE_DEPTH)
+                    .maxNameLength(8 * MAX_NAME_LENGTH)
+                    .maxNumberLength(2 * Scalars.MAX_DIGITS)
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .build())
+            .disable(TokenStreamFactory.Feature.CHARSET_DETECTION)
+            .disable(TokenStreamFactory.Feature.INTERN_PROPERTY_NAMES)
+            // That failure depends on a random seed, so only some replicas would have it.
+            .disable(TokenStreamFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+            // The JDK's own text for a double changed in Java 19.
+            .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
+            .enable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
+            .disable(JsonWriteFeature.ESCAPE_FORWARD_SLASHES, JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
+            .build();
+
+    private Json() {}
+
+    /** The bytes that the writer produces. Throws {@link InvalidValueException}. */
+    public static byte[] write(Consumer<JsonGenerator> writer) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream(0);
+        try (JsonGenerator out = FACTORY.createGenerator(ObjectWriteContext.empty(), bytes)) {
+            writer.accept(out);
+        } catch (JacksonException invalid) {
+            throw failure(invalid);
+        }
+        return bytes.toByteArray();
+    }
+
+    /** Like {@link #write}, for a value that will be put inside so many objects and arrays. */
+    static byte[] writeAt(int depth, Consumer<JsonGenerator> writer) {
+        byte[] wrapped = write(out -> {
+            IntStream.range(0, depth).forEach(level -> out.writeStartArray());
+            writer.accept(out);
+            IntStream.range(0, depth).forEach(level -> out.writeEndArray());
+        });
+        return Arrays.copyOfRange(wrapped, depth, wrapped.length - depth);
+    }
+
+    /**
+     * Reads one whole document. Throws {@link InvalidValueException}.
+     *
+     * @param reader starts at the first token, and must end at the last one
+     */
+    public static <T extends @Nullable Object> T read(byte[] json, Function<JsonParser, T> reader) {
+        return readStart(json, in -> {
+            T value = reader.apply(in);
+            if (in.nextToken() != null) {
+                throw new InvalidValueException("more text follows the JSON value");
+            }
+            return value;
+        });
+    }
+
+    /** Like {@link #read}, but the reader may stop early. */
+    public static <T extends @Nullable Object> T readStart(byte[] json, Function<JsonParser, T> reader) {
+        try (JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), json)) {
+            in.nextToken();
+            return reader.apply(in);
+        } catch (JacksonException malformed) {
+            throw failure(malformed);
+        }
+    }
+
+    private static InvalidValueException failure(JacksonException cause) {
+        return new InvalidValueException(
+                InvalidValueException.Kind.MALFORMED, "invalid JSON: " + cause.getOriginalMessage(), cause);
+    }
+
+    /** Reads the name in <code>{"name": value}</code>, and moves to the value. */
+    public static String openTagged(JsonParser in) {
+        String name = in.hasToken(JsonToken.START_OBJECT) ? in.nextName() : null;
+        if (name == null) {
+            throw new InvalidValueException("expected an object with the name of a type, as in {\"Name\": {...}}");
+        }
+        in.nextToken();
+        return name;
+    }
+
+    /** Reads the end of what {@link #openTagged} has begun. */
+    public static void closeTagged(JsonParser in) {
+        if (in.nextToken() != JsonToken.END_OBJECT) {
+            throw new InvalidValueException("expected the name of only one type, as in {\"Name\": {...}}");
+        }
+    }
+
+    /** <code>{"name": value}</code>, for a name that needs no escapes. */
+    public static byte[] tagged(String name, byte[] value) {
+        return concat(utf8("{\"" + name + "\":"), value, utf8("}"));
+    }
+
+    public static byte[] concat(byte[]... parts) {
+        int length = 0;
+        for (byte[] part : parts) {
+            length += part.length;
+        }
+        ByteBuffer whole = ByteBuffer.allocate(length);
+        for (byte[] part : parts) {
+            whole.put(part);
+        }
+        return whole.array();
+    }
+
+    public static byte[] utf8(String text) {
+        return text.getBytes(UTF_8);
+    }
+
+    public static String text(byte[] json) {
+        return new String(json, UTF_8);
+    }
+
+    static InvalidValueException expected(String what, JsonParser in) {
+        JsonToken token = in.currentToken();
+        String found = token == null ? "nothing" : InvalidValueException.quoted(in.getString());
+        return new InvalidValueException("expected " + what + ", but found " + found);
+    }
+}

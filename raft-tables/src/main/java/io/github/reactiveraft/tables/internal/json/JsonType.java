@@ -1,0 +1,81 @@
+package io.github.reactiveraft.tables.internal.json;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+
+/** How the values of one Java type are written as JSON, and read. Equal values give equal bytes. For any thread. */
+public abstract class JsonType {
+
+    private final String name;
+
+    JsonType(String name) {
+        this.name = name;
+    }
+
+    /** The name in the schema, such as {@code List<Seat>}. */
+    public final String name() {
+        return name;
+    }
+
+    abstract void writeValue(Object value, JsonGenerator out, Scope scope);
+
+    /** Starts at the first token of the value, and ends at its last one. */
+    abstract Object readValue(JsonParser in, Scope scope);
+
+    /** Adds this type, and those in it, to a schema. */
+    public void describe(Elements elements) {}
+
+    /** The value that JSON's {@code null} stands for; null if the type has none. */
+    @Nullable
+    Object absent() {
+        return null;
+    }
+
+    /** Reads the text of a {@code @Default}. */
+    Object parseDefault(String text) {
+        throw new InvalidValueException("a " + name + " cannot have a @Default; make the field an Optional");
+    }
+
+    final void write(@Nullable Object value, JsonGenerator out, Scope scope) {
+        if (value == null) {
+            throw new InvalidValueException("a " + name + " is required, but the value is null");
+        }
+        try {
+            writeValue(value, out, scope);
+        } catch (ClassCastException wrongType) {
+            throw new InvalidValueException(
+                    InvalidValueException.Kind.MALFORMED, "the value is not a " + name, wrongType);
+        }
+    }
+
+    /** Reads the value at the parser's token. Throws {@link InvalidValueException}. */
+    public final Object read(JsonParser in, Scope scope) {
+        Object absent = in.hasToken(JsonToken.VALUE_NULL) ? absent() : null;
+        return absent == null ? readValue(in, scope) : absent;
+    }
+
+    /** Throws {@link InvalidValueException}. */
+    public final byte[] encode(@Nullable Object value, Scope scope) {
+        try {
+            return Json.write(out -> write(value, out, scope));
+        } catch (InvalidValueException invalid) {
+            throw invalid.within(name);
+        }
+    }
+
+    /** Reads stored data. Throws {@link InvalidValueException}. */
+    public final Object decode(byte[] json) {
+        return Json.read(json, in -> readNamed(in, Scope.LENIENT));
+    }
+
+    /** Like {@link #read}, for the outermost value: the path in an error begins with this type. */
+    public final Object readNamed(JsonParser in, Scope scope) {
+        try {
+            return read(in, scope);
+        } catch (InvalidValueException invalid) {
+            throw invalid.within(name);
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.github.reactiveraft.tables.internal.json;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+
+/** The keys of a table: a scalar, or a record of scalars and records, which sorts by its fields in their order. */
+public final class KeyType {
+
+    private static final int MAX_NESTING = 8;
+
+    private final JsonType json;
+    private final KeyFormat format;
+    private final KeyParts parts;
+
+    /** Throws {@link IllegalArgumentException} if the type cannot be a key. */
+    public KeyType(JsonType json) {
+        this.json = json;
+        this.format = format(json, "the key", 0);
+        this.parts = new KeyParts(
+                json instanceof RecordType record
+                        ? record.fields().stream()
+                                .map(field -> KeyParts.part(field, (key, value) -> field.valueOf(key)))
+                                .toList()
+                        : List.of(new KeyParts.Part("key", json, format, (key, value) -> key)));
+    }
+
+    static KeyFormat format(JsonType type, String place, int depth) {
+        if (type instanceof RecordType record && depth < MAX_NESTING) {
+            return composite(record, depth);
+        }
+        KeyFormat format = type instanceof TextualType textual ? textual.keyFormat() : null;
+        if (format == null) {
+            throw new IllegalArgumentException(
+                    place + " cannot be sorted, because it is a " + type.name()
+                            + "; use a string, number, boolean, enum, UUID, byte[], Instant, Duration, local date or time, or a record of these");
+        }
+        return format;
+    }
+
+    private static KeyFormat composite(RecordType record, int depth) {
+        List<RecordField> fields = record.fields();
+        List<KeyFormat> formats = new ArrayList<>();
+        for (RecordField field : fields) {
+            if (!field.isRequired()) {
+                throw new IllegalArgumentException(
+                        field.element() + " is part of a key, so it cannot be optional or have a default");
+            }
+            formats.add(format(field.type(), field.element(), depth + 1));
+        }
+        BiConsumer<Object, KeyBuffer> writer = (key, out) -> {
+            Object whole = record.javaType().cast(key);
+            for (int i = 0; i < fields.size(); i++) {
+                Object value = fields.get(i).valueOf(whole);
+                if (value == null) {
+                    throw new InvalidValueException("part of a key is null")
+                            .within(fields.get(i).element());
+                }
+                formats.get(i).writer().accept(value, out);
+            }
+        };
+        return new KeyFormat(
+                writer,
+                in -> record.construct(
+                        formats.stream().map(each -> each.reader().apply(in)).toArray()));
+    }
+
+    public JsonType json() {
+        return json;
+    }
+
+    public KeyParts parts() {
+        return parts;
+    }
+
+    public byte[] encode(Object key) {
+        return format.encode(Objects.requireNonNull(key, "The key is null"));
+    }
+
+    public Object decode(byte[] bytes) {
+        return format.reader().apply(ByteBuffer.wrap(bytes));
+    }
+
+    /** For the schema. Unlike the description of a record, it shows the order of the fields. */
+    @Override
+    public String toString() {
+        return layout(json);
+    }
+
+    private static String layout(JsonType type) {
+        return type instanceof RecordType record
+                ? record.fields().stream()
+                        .map(field -> layout(field.type()) + " " + field.name())
+                        .collect(Collectors.joining(", ", record.name() + "(", ")"))
+                : type.name();
+    }
+}

@@ -1,0 +1,92 @@
+package io.github.reactiveraft.tables.internal.json;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+
+/** A map, as a JSON object in the order of its keys. What is read cannot be modified. */
+final class MapType extends JsonType {
+
+    private final TextualType keys;
+    private final JsonType values;
+
+    MapType(JsonType keys, JsonType values) {
+        super("Map<" + keys.name() + "," + values.name() + ">");
+        if (!(keys instanceof TextualType textual)) {
+            throw new IllegalArgumentException("the keys of a map must be strings, numbers, enums, UUIDs or times, not "
+                    + keys.name() + "; use a list of records, or a table");
+        }
+        this.keys = textual;
+        this.values = values;
+    }
+
+    @Override
+    void writeValue(Object value, JsonGenerator out, Scope scope) {
+        SortedMap<byte[], Map.Entry<?, ?>> sorted = new TreeMap<>(Arrays::compareUnsigned);
+        for (Map.Entry<?, ?> entry : ((Map<?, ?>) value).entrySet()) {
+            byte[] json = Json.write(alone -> keys.write(entry.getKey(), alone, scope));
+            sorted.put(CollectionType.sortKey(keys, entry.getKey(), json), entry);
+        }
+        out.writeStartObject();
+        for (Map.Entry<?, ?> entry : sorted.values()) {
+            String name = limited(keys.format(entry.getKey(), scope));
+            out.writeName(name);
+            try {
+                values.write(entry.getValue(), out, scope);
+            } catch (InvalidValueException invalid) {
+                throw invalid.within("[" + InvalidValueException.quoted(name) + "]");
+            }
+        }
+        out.writeEndObject();
+    }
+
+    @Override
+    Object readValue(JsonParser in, Scope scope) {
+        if (!in.hasToken(JsonToken.START_OBJECT)) {
+            throw Json.expected("an object", in);
+        }
+        Map<Object, Object> map = new LinkedHashMap<>();
+        for (String name = in.nextName(); name != null; name = in.nextName()) {
+            in.nextToken();
+            try {
+                if (map.put(keys.parse(limited(name), scope), values.read(in, scope)) != null) {
+                    throw new InvalidValueException("the key occurs twice");
+                }
+            } catch (InvalidValueException invalid) {
+                throw invalid.within("[" + InvalidValueException.quoted(name) + "]");
+            }
+        }
+        return Collections.unmodifiableMap(map);
+    }
+
+    /** The parser refuses longer names, and some versions of it refuse or change half of a surrogate pair. */
+    private static String limited(String name) {
+        if (name.length() > Json.MAX_NAME_LENGTH || !UTF_8.newEncoder().canEncode(name)) {
+            throw new InvalidValueException(
+                    "the key of a map must be valid Unicode of at most " + Json.MAX_NAME_LENGTH + " chars");
+        }
+        return name;
+    }
+
+    @Override
+    Object parseDefault(String text) {
+        if (!text.equals("{}")) {
+            throw new InvalidValueException("the only default of a map is {}");
+        }
+        return Map.of();
+    }
+
+    @Override
+    public void describe(Elements elements) {
+        keys.describe(elements);
+        values.describe(elements);
+    }
+}

@@ -1,0 +1,43 @@
+package io.github.reactiveraft.tables.internal.json;
+
+import java.util.Optional;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+
+/** An {@link Optional}, which is {@code null} in JSON if it is empty. */
+final class OptionalType extends JsonType {
+
+    private final JsonType present;
+
+    OptionalType(JsonType present) {
+        super("Optional<" + present.name() + ">");
+        if (present instanceof OptionalType) {
+            throw new IllegalArgumentException("an Optional of an Optional has no form in JSON");
+        }
+        this.present = present;
+    }
+
+    JsonType present() {
+        return present;
+    }
+
+    @Override
+    Object absent() {
+        return Optional.empty();
+    }
+
+    @Override
+    void writeValue(Object value, JsonGenerator out, Scope scope) {
+        ((Optional<?>) value).ifPresentOrElse(inner -> present.write(inner, out, scope), out::writeNull);
+    }
+
+    @Override
+    Object readValue(JsonParser in, Scope scope) {
+        return Optional.of(present.read(in, scope));
+    }
+
+    @Override
+    public void describe(Elements elements) {
+        present.describe(elements);
+    }
+}

@@ -1,0 +1,70 @@
+package io.github.reactiveraft.tables.internal.json;
+
+import java.lang.invoke.MethodHandle;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+
+/**
+ * A component of a record.
+ *
+ * @param element its name in the schema, such as {@code Seat.price}
+ * @param isRequired whether the JSON must have it
+ * @param fallback its value if the JSON does not have it
+ * @param accessor takes the record, and returns an Object
+ */
+record RecordField(
+        String name,
+        String element,
+        JsonType type,
+        boolean isRequired,
+        @Nullable Object fallback,
+        MethodHandle accessor) {
+
+    @Nullable
+    Object valueOf(Object record) {
+        try {
+            return (Object) accessor.invokeExact(record);
+        } catch (Error fatal) {
+            throw fatal;
+        } catch (Throwable thrown) {
+            throw new InvalidValueException(
+                    InvalidValueException.Kind.USER_CODE, "the accessor threw " + thrown, thrown);
+        }
+    }
+
+    /** Whether the field may be missing under the schema in force. */
+    boolean isOptionalIn(Scope scope) {
+        return !isRequired
+                && (scope.hidden().isEmpty() || scope.hides(element) || !scope.hides(element + Elements.DEFAULT));
+    }
+
+    /** Leaves the field out if it has its default. So a record gives the same bytes as before the field was added. */
+    void write(Object record, JsonGenerator out, Scope scope) {
+        if (scope.hides(element)) {
+            return;
+        }
+        Object value = valueOf(record);
+        boolean isAbsent = value == null || value.equals(type.absent());
+        if (isOptionalIn(scope) && (isAbsent || Objects.deepEquals(value, fallback))) {
+            return;
+        }
+        if (isAbsent && !isRequired) {
+            throw InvalidValueException.notInForce(element + Elements.DEFAULT);
+        }
+        out.writeName(name);
+        type.write(value, out, scope);
+    }
+
+    void describe(Elements elements) {
+        // A required field and an Optional of the same type differ only in the second element.
+        JsonType present = type instanceof OptionalType optional ? optional.present() : type;
+        if (elements.add(element, present.name())) {
+            present.describe(elements);
+            if (!isRequired) {
+                byte[] json = fallback == null ? Json.utf8("null") : type.encode(fallback, Scope.LENIENT);
+                elements.add(element + Elements.DEFAULT, Json.text(json));
+            }
+        }
+    }
+}

@@ -1,0 +1,232 @@
+package io.github.reactiveraft.tables.internal.json;
+
+import java.lang.invoke.MethodType;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Period;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.Base64;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+
+/** The types of the JDK that are one JSON string, number or boolean. */
+final class Scalars {
+
+    /** The most digits of a BigDecimal or BigInteger, and the largest scale. Arithmetic on more could stall a node. */
+    static final int MAX_DIGITS = 1_000;
+
+    private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+    private static final List<Scalar<?>> ALL = List.of(
+            text("String", String.class, text -> text, text -> text),
+            text("char", Character.class, Scalars::character, Object::toString),
+            text("bytes", byte[].class, Base64.getDecoder()::decode, Base64.getEncoder()::encodeToString),
+            text("UUID", UUID.class, Scalars::uuid, Object::toString),
+            literal("boolean", Boolean.class, Scalars::bool, (value, out) -> out.writeBoolean(value)),
+            literal("byte", Byte.class, Byte::valueOf, (value, out) -> out.writeNumber(value.intValue())),
+            literal("short", Short.class, Short::valueOf, (value, out) -> out.writeNumber(value.intValue())),
+            literal("int", Integer.class, Integer::valueOf, (value, out) -> out.writeNumber(value.intValue())),
+            literal("long", Long.class, Long::valueOf, (value, out) -> out.writeNumber(value.longValue())),
+            literal(
+                    "float",
+                    Float.class,
+                    text -> finite(Float.valueOf(text)),
+                    (value, out) -> out.writeNumber(finite(value).floatValue())),
+            literal(
+                    "double",
+                    Double.class,
+                    text -> finite(Double.valueOf(text)),
+                    (value, out) -> out.writeNumber(finite(value).doubleValue())),
+            literal(
+                    "BigDecimal",
+                    BigDecimal.class,
+                    Scalars::decimal,
+                    (value, out) -> out.writeNumber(limited(value).toString())),
+            literal(
+                    "BigInteger",
+                    BigInteger.class,
+                    text -> limited(decimal(text).setScale(0)).toBigIntegerExact(),
+                    (value, out) ->
+                            out.writeNumber(limited(new BigDecimal(value)).toString())),
+            time(Instant.class, Instant::parse),
+            time(Duration.class, Duration::parse),
+            time(Period.class, Period::parse),
+            time(LocalDate.class, LocalDate::parse),
+            time(LocalTime.class, LocalTime::parse),
+            time(LocalDateTime.class, LocalDateTime::parse),
+            time(OffsetTime.class, OffsetTime::parse),
+            time(OffsetDateTime.class, OffsetDateTime::parse),
+            time(ZonedDateTime.class, ZonedDateTime::parse),
+            time(MonthDay.class, MonthDay::parse),
+            time(ZoneId.class, ZoneId::of),
+            time(ZoneOffset.class, ZoneOffset::of),
+            // For some years, the parse methods of these two do not read what toString writes.
+            time(Year.class, text -> Year.of(Integer.parseInt(text))),
+            time(YearMonth.class, Scalars::yearMonth));
+
+    private Scalars() {}
+
+    /** Null if the class is not a scalar. */
+    static @Nullable TextualType of(Class<?> type) {
+        Class<?> boxed = MethodType.methodType(type).wrap().returnType();
+        return ALL.stream().filter(scalar -> scalar.type == boxed).findFirst().orElse(null);
+    }
+
+    private static <T> Scalar<T> time(Class<T> type, Function<String, T> parse) {
+        return text(type.getSimpleName(), type, parse, Object::toString);
+    }
+
+    private static <T> Scalar<T> text(
+            String name, Class<T> type, Function<String, T> parse, Function<T, String> format) {
+        return new Scalar<>(name, type, parse, format, null);
+    }
+
+    private static <T> Scalar<T> literal(
+            String name, Class<T> type, Function<String, T> parse, BiConsumer<T, JsonGenerator> writer) {
+        return new Scalar<>(
+                name, type, parse, value -> Json.text(Json.write(out -> writer.accept(value, out))), writer);
+    }
+
+    private static Character character(String text) {
+        if (text.length() != 1) {
+            throw new IllegalArgumentException("Not one char");
+        }
+        return text.charAt(0);
+    }
+
+    private static Boolean bool(String text) {
+        if (!text.equals("true") && !text.equals("false")) {
+            throw new IllegalArgumentException("Not true or false");
+        }
+        return text.equals("true");
+    }
+
+    /** {@link UUID#fromString} would accept {@code 1-2-3-4-5}. */
+    private static UUID uuid(String text) {
+        if (!UUID_TEXT.matcher(text).matches()) {
+            throw new IllegalArgumentException("Not 32 hexadecimal digits in five groups");
+        }
+        return UUID.fromString(text);
+    }
+
+    private static YearMonth yearMonth(String text) {
+        int dash = text.lastIndexOf('-');
+        return YearMonth.of(
+                Integer.parseInt(text.substring(0, Math.max(0, dash))), Integer.parseInt(text.substring(dash + 1)));
+    }
+
+    private static <N extends Number> N finite(N number) {
+        if (!Double.isFinite(number.doubleValue())) {
+            throw new InvalidValueException("JSON has only finite numbers, not " + number);
+        }
+        return number;
+    }
+
+    private static BigDecimal decimal(String text) {
+        if (text.length() > 2 * MAX_DIGITS) {
+            throw tooManyDigits();
+        }
+        return limited(new BigDecimal(text));
+    }
+
+    static BigDecimal limited(BigDecimal number) {
+        if (number.precision() > MAX_DIGITS || Math.abs((long) number.scale()) > MAX_DIGITS) {
+            throw tooManyDigits();
+        }
+        return number;
+    }
+
+    private static InvalidValueException tooManyDigits() {
+        return new InvalidValueException("a number may have at most " + MAX_DIGITS + " digits, and a scale as large");
+    }
+
+    private static final class Scalar<T> extends TextualType {
+
+        private final Class<T> type;
+        private final Function<String, T> parse;
+        private final Function<T, String> format;
+
+        /** Null if the value is a JSON string. */
+        private final @Nullable BiConsumer<T, JsonGenerator> literal;
+
+        Scalar(
+                String name,
+                Class<T> type,
+                Function<String, T> parse,
+                Function<T, String> format,
+                @Nullable BiConsumer<T, JsonGenerator> literal) {
+            super(name);
+            this.type = type;
+            this.parse = parse;
+            this.format = format;
+            this.literal = literal;
+        }
+
+        @Override
+        String format(Object value, Scope scope) {
+            return format.apply(type.cast(value));
+        }
+
+        @Override
+        Object parse(String text, Scope scope) {
+            try {
+                return parse.apply(text);
+            } catch (InvalidValueException explained) {
+                throw explained;
+            } catch (IllegalArgumentException | DateTimeException | ArithmeticException malformed) {
+                throw new InvalidValueException(
+                        InvalidValueException.Kind.MALFORMED,
+                        InvalidValueException.quoted(text) + " is not a valid " + name(),
+                        malformed);
+            }
+        }
+
+        @Override
+        void writeValue(Object value, JsonGenerator out, Scope scope) {
+            if (literal == null) {
+                super.writeValue(value, out, scope);
+            } else {
+                literal.accept(type.cast(value), out);
+            }
+        }
+
+        /** A number may also come as a string, because JavaScript has no exact numbers above 2^53. */
+        @Override
+        Object readValue(JsonParser in, Scope scope) {
+            if (literal == null) {
+                return super.readValue(in, scope);
+            }
+            JsonToken token = in.currentToken();
+            if (token == null || !token.isScalarValue() || token == JsonToken.VALUE_NULL) {
+                throw Json.expected("a value of type " + name(), in);
+            }
+            return parse(in.getString(), scope);
+        }
+
+        @Override
+        @Nullable
+        KeyFormat keyFormat() {
+            return KeyFormats.of(type);
+        }
+    }
+}

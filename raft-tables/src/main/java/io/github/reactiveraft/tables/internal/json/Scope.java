@@ -1,0 +1,30 @@
+package io.github.reactiveraft.tables.internal.json;
+
+import java.util.Set;
+
+/**
+ * Which parts of this release's types a value may use. A member writes and accepts only what the schema in force has,
+ * so its bytes are those of a member with an earlier release.
+ *
+ * @param hidden the schema elements that this release has, but the schema in force does not
+ * @param isStrict whether a reader refuses unknown fields; otherwise it skips them
+ */
+public record Scope(Set<String> hidden, boolean isStrict) {
+
+    /** For stored data and results, which may have fields of other releases. */
+    public static final Scope LENIENT = new Scope(Set.of(), false);
+
+    /** For requests, in which an unknown field is a mistake. */
+    public static final Scope STRICT = new Scope(Set.of(), true);
+
+    public boolean hides(String element) {
+        return !hidden.isEmpty() && hidden.contains(element);
+    }
+
+    /** Throws if the element is hidden. */
+    public void require(String element) {
+        if (hides(element)) {
+            throw InvalidValueException.notInForce(element);
+        }
+    }
+}

@@ -1,0 +1,12 @@
+/** Services of typed commands and queries over replicated, sorted tables. */
+@SuppressWarnings("module")
+open module io.github.reactiveraft.tables {
+    requires transitive io.github.reactiveraft.api;
+    requires org.pcollections;
+    requires org.slf4j;
+    requires tools.jackson.core;
+
+    exports io.github.reactiveraft.tables;
+    exports io.github.reactiveraft.tables.internal.store to
+            io.github.reactiveraft.recipes;
+}
