@@ -29,7 +29,11 @@
             <groupId>io.github.reactiveraft</groupId>
             <artifactId>raft-api</artifactId>
         </dependency>
-        <!-- So that this one dependency is enough to run a member or a remote client. The code needs only raft-api. -->
+        <dependency>
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-tables</artifactId>
+        </dependency>
+        <!-- So that this one dependency is enough to run a member or a remote client. The code needs neither. -->
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
             <artifactId>raft-core</artifactId>

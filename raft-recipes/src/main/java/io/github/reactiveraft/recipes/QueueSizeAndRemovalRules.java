@@ -109,8 +109,10 @@ final class QueueSizeAndRemovalRules {
         @Override
         public Counted answer(RecipeState store) {
             return new Counted(
-                    store.table(QueueRules.Item.class).tally(queue).rowCount(),
-                    store.table(QueueRules.Delayed.class).tally(queue).rowCount(),
+                    store.table(QueueRules.Item.class).named(RowKey.of(queue)).size(),
+                    store.table(QueueRules.Delayed.class)
+                            .named(RowKey.of(queue))
+                            .size(),
                     QueueRules.taken(store, queue).count());
         }
 

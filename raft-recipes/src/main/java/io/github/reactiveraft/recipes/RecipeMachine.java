@@ -12,7 +12,6 @@ import io.github.reactiveraft.recipes.MessageTypes.Refused;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.Queue;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -111,11 +110,10 @@ public final class RecipeMachine implements StateMachine<RecipeMessage, RecipeMe
 
     @Override
     public Publisher<ByteBuffer> snapshot() {
-        // Rows leave the queue as they are written, so that it keeps no values that were replaced since.
-        Queue<Object> records = store.records();
+        StoreWriter writer = new StoreWriter(store);
         return Flux.generate(sink -> {
-            sink.next(Schema.CODEC.encodeSome(records));
-            if (records.isEmpty()) {
+            sink.next(writer.nextChunk());
+            if (writer.isDone()) {
                 sink.complete();
             }
         });

@@ -3,14 +3,13 @@ package io.github.reactiveraft.recipes;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.recipes.MessageTypes.Event;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -128,11 +127,9 @@ final class RecipeState {
         events.clear();
     }
 
-    /** The position, then all rows. Only references are copied. */
-    Queue<Object> records() {
-        Queue<Object> records = new ArrayDeque<>(List.of(position));
-        tables.values().forEach(table -> records.addAll(table.all()));
-        return records;
+    /** In the order of a snapshot. */
+    Collection<Table<Row>> tables() {
+        return tables.values();
     }
 
     /** Covers sizes and times, not contents. Empty tables add nothing, so a later release may have more of them. */

@@ -15,7 +15,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 
 /**
  * Encodes a record as one byte for its type, then its components in order, big-endian. A component is a {@code long},
@@ -25,7 +24,6 @@ import java.util.Queue;
 final class RecordCodec {
 
     private static final int FIRST_BYTES = 96;
-    private static final int CHUNK_BYTES = 64 << 10;
 
     private final Map<Integer, Layout> byNumber = new HashMap<>();
     private final Map<Class<?>, Layout> byType = new HashMap<>();
@@ -83,17 +81,8 @@ final class RecordCodec {
         return Arrays.copyOf(out.array(), out.position());
     }
 
-    /** Removes the next records and encodes them, one after the other, into a chunk of about 64 KiB. */
-    ByteBuffer encodeSome(Queue<?> records) {
-        ByteBuffer out = ByteBuffer.allocate(FIRST_BYTES);
-        while (!records.isEmpty() && out.position() < CHUNK_BYTES) {
-            out = write(out, records.remove());
-        }
-        return out.flip();
-    }
-
     /** Returns the buffer to go on with, which is another one if it had to grow. */
-    private ByteBuffer write(ByteBuffer buffer, Object value) {
+    ByteBuffer write(ByteBuffer buffer, Object value) {
         ByteBuffer out = withRoom(buffer, Long.BYTES);
         if (value instanceof Long number) {
             return out.putLong(number);

@@ -1,9 +1,11 @@
 package io.github.reactiveraft.recipes;
 
+import io.github.reactiveraft.tables.internal.store.SortedRows;
+
 /** A piece of the replicated state: an immutable record that is listed in {@link Schema}. Each type has a table. */
 interface Row {
 
-    long NEVER = Long.MAX_VALUE;
+    long NEVER = SortedRows.NEVER;
 
     RowKey key();
 

@@ -47,6 +47,24 @@ class RestoreTest {
     }
 
     @Test
+    void aSnapshotHasTheStateOfItsMomentWhateverIsAppliedWhileItIsRead() {
+        HandFedMachine state = new HandFedMachine();
+        for (int key = 0; key < 500; key++) {
+            state.apply(new MapRules.Put("m", "k" + key, MapRules.ANY, new EncodedValue(new byte[1_000]), 0));
+            state.apply(new CounterRules.Add("c" + key, 1));
+        }
+        ByteBuffer before = bytesOf(state.machine);
+
+        Flux<ByteBuffer> chunks = Flux.from(state.machine.snapshot()).doOnNext(chunk -> {
+            state.apply(new MapRules.Remove("m", "k99", MapRules.ANY));
+            state.apply(new CounterRules.Add("c99", 1));
+        });
+        state.apply(new MapRules.Remove("m", "k0", MapRules.ANY));
+
+        assertThat(Chunks.join(chunks).block()).isEqualTo(before).isNotEqualTo(bytesOf(state.machine));
+    }
+
+    @Test
     void aHeapThatIsTooSmallIsNamedWithTheQuotaThatFits() {
         assertThat(RecipeQuota.defaults().heapProblem(480L << 20)).isEmpty();
         assertThat(RecipeQuota.defaults().heapProblem(256L << 20).orElseThrow())
