@@ -106,4 +106,26 @@ public interface StateMachine<C, Q, R> extends Codecs<C, Q, R> {
     default Optional<Wakeup<C>> nextWakeup() {
         return Optional.empty();
     }
+
+    /**
+     * Checks a client's command on the leader, before it is written to the log. Throw to refuse it: a
+     * {@link RaftException.Unavailable} makes the client try again, and anything else reaches it as
+     * {@link RaftException.Rejected}. The check is not replayed, so it need not be deterministic.
+     *
+     * <p>Unlike the other methods, it is called on any thread and at any time, so it may read only volatile fields of
+     * the state. It must not block. It is not called for {@link #nextWakeup} and {@link #upgradeCommand}.
+     */
+    default void validate(C command) {}
+
+    /**
+     * A command that the leader submits as soon as every member returns one with the same encoding. It lets a state
+     * machine switch to the data or the rules of a new release only when all members run that release. The command may
+     * come twice, and the method must return empty once it has been applied.
+     *
+     * <p>Every member asks after it has applied commands. The method must be fast and change nothing. An exception
+     * stops the node.
+     */
+    default Optional<C> upgradeCommand() {
+        return Optional.empty();
+    }
 }

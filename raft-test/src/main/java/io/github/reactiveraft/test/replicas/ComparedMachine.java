@@ -180,6 +180,16 @@ public final class ComparedMachine<C, Q, R> implements StateMachine<C, Q, R> {
     }
 
     @Override
+    public void validate(C command) {
+        machine.validate(command);
+    }
+
+    @Override
+    public Optional<C> upgradeCommand() {
+        return machine.upgradeCommand();
+    }
+
+    @Override
     public String topicOf(R change) {
         return machine.topicOf(change);
     }

@@ -59,6 +59,16 @@ final class ObservedStateMachine<C, Q, R> implements StateMachine<C, Q, R> {
     }
 
     @Override
+    public void validate(C command) {
+        machine.validate(command);
+    }
+
+    @Override
+    public Optional<C> upgradeCommand() {
+        return machine.upgradeCommand();
+    }
+
+    @Override
     public String topicOf(R change) {
         return machine.topicOf(change);
     }

@@ -48,6 +48,7 @@ public final class ClientFrontend<C, Q, R> {
     static final Runnable NO_RELEASE = () -> {};
 
     private final RaftSettings settings;
+    private final StateMachine<C, Q, R> machine;
     // Fields, so that a command does not create them anew.
     private final Supplier<Codec<C>> commandCodec;
     private final Supplier<Codec<R>> resultCodec;
@@ -85,6 +86,7 @@ public final class ClientFrontend<C, Q, R> {
             Mono<CommandVersions> commandVersions,
             RequestObserver observer) {
         this.observer = observer;
+        this.machine = machine;
         this.versions = new VersionGate<>(machine, commandVersions);
         this.settings = group.settings();
         this.commandCodec = machine::commandCodec;
@@ -189,7 +191,7 @@ public final class ClientFrontend<C, Q, R> {
     private Mono<R> send(@Nullable Ticket ticket, Bytes payload, BooleanSupplier claim) {
         NodeId leader = leaderToAsk();
         if (leader == null) {
-            requireDecodable(payload);
+            requireValid(payload);
             return observer.proposal(proposals.submit(proposal(ticket, payload), claim, NO_RELEASE));
         }
         if (!claim.getAsBoolean()) {
@@ -201,6 +203,18 @@ public final class ClientFrontend<C, Q, R> {
     /** A command that no replica can decode, now or after a restart, must not get into the log. */
     private C requireDecodable(Bytes payload) {
         return payloads.decode(commandCodec, payload);
+    }
+
+    private C requireValid(Bytes payload) {
+        C command = requireDecodable(payload);
+        try {
+            machine.validate(command);
+        } catch (RaftException.Rejected | RaftException.Unavailable refused) {
+            throw refused;
+        } catch (Throwable thrown) {
+            throw new RaftException.Rejected("The command is not valid: " + thrown, thrown);
+        }
+        return command;
     }
 
     private static Proposal proposal(@Nullable Ticket ticket, Bytes payload) {
@@ -228,7 +242,7 @@ public final class ClientFrontend<C, Q, R> {
     private Mono<Bytes> propose(@Nullable Ticket ticket, Bytes payload, PayloadCodec limited) {
         Proposal proposal = proposal(ticket, payload);
         Mono<R> submission = proposals.submit(proposal, admissionOf(ticket, payload));
-        return versions.before(requireDecodable(payload), observer.proposal(submission))
+        return versions.before(requireValid(payload), observer.proposal(submission))
                 .map(result -> limited.encodeDone(resultCodec, result));
     }
 

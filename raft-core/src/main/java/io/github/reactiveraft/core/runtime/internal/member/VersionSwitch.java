@@ -105,7 +105,7 @@ final class VersionSwitch {
     }
 
     /** Also those that are about to be added. */
-    private static SortedSet<NodeId> everybody(Membership membership) {
+    static SortedSet<NodeId> everybody(Membership membership) {
         SortedSet<NodeId> all = new TreeSet<>(membership.members().keySet());
         all.addAll(membership.end().members().keySet());
         return all;

@@ -37,6 +37,7 @@ import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.loop.Stopwatch;
 import io.github.reactiveraft.core.runtime.internal.member.MemberParts;
 import io.github.reactiveraft.core.runtime.internal.member.MembershipRequests;
+import io.github.reactiveraft.core.runtime.internal.member.UpgradeCommandSwitch;
 import io.github.reactiveraft.core.runtime.internal.monitor.ListenerMetrics;
 import io.github.reactiveraft.core.runtime.internal.monitor.NodeHealth;
 import io.github.reactiveraft.core.runtime.internal.monitor.NodeMeters;
@@ -81,6 +82,7 @@ public final class NodeRuntime<C, Q, R> {
     private final PeerClients peers;
     private final PeerParts identity;
     private final MemberParts members;
+    private final UpgradeCommandSwitch<C> upgrades;
     private final MemberStatusCollector survey;
     private final NodeDiagnosis diagnosis;
     private final NodeHealth health;
@@ -139,6 +141,7 @@ public final class NodeRuntime<C, Q, R> {
         NodeIdentity own = new NodeIdentity(group, storage, loop, peers, publisher, loggers);
         identity = new PeerParts(storage, loop, base.handshaker, own, withoutId);
         members = new MemberParts(group, loop, peers, roles, publisher, state.replica, frontend, withoutId.legacy());
+        upgrades = new UpgradeCommandSwitch<>(group, loop, peers, machine, frontend.proposals());
 
         survey = new MemberStatusCollector(group, transport, peers::members, loop::view, publisher);
         NodeDiagnosis.Problems problems = identity.problems(publisher::status, base.logClock::problem);
@@ -157,6 +160,7 @@ public final class NodeRuntime<C, Q, R> {
                 loop,
                 roles,
                 members.answers(),
+                upgrades,
                 operators,
                 frontend,
                 snapshots,
@@ -221,6 +225,7 @@ public final class NodeRuntime<C, Q, R> {
             frontend.reads().waiters().adopted(snapshot);
         }
         loop.follow(frontend.wakeups().run(), never -> {});
+        loop.follow(upgrades.run(), submitted -> {});
         loop.follow(state.applier.applied(), this::applied);
         loop.follow(state.taker.taken(), loop::emit);
         loop.follow(snapshots.verifier().sound(), sound -> {});
@@ -259,6 +264,7 @@ public final class NodeRuntime<C, Q, R> {
 
     private void applied(Applier.Slice slice) {
         state.applied(slice);
+        upgrades.applied();
         health.applied(state.applier.lastApplied(), loop.view());
         publisher.applied(state.applier.lastApplied());
     }

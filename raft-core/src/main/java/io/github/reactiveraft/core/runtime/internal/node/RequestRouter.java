@@ -18,6 +18,7 @@ import io.github.reactiveraft.core.runtime.internal.client.LeaderForwarding;
 import io.github.reactiveraft.core.runtime.internal.compat.MissedReadmissionCheck;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.member.MembershipRequestHandler;
+import io.github.reactiveraft.core.runtime.internal.member.UpgradeCommandSwitch;
 import io.github.reactiveraft.core.runtime.internal.monitor.NodeMeters;
 import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
 import io.github.reactiveraft.core.runtime.internal.peer.RepairEntrySource;
@@ -31,6 +32,7 @@ record RequestRouter(
         RaftLoop loop,
         RoleFlows roles,
         MembershipRequestHandler memberships,
+        UpgradeCommandSwitch<?> upgrades,
         OperatorRequests operators,
         ClientFrontend<?, ?, ?> frontend,
         SnapshotCatalog snapshots,
@@ -74,6 +76,7 @@ record RequestRouter(
             case COMMITTED_MEMBERS -> Mono.just(MissedReadmissionCheck.answer(loop.view()));
             case UNDERSTOOD_VERSION -> memberships.understoodVersion();
             case VERSIONS_IN_FORCE -> memberships.versionsInForce();
+            case UPGRADE_COMMAND -> Mono.fromSupplier(upgrades::offer);
             case CHECK_CHANGE -> memberships.check(message.payload());
             case TRANSFER -> operators.answerTransfer(message.payload());
             case HANDSHAKE -> throw new IllegalArgumentException("A handshake is answered before any check");

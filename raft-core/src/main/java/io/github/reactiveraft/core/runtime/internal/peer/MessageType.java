@@ -24,6 +24,8 @@ public enum MessageType {
 
     /** Asks the leader whether it would refuse a change of the members. */
     CHECK_CHANGE(5),
+    /** Asks any member for the upgrade command of its state machine. */
+    UPGRADE_COMMAND(6),
 
     /** Asks the leader to hand over, perhaps to a member that the payload names. */
     TRANSFER('T');
