@@ -7,6 +7,8 @@
             <pattern>%d{HH:mm:ss.SSS} %-5level [%thread] %logger{24} - %msg%n</pattern>
         </encoder>
     </appender>
+    <!-- Tests make handlers throw on purpose. -->
+    <logger name="io.github.reactiveraft.tables.internal.machine.FailureLog" level="OFF"/>
     <root level="${TEST_LOG_LEVEL:-WARN}">
         <appender-ref ref="console"/>
     </root>

@@ -28,6 +28,10 @@
             <artifactId>raft-core</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-tables</artifactId>
+        </dependency>
+        <dependency>
             <groupId>io.projectreactor</groupId>
             <artifactId>reactor-test</artifactId>
             <scope>compile</scope>

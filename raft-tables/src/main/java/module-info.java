@@ -7,6 +7,10 @@ open module io.github.reactiveraft.tables {
     requires tools.jackson.core;
 
     exports io.github.reactiveraft.tables;
+    exports io.github.reactiveraft.tables.internal.json to
+            io.github.reactiveraft.test;
+    exports io.github.reactiveraft.tables.internal.machine to
+            io.github.reactiveraft.test;
     exports io.github.reactiveraft.tables.internal.store to
             io.github.reactiveraft.recipes;
 }

@@ -2,6 +2,7 @@
 @SuppressWarnings({"requires-automatic", "requires-transitive-automatic"})
 open module io.github.reactiveraft.test {
     requires transitive io.github.reactiveraft.core;
+    requires transitive io.github.reactiveraft.tables;
     requires transitive org.junit.jupiter.api;
     requires transitive reactor.test;
     requires org.slf4j;

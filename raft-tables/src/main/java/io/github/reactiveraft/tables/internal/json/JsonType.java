@@ -70,6 +70,11 @@ public abstract class JsonType {
         return Json.read(json, in -> readNamed(in, Scope.LENIENT));
     }
 
+    /** Reads the result of a handler, which may be null whatever its type. */
+    public final @Nullable Object readResult(JsonParser in) {
+        return in.hasToken(JsonToken.VALUE_NULL) ? absent() : readNamed(in, Scope.LENIENT);
+    }
+
     /** Like {@link #read}, for the outermost value: the path in an error begins with this type. */
     public final Object readNamed(JsonParser in, Scope scope) {
         try {

@@ -15,11 +15,13 @@ public final class KeyType {
     private final JsonType json;
     private final KeyFormat format;
     private final KeyParts parts;
+    private final boolean hasDecimals;
 
     /** Throws {@link IllegalArgumentException} if the type cannot be a key. */
     public KeyType(JsonType json) {
         this.json = json;
         this.format = format(json, "the key", 0);
+        this.hasDecimals = layout(json).contains("BigDecimal");
         this.parts = new KeyParts(
                 json instanceof RecordType record
                         ? record.fields().stream()
@@ -76,8 +78,18 @@ public final class KeyType {
         return parts;
     }
 
+    /** Whether a value is a whole composite key, and not a part of one. */
+    public boolean isWhole(Object value) {
+        return json instanceof RecordType record && record.javaType().isInstance(value);
+    }
+
     public byte[] encode(Object key) {
         return format.encode(Objects.requireNonNull(key, "The key is null"));
+    }
+
+    /** The JSON of a key, which is the same for keys with the same bytes, such as 1.0 and 1.00. */
+    public byte[] toJson(Object key, Scope scope) {
+        return json.encode(hasDecimals ? decode(encode(key)) : key, scope);
     }
 
     public Object decode(byte[] bytes) {

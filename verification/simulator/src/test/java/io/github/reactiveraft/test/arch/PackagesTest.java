@@ -174,6 +174,7 @@ class PackagesTest {
     /** Applications find these beside what they are made of, in packages below. */
     private static final DescribedPredicate<JavaClass> ENTRIES = nameMatching(PROJECT
                     + "\\.(core\\.(runtime\\.RunningNode|storage\\.(RaftStorage|MemoryStorage|LostMajority))"
+                    + "|tables\\.(Service|ServiceBuilder|ServiceClient|ServiceMessage|Refusal|Range)"
                     + "|transport\\.rsocket\\.(RSocketRaft(Transport|Client)|RaftFrames|Tls|SecurityStatus))(\\$.*)?")
             .forSubtype();
 

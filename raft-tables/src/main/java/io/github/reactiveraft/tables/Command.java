@@ -1,0 +1,8 @@
+package io.github.reactiveraft.tables;
+
+/**
+ * A record that asks a {@link Service} to change its tables.
+ *
+ * @param <R> the result, or {@link Void}
+ */
+public interface Command<R> {}

@@ -1,0 +1,133 @@
+package io.github.reactiveraft.tables;
+
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.tables.internal.schema.Declarations;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+
+/**
+ * Collects the parts of a {@link Service}. Each method throws {@link IllegalArgumentException} for an unsupported type,
+ * naming the field, and for a name that is invalid or taken.
+ *
+ * <p>Handlers run on every replica, on the node's thread. They must not block, must keep all state in tables, and may
+ * depend only on their arguments.
+ */
+public final class ServiceBuilder {
+
+    private final Declarations declarations;
+
+    ServiceBuilder(String name) {
+        declarations = new Declarations(name);
+    }
+
+    /** Declares tables and indexes. An index also declares its table. */
+    public ServiceBuilder table(RowSource<?, ?>... tablesAndIndexes) {
+        List.of(tablesAndIndexes).forEach(declarations::source);
+        return this;
+    }
+
+    /** Declares a command. The handler runs as a transaction, and what it returns is the result. */
+    public <C extends Record & Command<R>, R> ServiceBuilder command(
+            Class<C> type, BiFunction<C, Transaction, R> handler) {
+        declarations.command(type, handler, (command, tx) -> handler.apply(type.cast(command), tx));
+        return this;
+    }
+
+    /** Declares a command without a result. */
+    public <C extends Record & Command<Void>> ServiceBuilder voidCommand(
+            Class<C> type, BiConsumer<C, Transaction> handler) {
+        declarations.command(type, handler, (command, tx) -> {
+            handler.accept(type.cast(command), tx);
+            return null;
+        });
+        return this;
+    }
+
+    /** Declares a query. */
+    public <Q extends Record & Query<R>, R> ServiceBuilder query(Class<Q> type, BiFunction<Q, View, R> handler) {
+        declarations.query(type, handler, (query, view) -> handler.apply(type.cast(query), view));
+        return this;
+    }
+
+    /**
+     * Checks commands on the leader, before they are logged. If the check throws, the caller gets
+     * {@link RaftException.Rejected} with the exception's message. It is not replayed, so a later release may make it
+     * stricter. It runs on any thread and must not block. Commands of timers are not checked.
+     *
+     * @param type a command, or an interface that some commands implement
+     */
+    public <C> ServiceBuilder validate(Class<C> type, Consumer<C> check) {
+        declarations.validator(type, command -> check.accept(type.cast(command)));
+        return this;
+    }
+
+    /** Declares the reasons of {@link Refusal}s: records, or sealed interfaces of records. */
+    public ServiceBuilder refusal(Class<?>... types) {
+        List.of(types).forEach(declarations::refusal);
+        return this;
+    }
+
+    /** Declares what {@link Transaction#emit} takes: records, or sealed interfaces of records. */
+    public ServiceBuilder event(Class<?>... types) {
+        List.of(types).forEach(declarations::event);
+        return this;
+    }
+
+    /** Declares a durable consumer and its type of event. From then on, the cluster keeps these events for it. */
+    public ServiceBuilder consumer(DurableConsumer<?> consumer) {
+        declarations.consumer(consumer);
+        return this;
+    }
+
+    /**
+     * Declares a change of what handlers do. {@link View#isEnabled} becomes true on all replicas at the same place in
+     * the log, once all members run a release that declares it.
+     */
+    public ServiceBuilder feature(String name) {
+        declarations.feature(name);
+        return this;
+    }
+
+    /**
+     * Declares a {@link #feature} that first calls a function for each row of a table, to change the row or to move it
+     * to another table. Clients wait until all rows are done. A row for which the function throws stays as it is, and
+     * the members log it. In the table that it reads, the function may write only the row that it was called for.
+     */
+    public <K, V> ServiceBuilder migration(
+            String name, Table<K, V> table, BiConsumer<Row<K, V>, Transaction> function) {
+        declarations.migration(name, table, function);
+        return this;
+    }
+
+    /**
+     * Takes elements out of the schema once all members run this release, so that the next release can delete their
+     * code. A table stays until it is empty. <b>The events that wait for a retired consumer are deleted.</b>
+     *
+     * @param elements names from {@link Service#schema}, such as {@code command Hold} or {@code Seat.note}
+     */
+    public ServiceBuilder retire(String... elements) {
+        declarations.retire(List.of(elements));
+        return this;
+    }
+
+    /**
+     * Limits the size of all rows, timers and undelivered events; 256 MiB by default. Each counts as its key, its JSON
+     * and 120 bytes. A command that would grow the state beyond it is refused with {@link Refusal.QuotaExceeded}.
+     */
+    public ServiceBuilder quota(long bytes) {
+        declarations.quota(bytes);
+        return this;
+    }
+
+    /** While any member holds the upgrade, the cluster keeps its schema, so that a release can still be rolled back. */
+    public ServiceBuilder holdUpgrade(boolean isHeld) {
+        declarations.holdUpgrade(isHeld);
+        return this;
+    }
+
+    public Service build() {
+        return new Service(declarations.build());
+    }
+}

@@ -1,0 +1,111 @@
+package io.github.reactiveraft.tables;
+
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.tables.internal.client.Calls;
+import io.github.reactiveraft.tables.internal.client.ConsumerWorker;
+import io.github.reactiveraft.tables.internal.client.EventSubscription;
+import io.github.reactiveraft.tables.internal.client.TableFollower;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
+
+/**
+ * Calls a {@link Service} with records, through a node, a remote client or a simulated cluster. It needs only the
+ * records and tables that it is called with. For any thread.
+ *
+ * <p>Everything is lazy, and signals come on the threads of the {@link RaftClient}, so do not block in a subscriber.
+ * Errors are {@link Refusal}, {@link HandlerException} and {@link RaftException}.
+ */
+public final class ServiceClient {
+
+    private final Calls calls;
+
+    private ServiceClient(Calls calls) {
+        this.calls = calls;
+    }
+
+    /** The caller still owns the node or client, and closes it. */
+    public static ServiceClient of(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> raft) {
+        return of(raft, Schedulers.parallel());
+    }
+
+    /** @param timers measures pauses and leases, such as the scheduler of a simulated cluster */
+    public static ServiceClient of(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> raft, Scheduler timers) {
+        return new ServiceClient(new Calls(raft, timers));
+    }
+
+    /**
+     * Executes a command once, however often the result is subscribed to; see {@link RaftClient#submit}.
+     *
+     * @return the result; empty for {@link Void}
+     */
+    public <R> Mono<R> submit(Command<R> command) {
+        return calls.submit(command);
+    }
+
+    /** A linearizable read. */
+    public <R> Mono<R> read(Query<R> query) {
+        return read(query, ReadMode.LINEARIZABLE);
+    }
+
+    /** Reads a state that is as fresh as the mode demands. Each subscription reads anew. */
+    public <R> Mono<R> read(Query<R> query, ReadMode mode) {
+        return calls.read(query, mode);
+    }
+
+    /**
+     * The current rows of a range, and then each change of them, in order. It waits while the cluster is unavailable.
+     * If it has missed changes, for example because its subscriber is too slow, it starts again with
+     * {@link Update.Kind#RESET}.
+     *
+     * @return never completes; fails with {@link RaftException.Closed} when the node or client is closed
+     */
+    public <K, V> Flux<Update<K, V>> follow(Table<K, V> table, Range range) {
+        return follow(table, range, null);
+    }
+
+    /**
+     * Like {@link #follow(Table, Range)}, but continues after an earlier update if it can.
+     *
+     * @param position from {@link Update#position}. If it is null, malformed, too old, or of another range or cluster,
+     *     the stream begins with {@link Update.Kind#RESET}
+     */
+    public <K, V> Flux<Update<K, V>> follow(Table<K, V> table, Range range, @Nullable String position) {
+        return Flux.defer(() -> new TableFollower<>(calls, table, range).follow(position));
+    }
+
+    /** The events of a {@link ServiceBuilder#event declared type} from now on; see {@link #events(Class, String)}. */
+    public <E> Flux<Event<E>> events(Class<E> type) {
+        return events(type, null);
+    }
+
+    /**
+     * The events after an earlier one, in order and without gaps. It waits while the cluster is unavailable.
+     *
+     * @param position from {@link Event#position}; null for the events from now on
+     * @return fails with {@link RaftException.Compacted} if the members no longer have the next event, and with
+     *     {@link RaftException.ForeignPosition} for a position of another stream or cluster. To miss none, use
+     *     {@link #consume}
+     */
+    public <E> Flux<Event<E>> events(Class<E> type, @Nullable String position) {
+        return Flux.defer(() -> new EventSubscription<>(calls, type).after(position));
+    }
+
+    /**
+     * Runs a side effect for each event of a durable consumer, in order and at least once. Subscribe in every process:
+     * only one of them works at a time, and another takes over within 10 s if it dies. An effect that fails is logged
+     * and tried again, with pauses of up to 30 s, and later events wait for it.
+     *
+     * @param effect must not block; it is cancelled if this process loses contact with the cluster
+     * @return runs until it is cancelled, and completes when the node or client is closed
+     */
+    public <E> Mono<Void> consume(DurableConsumer<E> consumer, Function<Delivery<E>, ? extends Publisher<?>> effect) {
+        return Mono.defer(() -> new ConsumerWorker<>(calls, consumer, effect).run());
+    }
+}

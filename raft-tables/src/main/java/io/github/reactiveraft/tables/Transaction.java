@@ -1,0 +1,53 @@
+package io.github.reactiveraft.tables;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+
+/**
+ * Reads and changes the tables, in the handler of a command. The handler sees its own writes. Its writes, events and
+ * timers take effect together when it returns, and not at all if it throws.
+ */
+public interface Transaction extends View {
+
+    /** Adds or replaces a row, which then does not expire. Returns the value. */
+    <K, V> V put(Table<K, V> table, K key, V value);
+
+    /** Adds or replaces a row, which expires after a positive time to live. Returns the value. */
+    <K, V> V put(Table<K, V> table, K key, V value, Duration timeToLive);
+
+    /** Adds or replaces a row, which expires at a log time; at once if that is past. Returns the value. */
+    <K, V> V put(Table<K, V> table, K key, V value, Instant expiry);
+
+    /** Replaces the value of a row, which keeps its expiry. Returns the new value, or empty if there is no such row. */
+    default <K, V> Optional<V> update(Table<K, V> table, K key, UnaryOperator<V> change) {
+        Optional<Instant> expiry = expiry(table, key);
+        return get(table, key)
+                .map(old -> Objects.requireNonNull(change.apply(old), "The new value is null"))
+                .map(next -> expiry.isEmpty() ? put(table, key, next) : put(table, key, next, expiry.get()));
+    }
+
+    /** Returns whether there was such a row. */
+    <K> boolean remove(Table<K, ?> table, K key);
+
+    /** Sends a record to the subscribers and durable consumers of its {@link ServiceBuilder#event type}. */
+    void emit(Object event);
+
+    /**
+     * Sets a timer that executes a command once, after a delay in log time. It replaces a timer of the same name. If
+     * that command throws, it is rolled back and not repeated, and the members log it.
+     */
+    void schedule(String timer, Duration delay, Command<?> command);
+
+    /** Returns whether there was such a timer. */
+    boolean cancel(String timer);
+
+    /** The position of this command in the log, which rises from command to command. Timers may share it with one. */
+    long index();
+
+    /** Random numbers that are the same on every replica. They are predictable, so do not use them for secrets. */
+    RandomGenerator random();
+}

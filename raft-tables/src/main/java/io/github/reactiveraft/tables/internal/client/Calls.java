@@ -1,0 +1,129 @@
+package io.github.reactiveraft.tables.internal.client;
+
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.tables.Command;
+import io.github.reactiveraft.tables.Query;
+import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
+import io.github.reactiveraft.tables.internal.json.JsonType;
+import io.github.reactiveraft.tables.internal.protocol.Outcomes;
+import io.github.reactiveraft.tables.internal.protocol.Signature;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.SynchronousSink;
+import reactor.core.scheduler.Scheduler;
+import reactor.util.retry.Retry;
+
+/** Turns records into messages, and outcomes into results or errors. */
+public final class Calls {
+
+    /** Between attempts while the cluster is unavailable. */
+    static final Duration PAUSE = Duration.ofMillis(200);
+
+    /** A read waits 10 s for a migration, as long as calls wait for a leader by default. */
+    private static final int BUSY_ATTEMPTS = 50;
+
+    final RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> raft;
+    final Scheduler timers;
+
+    public Calls(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> raft, Scheduler timers) {
+        this.raft = Objects.requireNonNull(raft, "raft");
+        this.timers = Objects.requireNonNull(timers, "timers");
+    }
+
+    public <R> Mono<R> submit(Command<R> command) {
+        ServiceMessage message;
+        try {
+            message = Signature.message(command);
+        } catch (IllegalArgumentException invalid) {
+            return Mono.error(rejected(invalid));
+        }
+        JsonType type = Signature.of(command.getClass()).result();
+        return send(message, new AtomicReference<>(raft.submit(message))).handle((outcome, sink) -> {
+            try {
+                Calls.<R>emit(outcome, type, sink);
+            } catch (InvalidValueException unreadable) {
+                sink.error(new RaftException.ResultLost(
+                        "Done, but the result is unreadable: " + unreadable.getMessage(), unreadable));
+            }
+        });
+    }
+
+    /**
+     * A command that entered the log just after the start of a migration was not executed, and must be sent as a new
+     * one. The leader then holds it back until the migration is over.
+     *
+     * @param latest is shared by all subscriptions, so that only one of them sends anew
+     */
+    private Mono<ServiceMessage> send(ServiceMessage message, AtomicReference<Mono<ServiceMessage>> latest) {
+        return Mono.defer(() -> {
+            Mono<ServiceMessage> attempt = Objects.requireNonNull(latest.get());
+            return attempt.flatMap(outcome -> {
+                if (!Outcomes.BUSY.equals(outcome)) {
+                    return Mono.just(outcome);
+                }
+                latest.compareAndSet(attempt, raft.submit(message));
+                return Mono.delay(PAUSE, timers).then(send(message, latest));
+            });
+        });
+    }
+
+    public <R> Mono<R> read(Query<R> query, ReadMode mode) {
+        return Mono.defer(() -> {
+            try {
+                return this.<R>read(query, Signature.of(query.getClass()).result(), mode);
+            } catch (IllegalArgumentException invalid) {
+                return Mono.error(rejected(invalid));
+            }
+        });
+    }
+
+    <R> Mono<R> read(Query<?> query, @Nullable JsonType type, ReadMode mode) {
+        Mono<ServiceMessage> attempt = raft.read(Signature.message(query), mode);
+        return attempt.filter(outcome -> !Outcomes.BUSY.equals(outcome))
+                .repeatWhenEmpty(busy -> busy.take(BUSY_ATTEMPTS).delayElements(PAUSE, timers))
+                .defaultIfEmpty(Outcomes.BUSY)
+                .handle((outcome, sink) -> {
+                    try {
+                        Calls.<R>emit(outcome, type, sink);
+                    } catch (InvalidValueException unreadable) {
+                        sink.error(unreadable(unreadable));
+                    }
+                });
+    }
+
+    @SuppressWarnings("unchecked") // The type is the one that the record names.
+    private static <R> void emit(ServiceMessage outcome, @Nullable JsonType type, SynchronousSink<R> sink) {
+        Object result = Outcomes.open(outcome, type);
+        if (result != null) {
+            sink.next((R) result);
+        }
+    }
+
+    static RaftException unreadable(InvalidValueException cause) {
+        return new RaftException.Rejected(
+                "The service's data does not fit the records of this client, which may be too old: "
+                        + cause.getMessage(),
+                cause);
+    }
+
+    private static RaftException rejected(IllegalArgumentException invalid) {
+        return new RaftException.Rejected(String.valueOf(invalid.getMessage()), invalid);
+    }
+
+    /** Tries again without end while the failure says that the cluster may come back. */
+    Retry whileUnavailable() {
+        return Retry.fixedDelay(Long.MAX_VALUE, PAUSE).scheduler(timers).filter(Calls::isTemporary);
+    }
+
+    static boolean isTemporary(Throwable failure) {
+        return failure instanceof RaftException.Unavailable
+                || failure instanceof RaftException.NotLeader
+                || failure instanceof RaftException.Overloaded;
+    }
+}

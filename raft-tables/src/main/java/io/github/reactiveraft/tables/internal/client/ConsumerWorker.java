@@ -1,0 +1,138 @@
+package io.github.reactiveraft.tables.internal.client;
+
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.tables.Delivery;
+import io.github.reactiveraft.tables.DurableConsumer;
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
+import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.json.JsonType;
+import io.github.reactiveraft.tables.internal.json.TypeMapper;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import java.time.Duration;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.reactivestreams.Publisher;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.util.retry.Retry;
+
+/** Works for a durable consumer: takes its lease with some events, runs their effects, and acknowledges them. */
+public final class ConsumerWorker<E> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ConsumerWorker.class);
+
+    // Two calls and the pause between them are shorter than the lease. So work stops before another worker may begin.
+    private static final Duration CALL_TIMEOUT = BuiltIn.LEASE.multipliedBy(3).dividedBy(10);
+    private static final Duration RENEWAL = BuiltIn.LEASE.dividedBy(5);
+
+    private static final Duration POLL = Duration.ofSeconds(1);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+
+    private final Calls calls;
+    private final DurableConsumer<E> consumer;
+    private final JsonType type;
+    private final Function<Delivery<E>, ? extends Publisher<?>> effect;
+    private volatile String lastProblem = "";
+
+    public ConsumerWorker(
+            Calls calls, DurableConsumer<E> consumer, Function<Delivery<E>, ? extends Publisher<?>> effect) {
+        this.calls = calls;
+        this.consumer = consumer;
+        this.type = TypeMapper.of(consumer.eventType());
+        this.effect = effect;
+    }
+
+    public Mono<Void> run() {
+        return calls.read(new BuiltIn.GetBacklog(consumer.name()), ReadMode.LINEARIZABLE)
+                .flatMap(backlog -> backlog.waiting() == 0 ? awaitEvent(backlog) : backlog.leased() ? pause() : claim())
+                .onErrorResume(
+                        ConsumerWorker::mayPass,
+                        problem ->
+                                Mono.<Void>fromRunnable(() -> report(problem)).then(pause()))
+                .repeat()
+                .onErrorComplete(RaftException.Closed.class)
+                .then();
+    }
+
+    /** Also a rejection: the consumer may be new, and the member that answers may have the former release. */
+    private static boolean mayPass(Throwable failure) {
+        return failure instanceof TimeoutException
+                || (failure instanceof RaftException
+                        && !(failure instanceof RaftException.Closed)
+                        && !(failure instanceof RaftException.Fatal));
+    }
+
+    private void report(Throwable problem) {
+        String text = String.valueOf(problem.getMessage());
+        boolean isNews = problem instanceof RaftException.Rejected && !text.equals(lastProblem);
+        lastProblem = text;
+        LOG.atLevel(isNews ? Level.WARN : Level.DEBUG).log("consumer={} will try again: {}", consumer.name(), text);
+    }
+
+    private Mono<Void> pause() {
+        return Mono.delay(POLL, calls.timers).then();
+    }
+
+    /** The watch only shortens the pause, so it does not matter if it fails. */
+    private Mono<Void> awaitEvent(BuiltIn.Backlog backlog) {
+        Mono<Void> event = calls.raft
+                .watch(backlog.topic(), backlog.index() + 1)
+                .next()
+                .then()
+                .onErrorResume(RaftException.class, failed -> Mono.never());
+        return Mono.firstWithSignal(event, pause());
+    }
+
+    private Mono<Void> claim() {
+        return calls.submit(new BuiltIn.Claim(consumer.name()))
+                .timeout(CALL_TIMEOUT, calls.timers)
+                .flatMap(this::process);
+    }
+
+    private Mono<Void> process(BuiltIn.Batch batch) {
+        AtomicLong done = new AtomicLong();
+        Mono<Void> work = Flux.fromIterable(batch.events())
+                .concatMap(event -> deliver(event).doOnSuccess(none -> done.set(event.number())), 0)
+                .then();
+        Mono<Void> lost = Mono.delay(RENEWAL, calls.timers)
+                .flatMap(due -> acknowledge(batch, done.get(), false))
+                .repeat()
+                .takeWhile(isHeld -> isHeld)
+                .then();
+        Mono<Boolean> release = Mono.defer(() -> acknowledge(batch, done.get(), true));
+        // An event that this release cannot read is left to another worker.
+        return Mono.firstWithSignal(lost, work)
+                .onErrorResume(
+                        InvalidValueException.class,
+                        unreadable -> release.then(Mono.error(Calls.unreadable(unreadable))))
+                .then(release)
+                .then();
+    }
+
+    private Mono<Boolean> acknowledge(BuiltIn.Batch batch, long upTo, boolean isRelease) {
+        return calls.submit(new BuiltIn.Acknowledge(consumer.name(), batch.lease(), upTo, isRelease))
+                .timeout(CALL_TIMEOUT, calls.timers);
+    }
+
+    private Mono<Void> deliver(BuiltIn.Waiting event) {
+        return Mono.fromSupplier(() -> new Delivery<>(
+                        event.index() + "-" + event.number(),
+                        consumer.eventType().cast(type.decode(Json.utf8(event.json())))))
+                .flatMap(delivery -> Flux.defer(() -> Flux.<Object>from(effect.apply(delivery)))
+                        .then()
+                        .doOnError(failure -> LOG.warn(
+                                "consumer={} id={} the effect has failed, and will be tried again",
+                                consumer.name(),
+                                delivery.id(),
+                                failure))
+                        .retryWhen(Retry.backoff(Long.MAX_VALUE, Calls.PAUSE)
+                                .maxBackoff(LONGEST_PAUSE)
+                                .jitter(0)
+                                .scheduler(calls.timers)));
+    }
+}

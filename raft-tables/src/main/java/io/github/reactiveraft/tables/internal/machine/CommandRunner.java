@@ -1,0 +1,252 @@
+package io.github.reactiveraft.tables.internal.machine;
+
+import io.github.reactiveraft.tables.Refusal;
+import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.tables.Transaction;
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
+import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.json.RecordType;
+import io.github.reactiveraft.tables.internal.json.Scope;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.protocol.Changes;
+import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
+import io.github.reactiveraft.tables.internal.protocol.Outcomes;
+import io.github.reactiveraft.tables.internal.protocol.Signature;
+import io.github.reactiveraft.tables.internal.schema.Definition;
+import io.github.reactiveraft.tables.internal.schema.Handler;
+import io.github.reactiveraft.tables.internal.schema.Schema;
+import io.github.reactiveraft.tables.internal.schema.TableDefinition;
+import io.github.reactiveraft.tables.internal.store.StoredRow;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Applies one entry of the log: first what is due by its time, and then its command, each as a transaction. */
+final class CommandRunner {
+
+    /** The most expiries and timers, or rows of a migration, in one entry, so that they do not stall the node. */
+    private static final int PORTION = 1_000;
+
+    private static final Signature TICK = Signature.of(BuiltIn.Tick.class);
+    private static final Signature SET_SCHEMA = Signature.of(BuiltIn.SetSchema.class);
+    private static final JsonMessage DONE = Outcomes.result(Json.utf8("null"));
+
+    private final ServiceState state;
+    private final Consumer<ServiceMessage> watchers;
+    private final FailureLog failures;
+    private final @Nullable HandlerInspector inspector;
+    private long transactionCount;
+
+    /** A command as it was read. */
+    private record Request(
+            String name,
+            @Nullable Handler<Transaction> handler,
+            @Nullable Object command) {}
+
+    CommandRunner(
+            ServiceState state,
+            Consumer<ServiceMessage> watchers,
+            FailureLog failures,
+            @Nullable HandlerInspector inspector) {
+        this.state = state;
+        this.watchers = watchers;
+        this.failures = failures;
+        this.inspector = inspector;
+    }
+
+    /** The outcome. Replicas compare it, so it must not have anything that differs between releases or JVMs. */
+    JsonMessage apply(byte[] message) {
+        Request request = read(message);
+        if (request.command() instanceof BuiltIn.SetSchema next) {
+            state.switchTo(next);
+            migrate();
+            return DONE;
+        }
+        if (state.binding().schema().revision() == 0) {
+            return Outcomes.BUSY;
+        }
+        boolean isTick = request.name().equals(TICK.name());
+        if (state.isMigrating()) {
+            migrate();
+            return isTick ? DONE : Outcomes.BUSY;
+        }
+        expire();
+        return isTick ? DONE : execute(request, false);
+    }
+
+    /** It skips unknown fields, because a field may have been retired since the leader checked the command. */
+    private Request read(byte[] message) {
+        try {
+            return Json.readStart(message, in -> {
+                String name = Json.openTagged(in);
+                if (name.equals(SET_SCHEMA.name())) {
+                    return new Request(name, null, SET_SCHEMA.read(in, Scope.LENIENT));
+                }
+                Handler<Transaction> handler = ConsumerCommands.orUsers(name, state.definition());
+                boolean isInForce = handler != null && state.binding().schema().has(handler.element());
+                return new Request(
+                        name,
+                        handler,
+                        handler != null && isInForce ? handler.signature().read(in, Scope.LENIENT) : null);
+            });
+        } catch (InvalidValueException invalid) {
+            if (invalid.kind() == InvalidValueException.Kind.USER_CODE) {
+                throw new IllegalStateException(
+                        "This release refuses a command that the cluster has accepted: " + invalid.getMessage()
+                                + ". Move new checks from the record's constructor to validate()",
+                        invalid);
+            }
+            return new Request("", null, null);
+        }
+    }
+
+    private JsonMessage execute(Request request, boolean isTimer) {
+        Handler<Transaction> handler = request.handler();
+        Object command = request.command();
+        if (handler == null || command == null) {
+            return Outcomes.rejected("The command is malformed, or it has been retired");
+        }
+        String name = "command " + handler.name();
+        try {
+            return transact(name, handler.source(), tx -> handler.code().run(command, tx), (result, commit) -> {
+                JsonMessage outcome = Outcomes.result(
+                        handler.signature().encodeResult(result, state.binding().scope()));
+                // A full cluster must still deliver its events, which frees space.
+                if (!handler.element().equals(Schema.SERVICE)) {
+                    commit.requireWithinQuota();
+                }
+                return outcome;
+            });
+        } catch (Refusal refusal) {
+            if (isTimer) {
+                failures.failed("timer with the " + name, state, refusal);
+            }
+            return refused(name, refusal);
+        } catch (ReleaseMismatchException mismatch) {
+            throw mismatch;
+        } catch (RuntimeException thrown) {
+            return failed(name, thrown);
+        }
+    }
+
+    /** @param check gives the outcome, or throws to roll back */
+    private JsonMessage transact(String name, Object source, HandlerInspector.Call call, Check check) {
+        long seed = transactionCount++;
+        if (inspector != null && !name.contains(" " + BuiltIn.PREFIX)) {
+            inspector.inspect(name, source, call, () -> new PendingTransaction(state, seed));
+        }
+        PendingTransaction transaction = new PendingTransaction(state, seed);
+        Commit commit;
+        JsonMessage outcome;
+        try {
+            Object result = call.run(transaction);
+            commit = new Commit(transaction);
+            outcome = check.outcome(result, commit);
+        } catch (RuntimeException thrown) {
+            ReleaseMismatchException.throwIfAny(name, transaction.mismatch(), thrown);
+            throw thrown;
+        } finally {
+            transaction.end();
+        }
+        ReleaseMismatchException.throwIfAny(name, transaction.mismatch(), null);
+        commit.install(watchers);
+        return outcome;
+    }
+
+    private interface Check {
+        JsonMessage outcome(@Nullable Object result, Commit commit);
+    }
+
+    private JsonMessage refused(String name, Refusal refusal) {
+        RecordType type = state.definition().refusal(refusal.type());
+        byte[] json = Json.utf8(refusal.json());
+        if (refusal.type().startsWith(BuiltIn.PREFIX)) {
+            return Outcomes.refused(refusal.type(), json);
+        }
+        if (type == null) {
+            return failed(
+                    name,
+                    new IllegalArgumentException(
+                            "The refusal " + refusal.type()
+                                    + " is not declared: pass it to refusal() when the service is built",
+                            refusal));
+        }
+        try {
+            state.binding().scope().require("refusal " + type.name());
+            return Outcomes.refused(
+                    type.name(), type.encode(type.decode(json), state.binding().scope()));
+        } catch (InvalidValueException invalid) {
+            ReleaseMismatchException.throwIfAny(name, null, invalid);
+            return failed(name, invalid);
+        }
+    }
+
+    /** The exception's message is left out: the JVM words it as it likes, and drops it once the code is hot. */
+    private JsonMessage failed(String name, RuntimeException thrown) {
+        failures.failed(name, state, thrown);
+        return Outcomes.failed(
+                "The " + name + " has failed with " + thrown.getClass().getName() + " at index "
+                        + state.position().index() + ", and has changed nothing. The members have logged the cause");
+    }
+
+    private void expire() {
+        for (int count = 0; count < PORTION; count++) {
+            TableDefinition table = state.firstToExpire(state.position().time());
+            if (table == null) {
+                return;
+            }
+            StoredRow row = state.data(table).rows().byExpiry().first();
+            state.install(table.name(), state.data(table).replace(row, null));
+            String topic = table.topic();
+            if (topic != null) {
+                byte[] key = table.keys().json().encode(table.keys().decode(row.key()), Scope.LENIENT);
+                watchers.accept(new JsonMessage(Changes.removal(topic, state.countChange(topic), key, true)));
+            } else if (table.table().equals(Definition.TIMERS)) {
+                execute(read(Json.utf8((String) table.values().decode(row.value()))), true);
+            }
+        }
+    }
+
+    private void migrate() {
+        for (int count = 0; count < PORTION && state.isMigrating(); count++) {
+            List<String> names = state.migrating().names();
+            Definition.Migration migration =
+                    Objects.requireNonNull(state.definition().migrations().get(names.get(0)));
+            NavigableMap<byte[], StoredRow> rows =
+                    state.data(migration.table().name()).rows().byKey();
+            Optional<byte[]> last = state.migrating().lastKey();
+            Map.Entry<byte[], StoredRow> next = last.isEmpty() ? rows.firstEntry() : rows.higherEntry(last.get());
+            if (next == null) {
+                state.migrating(new ServiceState.Migrating(names.subList(1, names.size()), Optional.empty()));
+            } else {
+                state.migrating(new ServiceState.Migrating(names, Optional.of(next.getKey())));
+                migrate("migration " + names.get(0), migration, next.getValue());
+            }
+        }
+    }
+
+    /** The quota does not apply, because a row that was refused would never get another chance. */
+    private void migrate(String name, Definition.Migration migration, StoredRow row) {
+        if (row.expiresAt() <= state.position().time()) {
+            return;
+        }
+        HandlerInspector.Call call = tx -> {
+            migration.code().accept(row, tx);
+            return null;
+        };
+        try {
+            transact(name, migration.source(), call, (none, commit) -> {
+                commit.requireOnly(migration.table(), row.key());
+                return DONE;
+            });
+        } catch (ReleaseMismatchException mismatch) {
+            throw mismatch;
+        } catch (RuntimeException thrown) {
+            failures.failed(name + " of one row", state, thrown);
+        }
+    }
+}

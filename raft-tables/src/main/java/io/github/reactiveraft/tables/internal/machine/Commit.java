@@ -1,0 +1,130 @@
+package io.github.reactiveraft.tables.internal.machine;
+
+import io.github.reactiveraft.tables.Refusal;
+import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.tables.Table;
+import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.protocol.Changes;
+import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
+import io.github.reactiveraft.tables.internal.schema.Definition;
+import io.github.reactiveraft.tables.internal.schema.TableDefinition;
+import io.github.reactiveraft.tables.internal.store.SortedRows;
+import io.github.reactiveraft.tables.internal.store.StoredRow;
+import io.github.reactiveraft.tables.internal.store.TableData;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** The effects of a transaction under the schema in force. The constructor may still fail; {@link #install} cannot. */
+final class Commit {
+
+    private final ServiceState state;
+    private final List<PendingTransaction.Effect> effects;
+    private final Map<String, TableData> tables;
+    private final List<Change> changes = new ArrayList<>();
+    private final Map<String, Long> eventNumbers = new HashMap<>(0);
+
+    /** @param message makes the change from its number */
+    private record Change(String topic, LongFunction<byte[]> message) {}
+
+    Commit(PendingTransaction transaction) {
+        state = transaction.state;
+        boolean isComplete = state.binding().isComplete();
+        tables = isComplete ? transaction.touched() : new HashMap<>();
+        effects = transaction.end();
+        for (PendingTransaction.Effect effect : effects) {
+            if (effect instanceof PendingTransaction.Write write) {
+                announce(write, isComplete ? write.row() : rewrite(write));
+            } else if (effect instanceof PendingTransaction.Emission event) {
+                announce(event);
+            }
+        }
+    }
+
+    /** Writes a row again, without the fields that are not in force. */
+    private @Nullable StoredRow rewrite(PendingTransaction.Write write) {
+        TableDefinition table = write.table();
+        StoredRow row = write.row();
+        if (row != null) {
+            byte[] value = table.values()
+                    .encode(table.values().decode(row.value()), state.binding().scope());
+            row = table.row(row.key(), value, row.expiresAt());
+        }
+        TableData data = data(table);
+        tables.put(table.name(), data.replace(data.rows().get(write.keyBytes()), row));
+        return row;
+    }
+
+    private TableData data(TableDefinition table) {
+        return tables.getOrDefault(table.name(), state.data(table));
+    }
+
+    private void announce(PendingTransaction.Write write, @Nullable StoredRow row) {
+        if (row != null) {
+            write.table().requireStorable(row);
+        }
+        String topic = write.table().topic();
+        if (topic != null) {
+            byte[] key =
+                    write.table().keys().toJson(write.key(), state.binding().scope());
+            changes.add(new Change(
+                    topic,
+                    number -> row == null
+                            ? Changes.removal(topic, number, key, false)
+                            : Changes.put(topic, number, key, row.value())));
+        }
+    }
+
+    private void announce(PendingTransaction.Emission event) {
+        String topic = event.type().topic();
+        changes.add(new Change(topic, number -> Changes.event(topic, number, event.json())));
+        long number = state.topic(topic).number() + eventNumbers.merge(topic, 1L, Long::sum);
+        for (Definition.Outbox outbox : state.definition().outboxes().values()) {
+            if (outbox.event().equals(event.type()) && !state.binding().scope().hides(outbox.element())) {
+                TableDefinition table = state.definition().table(outbox.table());
+                BuiltIn.Waiting waiting =
+                        new BuiltIn.Waiting(number, state.position().index(), Json.text(event.json()));
+                tables.put(
+                        table.name(),
+                        data(table).with(table.row(table.keys().encode(number), number, waiting, SortedRows.NEVER)));
+            }
+        }
+    }
+
+    /** A command that does not grow the state always passes, so that a full cluster can be emptied. */
+    void requireWithinQuota() {
+        long growth = 0;
+        for (Map.Entry<String, TableData> table : tables.entrySet()) {
+            growth += table.getValue().byteCount() - state.data(table.getKey()).byteCount();
+        }
+        long quota = state.binding().schema().quota();
+        if (growth > 0 && state.byteCount() + growth > quota) {
+            throw new Refusal(new Refusal.QuotaExceeded(quota));
+        }
+    }
+
+    /** A migration would meet the other rows again that it writes to its own table. */
+    void requireOnly(Table<?, ?> table, byte[] key) {
+        for (PendingTransaction.Effect effect : effects) {
+            if (effect instanceof PendingTransaction.Write write
+                    && write.table().table().equals(table)
+                    && !Arrays.equals(write.keyBytes(), key)) {
+                throw new IllegalStateException(
+                        "In the table that it reads, a migration may write only the row that it was called for. To change keys, move the rows to a new table");
+            }
+        }
+    }
+
+    void install(Consumer<ServiceMessage> watchers) {
+        tables.forEach(state::install);
+        for (Change change : changes) {
+            watchers.accept(new JsonMessage(change.message().apply(state.countChange(change.topic()))));
+        }
+    }
+}

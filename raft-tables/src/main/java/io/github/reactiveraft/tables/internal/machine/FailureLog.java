@@ -1,0 +1,36 @@
+package io.github.reactiveraft.tables.internal.machine;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Logs what handlers throw. A stack trace for each failure would let one bad client fill the disks. On the loop only.
+ */
+final class FailureLog {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FailureLog.class);
+    private static final long QUIET_MILLIS = 10_000;
+
+    /** By handler and class of exception, in log time. */
+    private final Map<String, Long> warnedAt = new HashMap<>();
+
+    void failed(String handler, ServiceState state, RuntimeException thrown) {
+        ServiceState.Position position = state.position();
+        String kind = handler + " " + thrown.getClass().getName();
+        Long last = warnedAt.get(kind);
+        boolean isNews = last == null || position.time() - last >= QUIET_MILLIS;
+        if (isNews) {
+            warnedAt.put(kind, position.time());
+        }
+        LOG.atLevel(isNews ? Level.WARN : Level.DEBUG)
+                .setCause(thrown)
+                .log(
+                        "service={} index={} the {} has failed, and has changed nothing",
+                        state.definition().name(),
+                        position.index(),
+                        handler);
+    }
+}

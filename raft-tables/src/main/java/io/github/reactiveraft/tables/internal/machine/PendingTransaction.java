@@ -1,0 +1,268 @@
+package io.github.reactiveraft.tables.internal.machine;
+
+import io.github.reactiveraft.tables.Command;
+import io.github.reactiveraft.tables.Refusal;
+import io.github.reactiveraft.tables.Table;
+import io.github.reactiveraft.tables.Transaction;
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
+import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.json.JsonType;
+import io.github.reactiveraft.tables.internal.json.Scope;
+import io.github.reactiveraft.tables.internal.json.TypeMapper;
+import io.github.reactiveraft.tables.internal.protocol.Signature;
+import io.github.reactiveraft.tables.internal.schema.Definition;
+import io.github.reactiveraft.tables.internal.schema.Handler;
+import io.github.reactiveraft.tables.internal.schema.TableDefinition;
+import io.github.reactiveraft.tables.internal.store.KeyRange;
+import io.github.reactiveraft.tables.internal.store.SortedRows;
+import io.github.reactiveraft.tables.internal.store.StoredRow;
+import io.github.reactiveraft.tables.internal.store.TableData;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The effects of one handler. They go to its own versions of the tables, which a {@link Commit} installs. So a rollback
+ * has nothing to undo.
+ */
+final class PendingTransaction extends StateView implements Transaction {
+
+    /** The most writes and events of one handler, and the most bytes in them. */
+    static final int MAX_EFFECTS = 100_000;
+
+    static final long MAX_BYTES = 64L << 20;
+
+    /** Far enough that no log time gets there, and near enough that no sum overflows. */
+    private static final Instant LATEST = Instant.parse("9999-12-31T00:00:00Z");
+
+    private final long seed;
+    private final Map<String, TableData> touched = new HashMap<>(4);
+    private final List<Effect> effects = new ArrayList<>();
+    private long effectBytes;
+    private @Nullable RandomGenerator random;
+    private @Nullable RuntimeException mismatch;
+    private boolean isOver;
+
+    /** What a handler has done, in its order. */
+    sealed interface Effect {}
+
+    /** @param row null for a removal */
+    @SuppressWarnings("ArrayRecordComponent")
+    record Write(
+            TableDefinition table,
+            Object key,
+            byte[] keyBytes,
+            @Nullable StoredRow row) implements Effect {}
+
+    @SuppressWarnings("ArrayRecordComponent")
+    record Emission(Definition.EventType type, byte[] json) implements Effect {}
+
+    /** @param seed differs between the transactions of one entry */
+    PendingTransaction(ServiceState state, long seed) {
+        super(state);
+        this.seed = seed;
+    }
+
+    @Override
+    TableData data(TableDefinition table) {
+        TableData own = touched.get(table.name());
+        return own == null ? state.data(table) : own;
+    }
+
+    /** Members with the former release can read the data, so this one must not go on as if the handler had failed. */
+    @Override
+    <T> T decoding(Supplier<T> decoder) {
+        try {
+            return decoder.get();
+        } catch (InvalidValueException unreadable) {
+            mismatch = state.binding().isAhead() ? unreadable : mismatch;
+            throw unreadable;
+        }
+    }
+
+    /** Encodes a value under the schema in force. */
+    private byte[] encode(JsonType type, Object value) {
+        try {
+            return type.encode(value, state.binding().scope());
+        } catch (InvalidValueException invalid) {
+            mismatch = invalid.kind() == InvalidValueException.Kind.NOT_IN_FORCE ? invalid : mismatch;
+            throw invalid;
+        }
+    }
+
+    /** Why this member cannot do what one with the former release does, even if the handler has caught it; or null. */
+    @Nullable
+    RuntimeException mismatch() {
+        return mismatch;
+    }
+
+    @Override
+    public <K, V> V put(Table<K, V> table, K key, V value) {
+        return put(table, key, value, SortedRows.NEVER);
+    }
+
+    @Override
+    public <K, V> V put(Table<K, V> table, K key, V value, Duration timeToLive) {
+        if (timeToLive.isNegative() || timeToLive.isZero()) {
+            throw new IllegalArgumentException("A time to live must be positive, but is " + timeToLive);
+        }
+        return put(table, key, value, after(timeToLive));
+    }
+
+    @Override
+    public <K, V> V put(Table<K, V> table, K key, V value, Instant expiry) {
+        if (expiry.isAfter(now())) {
+            return put(table, key, value, after(Duration.between(now(), expiry.isAfter(LATEST) ? LATEST : expiry)));
+        }
+        remove(table, key);
+        return value;
+    }
+
+    /** Rounded up to a later millisecond than the present one. */
+    private long after(Duration delay) {
+        if (delay.getSeconds() > LATEST.getEpochSecond()) {
+            return LATEST.toEpochMilli();
+        }
+        return state.position().time()
+                + (delay.isNegative() ? 1 : Math.max(1, delay.plusNanos(999_999).toMillis()));
+    }
+
+    private <K, V> V put(Table<K, V> table, K key, V value, long expiresAt) {
+        TableDefinition types = state.definition().table(table);
+        StoredRow row = types.row(types.keys().encode(key), key, value, expiresAt);
+        TableData data = data(types);
+        StoredRow old = data.rows().get(row.key());
+        requireUnique(types, data, old, row);
+        record(new Write(types, key, row.key(), row), types.element(), row.byteCount());
+        touched.put(types.name(), data.replace(old, row));
+        return value;
+    }
+
+    /** Rows that had equal fields before the index was declared unique may keep them. */
+    private void requireUnique(TableDefinition table, TableData data, @Nullable StoredRow old, StoredRow row) {
+        for (int i = 0; i < table.indexes().size(); i++) {
+            TableDefinition.IndexDefinition index = table.indexes().get(i);
+            byte[] entry = row.indexKeys()[i];
+            boolean isKept = old != null && isLive(old) && Arrays.equals(old.indexKeys()[i], entry);
+            if (!index.isUnique()
+                    || entry.length == 0
+                    || isKept
+                    || state.binding().scope().hides(index.element())) {
+                continue;
+            }
+            KeyRange equal = KeyRange.ALL.withPrefix(Arrays.copyOf(entry, entry.length - row.key().length));
+            if (equal.of(data.indexes().get(i)).values().stream().anyMatch(this::isLive)) {
+                throw new Refusal(new Refusal.Duplicate(index.name()));
+            }
+        }
+    }
+
+    @Override
+    public <K> boolean remove(Table<K, ?> table, K key) {
+        TableDefinition types = state.definition().table(table);
+        StoredRow old = data(types).rows().get(types.keys().encode(key));
+        // A timer that is due has not run yet, so it can still be cancelled.
+        if (old == null || !(isLive(old) || table.equals(Definition.TIMERS))) {
+            return false;
+        }
+        record(new Write(types, key, old.key(), null), types.element(), old.key().length);
+        touched.put(types.name(), data(types).replace(old, null));
+        return true;
+    }
+
+    @Override
+    public void emit(Object event) {
+        Definition.EventType type = state.definition().events().get(event.getClass());
+        if (type == null) {
+            throw new IllegalArgumentException("The event " + event.getClass().getName()
+                    + " is not declared: pass it to event() when the service is built");
+        }
+        Scope scope = state.binding().scope();
+        if (state.binding().isComplete()
+                || !(scope.hides(type.element())
+                        || scope.hides(type.type().name() + "."
+                                + TypeMapper.of(event.getClass()).name()))) {
+            byte[] json = encode(type.type(), event);
+            if (json.length > TableDefinition.MAX_VALUE_BYTES) {
+                throw new IllegalArgumentException("An event takes " + json.length + " bytes, but the limit is "
+                        + TableDefinition.MAX_VALUE_BYTES);
+            }
+            record(new Emission(type, json), type.element(), json.length);
+        }
+    }
+
+    @Override
+    public void schedule(String timer, Duration delay, Command<?> command) {
+        Handler<Transaction> handler = state.definition()
+                .commands()
+                .get(Signature.of(command.getClass()).name());
+        if (handler == null || handler.signature().request().javaType() != command.getClass()) {
+            throw new IllegalArgumentException(
+                    "The command " + command.getClass().getName()
+                            + " is not declared: pass it to command() when the service is built");
+        }
+        if (!state.binding().scope().hides(handler.element())) {
+            put(
+                    Definition.TIMERS,
+                    timer,
+                    Json.text(Json.tagged(
+                            handler.name(), encode(handler.signature().request(), command))),
+                    after(delay));
+        }
+    }
+
+    @Override
+    public boolean cancel(String timer) {
+        return remove(Definition.TIMERS, timer);
+    }
+
+    @Override
+    public long index() {
+        return state.position().index();
+    }
+
+    /** The algorithm of {@link Random} is specified, so it is the same in every JDK. */
+    @Override
+    public RandomGenerator random() {
+        if (random == null) {
+            random = new Random(StoredRow.mix(
+                    StoredRow.mix(index() + (seed << 40)) + state.position().time()));
+        }
+        return random;
+    }
+
+    private void record(Effect effect, String element, long byteCount) {
+        if (isOver) {
+            throw new IllegalStateException("A transaction is valid only during the call of its handler");
+        }
+        // What is not in force is never kept, and must not use up the limits sooner than on other members.
+        if (state.binding().scope().hides(element)) {
+            return;
+        }
+        if (effects.size() == MAX_EFFECTS || effectBytes + byteCount > MAX_BYTES) {
+            throw new IllegalStateException("A transaction may have at most " + MAX_EFFECTS
+                    + " writes and events, with " + (MAX_BYTES >> 20) + " MiB in all");
+        }
+        effectBytes += byteCount;
+        effects.add(effect);
+    }
+
+    /** Ends the handler's access, and returns what it has done. */
+    List<Effect> end() {
+        isOver = true;
+        return effects;
+    }
+
+    /** The tables after {@link #end}'s writes, by name, if everything that this release has is in force. */
+    Map<String, TableData> touched() {
+        return touched;
+    }
+}

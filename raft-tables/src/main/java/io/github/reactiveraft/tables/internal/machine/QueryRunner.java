@@ -1,0 +1,210 @@
+package io.github.reactiveraft.tables.internal.machine;
+
+import io.github.reactiveraft.tables.Refusal;
+import io.github.reactiveraft.tables.Table;
+import io.github.reactiveraft.tables.View;
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
+import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.json.KeyParts;
+import io.github.reactiveraft.tables.internal.json.Scope;
+import io.github.reactiveraft.tables.internal.json.TypeMapper;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.protocol.Changes;
+import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
+import io.github.reactiveraft.tables.internal.protocol.Outcomes;
+import io.github.reactiveraft.tables.internal.protocol.Signature;
+import io.github.reactiveraft.tables.internal.schema.Definition;
+import io.github.reactiveraft.tables.internal.schema.Handler;
+import io.github.reactiveraft.tables.internal.schema.Schema;
+import io.github.reactiveraft.tables.internal.schema.TableDefinition;
+import io.github.reactiveraft.tables.internal.store.KeyRange;
+import io.github.reactiveraft.tables.internal.store.StoredRow;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Answers the queries of users and the built-in ones. */
+final class QueryRunner {
+
+    private static final Map<String, Signature> BUILT_IN = Stream.of(
+                    BuiltIn.GetHead.class, BuiltIn.GetRows.class, BuiltIn.GetStatus.class, BuiltIn.GetBacklog.class)
+            .map(Signature::of)
+            .collect(Collectors.toUnmodifiableMap(Signature::name, signature -> signature));
+
+    private final ServiceState state;
+    private final FailureLog failures;
+    private final @Nullable HandlerInspector inspector;
+
+    QueryRunner(ServiceState state, FailureLog failures, @Nullable HandlerInspector inspector) {
+        this.state = state;
+        this.failures = failures;
+        this.inspector = inspector;
+    }
+
+    JsonMessage answer(byte[] message) {
+        try {
+            Object query =
+                    Json.read(message, in -> signature(Json.openTagged(in)).read(in, Scope.STRICT));
+            if (query instanceof BuiltIn.GetStatus) {
+                return result(status());
+            }
+            if (state.isMigrating()) {
+                return Outcomes.BUSY;
+            } else if (query instanceof BuiltIn.GetHead asked) {
+                return result(head(asked.topic()));
+            } else if (query instanceof BuiltIn.GetRows asked) {
+                return rows(asked);
+            } else if (query instanceof BuiltIn.GetBacklog asked) {
+                return result(backlog(asked.consumer()));
+            }
+            return run(query);
+        } catch (InvalidValueException invalid) {
+            return Outcomes.rejected(invalid.getMessage());
+        }
+    }
+
+    private Signature signature(String name) {
+        Handler<View> handler = state.definition().queries().get(name);
+        Signature signature = handler == null ? BUILT_IN.get(name) : handler.signature();
+        if (signature == null) {
+            throw unknown("query", name, state.definition().queries().keySet());
+        }
+        return signature;
+    }
+
+    static InvalidValueException unknown(String what, String name, Collection<String> known) {
+        return new InvalidValueException(
+                "The service has no " + what + " " + InvalidValueException.quoted(name) + ", only " + known);
+    }
+
+    private JsonMessage run(Object query) {
+        Handler<View> handler = Objects.requireNonNull(
+                state.definition().queries().get(Signature.of(query.getClass()).name()));
+        String name = "query " + handler.name();
+        if (inspector != null) {
+            inspector.inspect(
+                    name,
+                    handler.source(),
+                    tx -> handler.code().run(query, tx),
+                    () -> new PendingTransaction(state, 0));
+        }
+        try {
+            return Outcomes.result(
+                    handler.signature().encodeResult(handler.code().run(query, new StateView(state)), Scope.LENIENT));
+        } catch (Refusal refusal) {
+            return Outcomes.refused(refusal.type(), Json.utf8(refusal.json()));
+        } catch (RuntimeException thrown) {
+            failures.failed(name, state, thrown);
+            return Outcomes.failed("The " + name + " has failed with "
+                    + thrown.getClass().getName() + ". The member has logged the cause");
+        }
+    }
+
+    private static JsonMessage result(Record answer) {
+        return Outcomes.result(json(answer));
+    }
+
+    private static byte[] json(Record value) {
+        return TypeMapper.of(value.getClass()).encode(value, Scope.LENIENT);
+    }
+
+    private Stream<TableDefinition> usersTables() {
+        return state.definition().tables().stream().filter(table -> table.topic() != null);
+    }
+
+    private BuiltIn.Head head(String topic) {
+        List<String> topics = Stream.concat(
+                        usersTables().map(table -> Changes.tableTopic(table.name())),
+                        state.definition().events().values().stream()
+                                .map(Definition.EventType::topic)
+                                .distinct())
+                .toList();
+        if (!topics.contains(topic)) {
+            throw unknown("table or event", topic, topics);
+        }
+        ServiceState.Topic latest = state.topic(topic);
+        return new BuiltIn.Head(
+                state.position().history(), state.position().index(), latest.number(), latest.changedAt());
+    }
+
+    /** It includes expired rows until they are removed, because followers will get that change. */
+    private JsonMessage rows(BuiltIn.GetRows asked) {
+        TableDefinition table = usersTables()
+                .filter(each -> each.name().equals(asked.table()))
+                .findFirst()
+                .orElseThrow(() -> unknown(
+                        "table",
+                        asked.table(),
+                        usersTables().map(TableDefinition::name).toList()));
+        if (asked.limit() < 1) {
+            throw new InvalidValueException("The limit must be at least 1, but is " + asked.limit());
+        }
+        KeyParts parts = table.keys().parts();
+        KeyRange range = KeyRange.ALL.withPrefix(parts.prefix(Json.read(Json.utf8(asked.prefix()), parts::read)));
+        range = asked.from().map(range::from).orElse(range);
+        range = asked.before().map(range::before).orElse(range);
+        StringJoiner rows = new StringJoiner(
+                ",", "{\"head\":" + Json.text(json(head(Changes.tableTopic(table.name())))) + ",\"rows\":[", "]");
+        String next = "";
+        int count = 0;
+        long byteCount = 0;
+        for (StoredRow row : range.of(state.data(table).rows().byKey()).values()) {
+            if (count++ == asked.limit() || byteCount >= StateView.PAGE_BYTES) {
+                next = ",\"next\":\"" + Base64.getEncoder().encodeToString(row.key()) + "\"";
+                break;
+            }
+            byte[] key = table.keys().json().encode(table.keys().decode(row.key()), Scope.LENIENT);
+            rows.add("{\"key\":" + Json.text(key) + ",\"value\":" + Json.text(row.value()) + "}");
+            byteCount += row.byteCount();
+        }
+        return Outcomes.result(Json.utf8(rows + next + "}"));
+    }
+
+    private BuiltIn.Backlog backlog(String consumer) {
+        Definition.Outbox outbox = state.definition().outboxes().get(consumer);
+        if (outbox == null) {
+            throw unknown("consumer", consumer, state.definition().outboxes().keySet());
+        }
+        boolean isLeased = new StateView(state).get(Definition.LEASES, consumer).isPresent();
+        return new BuiltIn.Backlog(outbox.event().topic(), state.position().index(), size(outbox.table()), isLeased);
+    }
+
+    private long size(Table<?, ?> table) {
+        return state.data(table.name()).rows().byKey().size();
+    }
+
+    private BuiltIn.Status status() {
+        Definition definition = state.definition();
+        Schema schema = state.binding().schema();
+        List<String> pending = Stream.of(
+                        definition.wanted().keySet().stream()
+                                .filter(name -> !schema.has(name))
+                                .map(name -> "add " + name),
+                        schema.elements().keySet().stream()
+                                .filter(name -> !definition.wanted().containsKey(name))
+                                .map(name -> "retire " + name),
+                        state.migrating().names().stream().map(name -> "run migration " + name))
+                .flatMap(names -> names)
+                .toList();
+        return new BuiltIn.Status(
+                definition.name(),
+                schema.revision(),
+                schema.elements(),
+                pending,
+                List.copyOf(definition.queries().keySet()),
+                usersTables().collect(Collectors.toMap(TableDefinition::name, table -> size(table.table()))),
+                definition.outboxes().entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey,
+                                outbox -> size(outbox.getValue().table()))),
+                size(Definition.TIMERS),
+                state.byteCount(),
+                schema.quota());
+    }
+}

@@ -1,0 +1,184 @@
+package io.github.reactiveraft.tables.internal.machine;
+
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.schema.Binding;
+import io.github.reactiveraft.tables.internal.schema.Definition;
+import io.github.reactiveraft.tables.internal.schema.Schema;
+import io.github.reactiveraft.tables.internal.schema.TableDefinition;
+import io.github.reactiveraft.tables.internal.store.TableData;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The replicated state of a service. On the loop only; a snapshot takes only references to its tables. */
+final class ServiceState {
+
+    private Binding binding;
+    private Position position = new Position("", 0, 0);
+    private Migrating migrating = Migrating.NONE;
+    private final SortedMap<String, Topic> topics = new TreeMap<>();
+    private final SortedMap<String, TableData> tables = new TreeMap<>();
+
+    /**
+     * Of the latest command.
+     *
+     * @param history the id of the cluster, or empty
+     * @param time in milliseconds
+     */
+    record Position(String history, long index, long time) {}
+
+    /** The number of a topic's latest change, and the index of its command. */
+    record Topic(long number, long changedAt) {
+        static final Topic UNUSED = new Topic(0, 0);
+    }
+
+    /** The migrations that are still to do, and the last key that the first of them has done. */
+    @SuppressWarnings("ArrayRecordComponent") // It is only encoded and decoded.
+    record Migrating(List<String> names, Optional<byte[]> lastKey) {
+        static final Migrating NONE = new Migrating(List.of(), Optional.empty());
+    }
+
+    /** Everything but the rows. It is in snapshots, so fields can only be added. */
+    record Header(Schema schema, Position position, Migrating migrating, Map<String, Topic> topics) {}
+
+    ServiceState(Definition definition) {
+        binding = new Binding(definition, Schema.NONE);
+        definition
+                .tables()
+                .forEach(table ->
+                        install(table.name(), TableData.empty(table.indexes().size())));
+    }
+
+    /** A state without rows. */
+    ServiceState(Definition definition, Header header) {
+        this(definition);
+        binding = new Binding(definition, header.schema());
+        position = header.position();
+        migrating = header.migrating();
+        topics.putAll(header.topics());
+    }
+
+    Header header() {
+        return new Header(binding.schema(), position, migrating, new TreeMap<>(topics));
+    }
+
+    /** The tables as they are now, by name. */
+    SortedMap<String, TableData> tables() {
+        return new TreeMap<>(tables);
+    }
+
+    Binding binding() {
+        return binding;
+    }
+
+    Definition definition() {
+        return binding.definition();
+    }
+
+    Position position() {
+        return position;
+    }
+
+    void moveTo(Position next) {
+        position = next;
+    }
+
+    Migrating migrating() {
+        return migrating;
+    }
+
+    void migrating(Migrating next) {
+        migrating = next;
+    }
+
+    boolean isMigrating() {
+        return !migrating.names().isEmpty();
+    }
+
+    TableData data(TableDefinition table) {
+        return data(table.name());
+    }
+
+    TableData data(String table) {
+        return Objects.requireNonNull(tables.get(table));
+    }
+
+    boolean hasRows(TableDefinition table) {
+        return !data(table).rows().byKey().isEmpty();
+    }
+
+    void install(String table, TableData data) {
+        tables.put(table, data);
+    }
+
+    Topic topic(String name) {
+        return topics.getOrDefault(name, Topic.UNUSED);
+    }
+
+    /** Counts a change by the present command, and returns its number. */
+    long countChange(String topic) {
+        long number = topic(topic).number() + 1;
+        topics.put(topic, new Topic(number, position.index()));
+        return number;
+    }
+
+    /** Does nothing if another switch came first, or if a table that it would retire has got rows since. */
+    void switchTo(BuiltIn.SetSchema next) {
+        Schema former = binding.schema();
+        List<TableDefinition> leaving = definition().tables().stream()
+                .filter(table -> !next.elements().containsKey(table.element()))
+                .toList();
+        if (next.revision() != former.revision() + 1
+                || isMigrating()
+                || leaving.stream().anyMatch(table -> table.topic() != null && hasRows(table))) {
+            return;
+        }
+        binding = new Binding(definition(), former.followedBy(next));
+        leaving.forEach(
+                table -> install(table.name(), TableData.empty(table.indexes().size())));
+        migrating = new Migrating(
+                next.migrations().stream()
+                        .filter(name -> !former.has("migration " + name))
+                        .toList(),
+                Optional.empty());
+    }
+
+    long byteCount() {
+        long sum = 0;
+        for (TableData data : tables.values()) {
+            sum += data.byteCount();
+        }
+        return sum;
+    }
+
+    /** The table whose row expires first, among equals the first by name; null if no row expires by then. */
+    @Nullable
+    TableDefinition firstToExpire(long upTo) {
+        String first = null;
+        long earliest = upTo + 1;
+        for (Map.Entry<String, TableData> table : tables.entrySet()) {
+            long expiry = table.getValue().rows().nextExpiry();
+            if (expiry < earliest) {
+                first = table.getKey();
+                earliest = expiry;
+            }
+        }
+        return first == null ? null : definition().table(first);
+    }
+
+    /** Empty tables add nothing, so a release may have more of them. */
+    long digest() {
+        long digest = binding.schema().revision();
+        for (Map.Entry<String, TableData> table : tables.entrySet()) {
+            digest += (2L * table.getKey().hashCode() + 1) * table.getValue().digest();
+        }
+        for (Map.Entry<String, Topic> topic : topics.entrySet()) {
+            digest += (2L * topic.getKey().hashCode() + 1) * topic.getValue().number();
+        }
+        return digest;
+    }
+}

@@ -1,0 +1,113 @@
+package io.github.reactiveraft.tables.internal.machine;
+
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
+import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.json.TypeMapper;
+import io.github.reactiveraft.tables.internal.schema.Definition;
+import io.github.reactiveraft.tables.internal.schema.TableDefinition;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Builds a state from what {@link SnapshotWriter} wrote. It keeps only the bytes of one frame. */
+final class SnapshotReader {
+
+    private static final int MAX_FRAME_BYTES = 64 << 20;
+
+    private final Definition definition;
+
+    /** The magic number, and then the length of each frame. */
+    private final ByteBuffer number = ByteBuffer.allocate(Integer.BYTES);
+
+    private boolean hasMagic;
+    private boolean hasEnded;
+    private @Nullable ByteBuffer frame;
+    private @Nullable ServiceState state;
+    private @Nullable TableDefinition table;
+
+    SnapshotReader(Definition definition) {
+        this.definition = definition;
+    }
+
+    SnapshotReader read(ByteBuffer chunk) {
+        ByteBuffer in = chunk.duplicate();
+        while (in.hasRemaining()) {
+            ByteBuffer target = frame == null ? number : frame;
+            int count = Math.min(in.remaining(), target.remaining());
+            target.put(target.position(), in, in.position(), count).position(target.position() + count);
+            in.position(in.position() + count);
+            if (target.hasRemaining()) {
+                break;
+            } else if (frame == null) {
+                onNumber(number.clear().getInt(0));
+            } else {
+                frame = null;
+                onFrame(target.flip());
+            }
+        }
+        return this;
+    }
+
+    private void onNumber(int value) {
+        if (hasMagic) {
+            require(!hasEnded && value > 0 && value <= MAX_FRAME_BYTES);
+            frame = ByteBuffer.allocate(value);
+        } else if (value != SnapshotWriter.MAGIC) {
+            throw new IllegalStateException(
+                    "The snapshot is not that of a service: it was written by another state machine, or by a newer release of this library");
+        }
+        hasMagic = true;
+    }
+
+    private void onFrame(ByteBuffer in) {
+        byte kind = in.get();
+        require((kind == SnapshotWriter.HEADER) == (state == null));
+        switch (kind) {
+            case SnapshotWriter.HEADER ->
+                state = new ServiceState(definition, (ServiceState.Header)
+                        TypeMapper.of(ServiceState.Header.class).decode(bytes(in, in.remaining())));
+            case SnapshotWriter.TABLE -> table = definition.table(Json.text(bytes(in, in.remaining())));
+            case SnapshotWriter.ROW -> onRow(in);
+            case SnapshotWriter.END -> hasEnded = true;
+            default -> throw malformed();
+        }
+    }
+
+    private void onRow(ByteBuffer in) {
+        if (state == null || table == null || in.remaining() < Long.BYTES + Integer.BYTES) {
+            throw malformed();
+        }
+        long expiresAt = in.getLong();
+        byte[] key = bytes(in, in.getInt());
+        try {
+            state.install(table.name(), state.data(table).with(table.row(key, bytes(in, in.remaining()), expiresAt)));
+        } catch (InvalidValueException unreadable) {
+            throw new IllegalStateException(
+                    "This release cannot read a row of the table " + table.name() + ": " + unreadable.getMessage(),
+                    unreadable);
+        }
+    }
+
+    private static byte[] bytes(ByteBuffer in, int length) {
+        require(length >= 0 && length <= in.remaining());
+        byte[] bytes = new byte[length];
+        in.get(bytes);
+        return bytes;
+    }
+
+    /** After the last chunk. */
+    ServiceState finish() {
+        require(hasEnded && number.position() == 0);
+        return Objects.requireNonNull(state);
+    }
+
+    private static void require(boolean isWellFormed) {
+        if (!isWellFormed) {
+            throw malformed();
+        }
+    }
+
+    private static IllegalStateException malformed() {
+        return new IllegalStateException("The snapshot of the service is malformed or incomplete");
+    }
+}

@@ -1,0 +1,118 @@
+package io.github.reactiveraft.tables.internal.protocol;
+
+import io.github.reactiveraft.tables.Command;
+import io.github.reactiveraft.tables.Default;
+import io.github.reactiveraft.tables.Query;
+import io.github.reactiveraft.tables.Row;
+import io.github.reactiveraft.tables.StoredAs;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The commands and queries that every service has. They are in logs and on the wire, so fields can only be added. */
+@SuppressWarnings("ArrayRecordComponent") // The records are only encoded and decoded.
+public final class BuiltIn {
+
+    /** The names of users' commands, queries, refusals and tables must not begin with this. */
+    public static final String PREFIX = "raft-";
+
+    /** How long a worker keeps a durable consumer without a renewal. */
+    public static final Duration LEASE = Duration.ofSeconds(10);
+
+    private BuiltIn() {}
+
+    /** Moves the log time, or continues a migration. Only the leader submits it. */
+    @StoredAs("raft-tick")
+    public record Tick() implements Command<Void> {}
+
+    /**
+     * Puts a schema in force if the one before it has the previous revision. Only the leader submits it.
+     *
+     * @param migrations all of the schema, in the order in which they run
+     */
+    @StoredAs("raft-set-schema")
+    public record SetSchema(long revision, Map<String, String> elements, List<String> migrations, long quota)
+            implements Command<Void> {}
+
+    /** Takes the lease of a durable consumer and its first events; null if it has none, or if the lease is taken. */
+    @StoredAs("raft-claim")
+    public record Claim(String consumer) implements Command<Batch> {}
+
+    /** The first events that wait for a consumer. */
+    public record Batch(long lease, List<Waiting> events) {}
+
+    /**
+     * @param number counts the events of the topic
+     * @param index of the command that emitted it
+     */
+    public record Waiting(long number, long index, String json) {}
+
+    /**
+     * Deletes the events up to a number, and renews or releases the lease. Answers whether the lease was still held.
+     */
+    @StoredAs("raft-acknowledge")
+    public record Acknowledge(String consumer, long lease, long upTo, boolean release) implements Command<Boolean> {}
+
+    /** Asks where a topic stands. */
+    @StoredAs("raft-head")
+    public record GetHead(String topic) implements Query<Head> {}
+
+    /**
+     * @param history changes when the cluster is restored or recovered by force
+     * @param index of the latest command
+     * @param number of the topic's latest change, or 0
+     * @param changedAt the index of that change, or 0
+     */
+    public record Head(String history, long index, long number, long changedAt) {}
+
+    /**
+     * Asks for rows in the order of their keys. It is answered with {@link Rows}.
+     *
+     * @param prefix a JSON array with the first parts of the keys, as a string
+     * @param from the {@code next} of the page before
+     */
+    @StoredAs("raft-rows")
+    public record GetRows(
+            String table,
+            @Default("[]") String prefix,
+            Optional<byte[]> from,
+            Optional<byte[]> before,
+            @Default("1000") int limit)
+            implements Query<Void> {}
+
+    /** @param next the key with which the next page begins; empty on the last page */
+    public record Rows<K, V>(Head head, List<Row<K, V>> rows, Optional<byte[]> next) {}
+
+    /** Asks for the schema and the sizes. */
+    @StoredAs("raft-status")
+    public record GetStatus() implements Query<Status> {}
+
+    /**
+     * @param schema the elements in force
+     * @param pending what the answering member's release adds to these or retires
+     * @param tables the number of rows of each
+     * @param consumers the number of events that wait for each
+     */
+    public record Status(
+            String service,
+            long revision,
+            Map<String, String> schema,
+            List<String> pending,
+            List<String> queries,
+            Map<String, Long> tables,
+            Map<String, Long> consumers,
+            long timers,
+            long usedBytes,
+            long quotaBytes) {}
+
+    /** Asks whether a {@link Claim} would get events. */
+    @StoredAs("raft-backlog")
+    public record GetBacklog(String consumer) implements Query<Backlog> {}
+
+    /**
+     * @param topic of the consumer's events
+     * @param index of the latest command
+     */
+    public record Backlog(String topic, long index, long waiting, boolean leased) {}
+}

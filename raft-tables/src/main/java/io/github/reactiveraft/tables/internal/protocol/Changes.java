@@ -1,0 +1,77 @@
+package io.github.reactiveraft.tables.internal.protocol;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
+import io.github.reactiveraft.tables.internal.json.Json;
+import tools.jackson.core.JsonParser;
+
+/**
+ * The changes that watchers get. Each table and each type of event is a topic, whose changes are numbered from 1, so
+ * that a client notices a gap.
+ *
+ * <pre>{@code
+ * {"topic":"table/seats","number":7,"key":...,"value":...}
+ * {"topic":"table/seats","number":8,"key":...,"expired":false}
+ * {"topic":"event/Sold","number":1,"value":...}
+ * }</pre>
+ */
+public final class Changes {
+
+    private static final String START = "{\"topic\":\"";
+    private static final byte[] KEY = Json.utf8(",\"key\":");
+    private static final byte[] VALUE = Json.utf8(",\"value\":");
+    private static final byte[] END = Json.utf8("}");
+
+    private Changes() {}
+
+    public static String tableTopic(String table) {
+        return "table/" + table;
+    }
+
+    public static String eventTopic(String type) {
+        return "event/" + type;
+    }
+
+    public static byte[] put(String topic, long number, byte[] key, byte[] value) {
+        return Json.concat(start(topic, number), KEY, key, VALUE, value, END);
+    }
+
+    public static byte[] removal(String topic, long number, byte[] key, boolean isExpired) {
+        return Json.concat(start(topic, number), KEY, key, Json.utf8(",\"expired\":" + isExpired + "}"));
+    }
+
+    public static byte[] event(String topic, long number, byte[] value) {
+        return Json.concat(start(topic, number), VALUE, value, END);
+    }
+
+    private static byte[] start(String topic, long number) {
+        return Json.utf8(START + topic + "\",\"number\":" + number);
+    }
+
+    /** Needs no parser, because a topic has no escapes. */
+    static String topicOf(byte[] change) {
+        int end = START.length();
+        while (end < change.length && change[end] != '"') {
+            end++;
+        }
+        return end < change.length ? new String(change, START.length(), end - START.length(), UTF_8) : "";
+    }
+
+    public static long numberOf(byte[] change) {
+        return Json.readStart(change, in -> field(in, "number").getLongValue());
+    }
+
+    /** Moves to the value of a later field of the change. */
+    public static JsonParser field(JsonParser in, String name) {
+        for (String next = in.nextName(); !name.equals(next); next = in.nextName()) {
+            if (next == null) {
+                throw new InvalidValueException("the change has no field '" + name + "'");
+            }
+            in.nextToken();
+            in.skipChildren();
+        }
+        in.nextToken();
+        return in;
+    }
+}

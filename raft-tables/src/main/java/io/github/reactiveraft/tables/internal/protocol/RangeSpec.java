@@ -1,0 +1,95 @@
+package io.github.reactiveraft.tables.internal.protocol;
+
+import io.github.reactiveraft.tables.Range;
+import io.github.reactiveraft.tables.Refusal;
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
+import io.github.reactiveraft.tables.internal.json.KeyType;
+import io.github.reactiveraft.tables.internal.store.KeyRange;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The only {@link Range}.
+ *
+ * @param cursor the key of the last row of the page before
+ */
+public record RangeSpec(
+        List<Object> prefix, List<Bound> bounds, @Nullable String cursor, boolean isDescending) implements Range {
+
+    /** @param narrow takes the range so far, and the bytes of the prefix followed by the parts */
+    public record Bound(List<Object> parts, BiFunction<KeyRange, byte[], KeyRange> narrow) {}
+
+    @Override
+    public Range from(Object... parts) {
+        return with(new Bound(List.of(parts), (range, key) -> range.from(key)));
+    }
+
+    @Override
+    public Range before(Object... parts) {
+        return with(new Bound(List.of(parts), (range, key) -> range.before(key)));
+    }
+
+    @Override
+    public Range upTo(Object... parts) {
+        return with(new Bound(List.of(parts), KeyRange::upTo));
+    }
+
+    @Override
+    public Range startingWith(String text) {
+        // The last byte would end the string.
+        return with(new Bound(List.of(text), (range, key) -> range.withPrefix(Arrays.copyOf(key, key.length - 1))));
+    }
+
+    private Range with(Bound bound) {
+        return new RangeSpec(
+                prefix, Stream.concat(bounds.stream(), Stream.of(bound)).toList(), cursor, isDescending);
+    }
+
+    @Override
+    public Range after(Optional<String> cursor) {
+        return new RangeSpec(
+                prefix, bounds, cursor.filter(text -> !text.isEmpty()).orElse(null), isDescending);
+    }
+
+    @Override
+    public Range descending() {
+        return new RangeSpec(prefix, bounds, cursor, true);
+    }
+
+    public static String cursorOf(byte[] key) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(key);
+    }
+
+    /** The range in the keys of a table. */
+    public KeyRange keys(KeyType keys) {
+        return keys(parts -> parts.size() == 1 && keys.isWhole(parts.get(0))
+                ? keys.encode(parts.get(0))
+                : keys.parts().prefix(parts));
+    }
+
+    /** @param encode gives the bytes of the first parts of a key */
+    public KeyRange keys(Function<List<Object>, byte[]> encode) {
+        KeyRange range = KeyRange.ALL.withPrefix(encode.apply(prefix));
+        for (Bound bound : bounds) {
+            range = bound.narrow()
+                    .apply(
+                            range,
+                            encode.apply(Stream.concat(prefix.stream(), bound.parts().stream())
+                                    .toList()));
+        }
+        if (cursor == null) {
+            return range;
+        }
+        if (!cursor.matches("[\\w-]+") || cursor.length() % 4 == 1) {
+            throw new Refusal(InvalidValueException.quoted(cursor) + " is not the cursor of a page");
+        }
+        byte[] last = Base64.getUrlDecoder().decode(cursor);
+        return isDescending ? range.before(last) : range.after(last);
+    }
+}

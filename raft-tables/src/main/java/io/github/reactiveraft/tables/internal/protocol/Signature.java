@@ -1,0 +1,58 @@
+package io.github.reactiveraft.tables.internal.protocol;
+
+import io.github.reactiveraft.tables.Command;
+import io.github.reactiveraft.tables.Query;
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
+import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.json.JsonType;
+import io.github.reactiveraft.tables.internal.json.RecordType;
+import io.github.reactiveraft.tables.internal.json.Scope;
+import io.github.reactiveraft.tables.internal.json.TypeMapper;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+
+/**
+ * The types of a command or a query.
+ *
+ * @param result null for {@link Void}
+ */
+public record Signature(RecordType request, @Nullable JsonType result) {
+
+    private static final ClassValue<Signature> SIGNATURES = new ClassValue<>() {
+        @Override
+        protected Signature computeValue(Class<?> type) {
+            boolean isCommand = Command.class.isAssignableFrom(type);
+            if (isCommand && Query.class.isAssignableFrom(type)) {
+                throw new IllegalArgumentException(type.getName() + " cannot be both a Command and a Query");
+            }
+            return new Signature(
+                    TypeMapper.record(type), TypeMapper.argument(type, isCommand ? Command.class : Query.class));
+        }
+    };
+
+    /** Throws {@link IllegalArgumentException} if a type is not supported. */
+    public static Signature of(Class<?> type) {
+        return SIGNATURES.get(type);
+    }
+
+    /** <code>{"Hold": {...}}</code>. Throws {@link InvalidValueException}. */
+    public static JsonMessage message(Object request) {
+        Signature signature = of(request.getClass());
+        return new JsonMessage(Json.tagged(signature.name(), signature.request.encode(request, Scope.LENIENT)));
+    }
+
+    public String name() {
+        return request.name();
+    }
+
+    /** Reads the rest of a message after {@link Json#openTagged}. */
+    public Object read(JsonParser in, Scope scope) {
+        Object value = request.readNamed(in, scope);
+        Json.closeTagged(in);
+        return value;
+    }
+
+    public byte[] encodeResult(@Nullable Object value, Scope scope) {
+        return value == null || result == null ? Json.utf8("null") : result.encode(value, scope);
+    }
+}

@@ -1,0 +1,136 @@
+package io.github.reactiveraft.tables.internal.schema;
+
+import io.github.reactiveraft.tables.internal.json.Elements;
+import io.github.reactiveraft.tables.internal.json.Scope;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * One release under the schema in force. Until the cluster has switched to its schema, the release keeps nothing and
+ * accepts nothing that the schema in force lacks, so it has the same state as a member with the former release.
+ */
+public final class Binding {
+
+    private final Definition definition;
+    private final Schema schema;
+    private final Scope scope;
+
+    /** The next schema, by what it retires. That depends on which retired tables are empty. On the loop only. */
+    private final Map<Set<String>, Optional<BuiltIn.SetSchema>> next = new HashMap<>();
+
+    /** Throws {@link IllegalStateException} if the release cannot work with the schema. */
+    public Binding(Definition definition, Schema schema) {
+        this.definition = definition;
+        this.schema = schema;
+        Set<String> hidden = definition.all().keySet().stream()
+                .filter(name -> !schema.has(name) && (Definition.isDeclared(name) || schema.has(Elements.owner(name))))
+                .collect(Collectors.toUnmodifiableSet());
+        this.scope = new Scope(hidden, true);
+        List<String> conflicts = conflicts();
+        if (!conflicts.isEmpty()) {
+            throw new IllegalStateException("This release of the service '" + definition.name()
+                    + "' cannot work with the cluster's data, which is unharmed: " + String.join("; ", conflicts));
+        }
+    }
+
+    private List<String> conflicts() {
+        String service = schema.elements().getOrDefault(Schema.SERVICE, definition.name());
+        if (!service.equals(definition.name())) {
+            return List.of("it belongs to the service '" + service + "'");
+        }
+        List<String> conflicts = new ArrayList<>();
+        schema.elements().forEach((name, stored) -> {
+            String own = definition.all().get(name);
+            String owner = name.endsWith(Elements.DEFAULT)
+                    ? name.substring(0, name.length() - Elements.DEFAULT.length())
+                    : Elements.owner(name);
+            if (own == null && (owner.isEmpty() || definition.all().containsKey(owner))) {
+                conflicts.add(
+                        name.endsWith(Elements.DEFAULT)
+                                ? owner
+                                        + " may be missing in stored data, so it must stay optional or keep its @Default"
+                                : name
+                                        + " is missing here (run the newest release; keep a former name with @StoredAs; or retire it in one release, and take a snapshot before the next one deletes it)");
+            } else if (own != null && !own.equals(stored)) {
+                conflicts.add(name + " is " + stored + " in the cluster, but " + own
+                        + " here (add a new field or table instead, and fill it by a migration)");
+            }
+        });
+        definition.all().forEach((name, own) -> {
+            if (schema.retired().contains(name) && definition.wanted().containsKey(name)) {
+                conflicts.add(name + " has been retired (run the newest release, or use another name)");
+            } else if (scope.hides(name)
+                    && Elements.isField(name, own)
+                    && !definition.all().containsKey(name + Elements.DEFAULT)) {
+                conflicts.add(name
+                        + " is new, so stored data lacks it (make it an Optional or @Nullable, or give it a @Default)");
+            }
+        });
+        return conflicts;
+    }
+
+    public Definition definition() {
+        return definition;
+    }
+
+    public Schema schema() {
+        return schema;
+    }
+
+    /** For writing what is replicated, and for reading new commands. */
+    public Scope scope() {
+        return scope;
+    }
+
+    /** Whether everything that this release has is in force. */
+    public boolean isComplete() {
+        return scope.hidden().isEmpty();
+    }
+
+    /** Whether this release adds something that is not in force yet, so that other members may run the former one. */
+    public boolean isAhead() {
+        return !schema.elements().keySet().containsAll(definition.wanted().keySet());
+    }
+
+    /**
+     * The schema to switch to, if it differs from that in force. The same instance is returned while nothing changes.
+     *
+     * @param hasRows tells it of a table
+     */
+    public Optional<BuiltIn.SetSchema> next(Predicate<TableDefinition> hasRows) {
+        Set<String> retiring = definition.retired().isEmpty() ? Set.of() : new TreeSet<>(definition.retired());
+        if (!retiring.isEmpty()) {
+            definition.tables().stream()
+                    .filter(table -> table.topic() != null && hasRows.test(table))
+                    .forEach(table -> retiring.remove(table.element()));
+        }
+        return next.computeIfAbsent(retiring, this::describeNext);
+    }
+
+    private Optional<BuiltIn.SetSchema> describeNext(Set<String> retiring) {
+        // A cluster that has skipped a release first gets its features and runs its migrations, and retires later.
+        boolean hasSkipped = definition.all().keySet().stream()
+                .anyMatch(name ->
+                        Definition.isDeclared(name) && !definition.wanted().containsKey(name) && !schema.hasHad(name));
+        Set<String> retired = retiring.stream()
+                .filter(name -> !hasSkipped || schema.retired().contains(name))
+                .collect(Collectors.toSet());
+        SortedMap<String, String> elements = definition.describe(retired);
+        if (elements.equals(schema.elements()) && definition.quota() == schema.quota()) {
+            return Optional.empty();
+        }
+        List<String> migrations = definition.migrations().keySet().stream()
+                .filter(name -> elements.containsKey("migration " + name))
+                .toList();
+        return Optional.of(new BuiltIn.SetSchema(schema.revision() + 1, elements, migrations, definition.quota()));
+    }
+}

@@ -1,0 +1,215 @@
+package io.github.reactiveraft.tables.internal.schema;
+
+import io.github.reactiveraft.tables.Index;
+import io.github.reactiveraft.tables.Table;
+import io.github.reactiveraft.tables.Transaction;
+import io.github.reactiveraft.tables.View;
+import io.github.reactiveraft.tables.internal.json.Elements;
+import io.github.reactiveraft.tables.internal.json.JsonType;
+import io.github.reactiveraft.tables.internal.json.RecordType;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.store.StoredRow;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** What one release of a service declares. It is immutable. */
+public final class Definition {
+
+    /** The timers by name. A value is the JSON of a command, and its expiry is when that is due. */
+    public static final Table<String, String> TIMERS = Table.of("raft-timers", String.class, String.class);
+
+    /** For each durable consumer that somebody works for, the index of the command that took it. */
+    public static final Table<String, Long> LEASES = Table.of("raft-leases", String.class, Long.class);
+
+    private final Declarations declared;
+    private final Map<Index<?, ?>, Integer> indexPositions = new HashMap<>();
+    private final SortedMap<String, String> all;
+    private final SortedMap<String, String> wanted;
+
+    /** A declared type of event. */
+    public record EventType(JsonType type, String topic) {
+
+        public String element() {
+            return "event " + type.name();
+        }
+    }
+
+    /** @param table the events that wait, by their numbers */
+    public record Outbox(EventType event, Table<Long, BuiltIn.Waiting> table, String element) {}
+
+    /** @param source the user's function, for the test kit */
+    public record Migration(Table<?, ?> table, Object source, BiConsumer<StoredRow, Transaction> code) {}
+
+    /** @param declared must not change any more */
+    Definition(Declarations declared) {
+        this.declared = declared;
+        declared.indexes.forEach(
+                index -> indexPositions.put(index, table(index.table()).positionOf(index)));
+        all = describe(Set.of());
+        declared.retired.forEach(this::requireRetirable);
+        wanted = describe(declared.retired);
+    }
+
+    /** Whether an element is declared by itself, such as {@code table seats}, and not as a type or a part of one. */
+    static boolean isDeclared(String element) {
+        return element.contains(" ") && Elements.owner(element).isEmpty();
+    }
+
+    private void requireRetirable(String element) {
+        boolean isField = Elements.isField(element, all.getOrDefault(element, ""));
+        if (!all.containsKey(element) || !(isField || isDeclared(element))) {
+            throw new IllegalArgumentException("'" + element
+                    + "' cannot be retired. Name a field, as in 'Seat.note', or one of "
+                    + all.keySet().stream().filter(Definition::isDeclared).toList());
+        }
+        if (isField && !all.containsKey(element + Elements.DEFAULT)) {
+            throw new IllegalArgumentException(
+                    element
+                            + " is retired, so new rows will not have it: make it an Optional or @Nullable, or give it a @Default");
+        }
+    }
+
+    /** The schema without some elements, and without what only these need. */
+    SortedMap<String, String> describe(Set<String> retired) {
+        Elements elements = new Elements(retired);
+        elements.add(Schema.SERVICE, declared.name);
+        for (TableDefinition table : tables()) {
+            if (table.topic() != null
+                    && add(
+                            elements,
+                            table.element(),
+                            table.keys() + " -> " + table.values().name(),
+                            table.keys().json())) {
+                table.values().describe(elements);
+                table.indexes().stream()
+                        .filter(TableDefinition.IndexDefinition::isUnique)
+                        .forEach(index -> elements.add(index.element(), "index"));
+            }
+        }
+        for (Handler<Transaction> command : declared.commands.values()) {
+            JsonType result = command.signature().result();
+            if (add(
+                            elements,
+                            command.element(),
+                            result == null ? "Void" : result.name(),
+                            command.signature().request())
+                    && result != null) {
+                result.describe(elements);
+            }
+        }
+        declared.refusals.forEach((name, type) -> add(elements, "refusal " + name, "refusal", type));
+        declared.events.values().forEach(event -> add(elements, event.element(), "event", event.type()));
+        declared.outboxes.values().stream()
+                .filter(outbox -> !retired.contains(outbox.event().element()))
+                .forEach(outbox ->
+                        elements.add(outbox.element(), outbox.event().type().name()));
+        declared.features.forEach(name -> elements.add("feature " + name, "feature"));
+        declared.migrations.forEach((name, migration) -> {
+            if (!retired.contains(table(migration.table()).element())) {
+                elements.add("migration " + name, migration.table().name());
+            }
+        });
+        return elements.toMap();
+    }
+
+    private static boolean add(Elements elements, String name, String description, JsonType type) {
+        boolean isAdded = elements.add(name, description);
+        if (isAdded) {
+            type.describe(elements);
+        }
+        return isAdded;
+    }
+
+    public String name() {
+        return declared.name;
+    }
+
+    /** Every element that this release can work with. */
+    public SortedMap<String, String> all() {
+        return all;
+    }
+
+    /** The elements that it does not retire. */
+    public SortedMap<String, String> wanted() {
+        return wanted;
+    }
+
+    Set<String> retired() {
+        return declared.retired;
+    }
+
+    long quota() {
+        return declared.quota;
+    }
+
+    public boolean isHeld() {
+        return declared.isHeld;
+    }
+
+    /** In the order of their names, with the framework's own. */
+    public Collection<TableDefinition> tables() {
+        return declared.tables.values();
+    }
+
+    public @Nullable TableDefinition table(String name) {
+        return declared.tables.get(name);
+    }
+
+    public TableDefinition table(Table<?, ?> table) {
+        TableDefinition found = table(table.name());
+        if (found == null || !found.table().equals(table)) {
+            throw new IllegalArgumentException(
+                    "The table " + table + " is not declared: pass it to table() when the service is built");
+        }
+        return found;
+    }
+
+    /** The place of an index among those of its table. */
+    public int positionOf(Index<?, ?> index) {
+        Integer position = indexPositions.get(index);
+        if (position == null) {
+            throw new IllegalArgumentException(
+                    "The index " + index + " is not declared: pass it to table() when the service is built");
+        }
+        return position;
+    }
+
+    public Map<String, Handler<Transaction>> commands() {
+        return declared.commands;
+    }
+
+    public Map<String, Handler<View>> queries() {
+        return declared.queries;
+    }
+
+    /** Each check passes over commands that are not its own. */
+    public List<Consumer<Object>> validators() {
+        return declared.validators;
+    }
+
+    public @Nullable RecordType refusal(String name) {
+        return declared.refusals.get(name);
+    }
+
+    /** By each record that can be emitted. */
+    public Map<Class<?>, EventType> events() {
+        return declared.events;
+    }
+
+    /** By the name of the consumer. */
+    public Map<String, Outbox> outboxes() {
+        return declared.outboxes;
+    }
+
+    /** In the order of their declarations. */
+    public Map<String, Migration> migrations() {
+        return declared.migrations;
+    }
+}

@@ -1,0 +1,116 @@
+package io.github.reactiveraft.tables.internal.schema;
+
+import io.github.reactiveraft.tables.Index;
+import io.github.reactiveraft.tables.Row;
+import io.github.reactiveraft.tables.Table;
+import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.json.JsonType;
+import io.github.reactiveraft.tables.internal.json.KeyParts;
+import io.github.reactiveraft.tables.internal.json.KeyType;
+import io.github.reactiveraft.tables.internal.json.Scope;
+import io.github.reactiveraft.tables.internal.json.TypeMapper;
+import io.github.reactiveraft.tables.internal.store.StoredRow;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A table with its types and indexes.
+ *
+ * @param element what must be in the schema for its rows to be kept
+ * @param topic of its changes; null for the framework's own tables, which nobody follows
+ * @param indexes in the order of their names
+ */
+public record TableDefinition(
+        Table<?, ?> table,
+        String element,
+        @Nullable String topic,
+        KeyType keys,
+        JsonType values,
+        List<IndexDefinition> indexes) {
+
+    public static final int MAX_KEY_BYTES = 4 << 10;
+    public static final int MAX_VALUE_BYTES = 1 << 20;
+
+    private static final byte[][] NO_INDEX_KEYS = new byte[0][];
+
+    /** @param name such as {@code seats(customer)} */
+    public record IndexDefinition(String name, KeyParts parts, boolean isUnique) {
+
+        public String element() {
+            return "unique " + name;
+        }
+    }
+
+    static TableDefinition of(Table<?, ?> table, String element, @Nullable String topic) {
+        return new TableDefinition(
+                table,
+                element,
+                topic,
+                new KeyType(TypeMapper.of(table.keyType())),
+                TypeMapper.of(table.valueType()),
+                List.of());
+    }
+
+    TableDefinition with(Index<?, ?> index) {
+        IndexDefinition added = define(index);
+        SortedMap<String, IndexDefinition> all = new TreeMap<>(Map.of(added.name(), added));
+        indexes.forEach(each -> all.merge(each.name(), each, (one, other) -> one.isUnique() ? one : other));
+        return new TableDefinition(table, element, topic, keys, values, List.copyOf(all.values()));
+    }
+
+    /** The place of an index in {@link #indexes}. */
+    int positionOf(Index<?, ?> index) {
+        return indexes.stream()
+                .map(IndexDefinition::name)
+                .toList()
+                .indexOf(define(index).name());
+    }
+
+    private IndexDefinition define(Index<?, ?> index) {
+        KeyParts parts = KeyParts.ofFields(index.fields(), keys.json(), values);
+        return new IndexDefinition(name() + "(" + parts.names() + ")", parts, index.isUnique());
+    }
+
+    public String name() {
+        return table.name();
+    }
+
+    public StoredRow row(byte[] keyBytes, Object key, Object value, long expiresAt) {
+        return new StoredRow(keyBytes, values.encode(value, Scope.LENIENT), expiresAt, indexKeys(keyBytes, key, value));
+    }
+
+    @SuppressWarnings("unchecked") // Callers have found this definition by a Table<K, V>.
+    public <K, V> Row<K, V> decode(StoredRow row) {
+        return new Row<>((K) keys.decode(row.key()), (V) values.decode(row.value()));
+    }
+
+    /** A row from its bytes. They are decoded only if the table has indexes. */
+    public StoredRow row(byte[] key, byte[] value, long expiresAt) {
+        return new StoredRow(
+                key,
+                value,
+                expiresAt,
+                indexes.isEmpty() ? NO_INDEX_KEYS : indexKeys(key, keys.decode(key), values.decode(value)));
+    }
+
+    private byte[][] indexKeys(byte[] keyBytes, Object key, Object value) {
+        byte[][] indexKeys = indexes.isEmpty() ? NO_INDEX_KEYS : new byte[indexes.size()][];
+        for (int i = 0; i < indexKeys.length; i++) {
+            byte[] fields = indexes.get(i).parts().of(key, value);
+            indexKeys[i] = fields == null ? new byte[0] : Json.concat(fields, keyBytes);
+        }
+        return indexKeys;
+    }
+
+    /** Throws {@link IllegalArgumentException} if a row is too large to be stored. */
+    public void requireStorable(StoredRow row) {
+        if (row.key().length > MAX_KEY_BYTES || row.value().length > MAX_VALUE_BYTES) {
+            throw new IllegalArgumentException(
+                    "A row of the table " + name() + " has a key of " + row.key().length + " bytes and a value of "
+                            + row.value().length + ", but the limits are " + MAX_KEY_BYTES + " and " + MAX_VALUE_BYTES);
+        }
+    }
+}

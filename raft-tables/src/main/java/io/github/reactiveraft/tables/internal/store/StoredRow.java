@@ -1,0 +1,37 @@
+package io.github.reactiveraft.tables.internal.store;
+
+import java.util.zip.CRC32C;
+
+/**
+ * A row as bytes, so that no handler can change it in place. Nobody changes its arrays.
+ *
+ * @param expiresAt in milliseconds of log time, or {@link SortedRows#NEVER}
+ * @param indexKeys for each index of the table, the indexed fields followed by the key; empty if the row is not in it.
+ *     They are derived from the value, and kept so that a removal runs no code of the user
+ */
+@SuppressWarnings("ArrayRecordComponent") // Rows are compared by their keys only.
+public record StoredRow(byte[] key, byte[] value, long expiresAt, byte[][] indexKeys) {
+
+    /** About what a row takes on the heap beside its key and value. It decides the quota, so it never changes. */
+    private static final int OVERHEAD_BYTES = 120;
+
+    public long byteCount() {
+        return (long) OVERHEAD_BYTES + key.length + value.length;
+    }
+
+    /** The hash whose sum over all rows is the digest. */
+    long hash() {
+        CRC32C crc = new CRC32C();
+        crc.update(key);
+        long ofKey = crc.getValue();
+        crc.update(value);
+        return mix(((ofKey << Integer.SIZE) | crc.getValue()) + mix(expiresAt));
+    }
+
+    /** Spreads each bit of a number over all bits, as SplitMix64 does. */
+    public static long mix(long number) {
+        long mixed = (number ^ (number >>> 30)) * 0xBF58476D1CE4E5B9L;
+        mixed = (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL;
+        return mixed ^ (mixed >>> 31);
+    }
+}

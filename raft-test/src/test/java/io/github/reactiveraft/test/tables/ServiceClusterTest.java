@@ -1,0 +1,148 @@
+package io.github.reactiveraft.test.tables;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.tables.Command;
+import io.github.reactiveraft.tables.DurableConsumer;
+import io.github.reactiveraft.tables.HandlerException;
+import io.github.reactiveraft.tables.Index;
+import io.github.reactiveraft.tables.Query;
+import io.github.reactiveraft.tables.Range;
+import io.github.reactiveraft.tables.Refusal;
+import io.github.reactiveraft.tables.Row;
+import io.github.reactiveraft.tables.Service;
+import io.github.reactiveraft.tables.ServiceClient;
+import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.tables.Table;
+import io.github.reactiveraft.test.RaftCluster;
+import io.github.reactiveraft.test.RaftClusters;
+import io.github.reactiveraft.test.Seeds;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import reactor.core.publisher.Mono;
+import reactor.test.StepVerifier;
+
+/** A service on a simulated cluster, as its clients see it. */
+class ServiceClusterTest {
+
+    record Key(String show, int seat) {}
+
+    record Seat(String customer) {}
+
+    record Taken(Key key, String by) {}
+
+    record Held(Key key) {}
+
+    record Hold(String show, int seat, String customer) implements Command<Seat> {}
+
+    record Crash(int seat) implements Command<Void> {}
+
+    record SeatsOf(String customer) implements Query<List<Row<Key, Seat>>> {}
+
+    static final Table<Key, Seat> SEATS = Table.of("seats", Key.class, Seat.class);
+    static final Index<Key, Seat> BY_CUSTOMER = SEATS.index("customer");
+    static final DurableConsumer<Held> MAILER = DurableConsumer.of("mailer", Held.class);
+
+    static final Service SERVICE = Service.named("seats")
+            .table(BY_CUSTOMER)
+            .refusal(Taken.class)
+            .consumer(MAILER)
+            .validate(Hold.class, hold -> {
+                if (hold.seat() < 1) {
+                    throw new IllegalArgumentException("Seats begin at 1");
+                }
+            })
+            .command(Hold.class, (hold, tx) -> {
+                Key key = new Key(hold.show(), hold.seat());
+                tx.get(SEATS, key).ifPresent(seat -> {
+                    throw new Refusal(new Taken(key, seat.customer()));
+                });
+                tx.emit(new Held(key));
+                return tx.put(SEATS, key, new Seat(hold.customer()), Duration.ofMinutes(1));
+            })
+            .voidCommand(Crash.class, (crash, tx) -> {
+                tx.put(SEATS, new Key("hamlet", crash.seat()), new Seat("nobody"));
+                throw new ArithmeticException("a bug");
+            })
+            .query(
+                    SeatsOf.class,
+                    (query, view) -> view.scan(BY_CUSTOMER, Range.prefix(query.customer()))
+                            .toList())
+            .build();
+
+    private static ServiceClient client(RaftCluster<ServiceMessage, ServiceMessage, ServiceMessage> cluster) {
+        return ServiceClient.of(cluster.backgroundClient("c1"), cluster.scheduler());
+    }
+
+    @Seeds(2)
+    void failuresReachTheCallerAndTheClusterGoesOn(RaftClusters clusters) {
+        var cluster = clusters.simulated(SERVICE::machine);
+        ServiceClient seats = ServiceClient.of(cluster.client("c1"), cluster.scheduler());
+
+        StepVerifier.create(seats.submit(new Hold("hamlet", 1, "ann")))
+                .expectNext(new Seat("ann"))
+                .verifyComplete();
+        StepVerifier.create(seats.submit(new Hold("hamlet", 1, "bob")))
+                .verifyErrorSatisfies(error -> assertThat(((Refusal) error).reason(Taken.class))
+                        .contains(new Taken(new Key("hamlet", 1), "ann")));
+        StepVerifier.create(seats.submit(new Crash(2))).verifyError(HandlerException.class);
+        StepVerifier.create(seats.submit(new Hold("hamlet", 0, "bob")))
+                .verifyErrorSatisfies(error -> assertThat(error)
+                        .isInstanceOf(RaftException.Rejected.class)
+                        .hasMessageContaining("Seats begin at 1"));
+        StepVerifier.create(cluster.submit(ServiceMessage.of("{\"Hold\":{\"show\":\"hamlet\",\"seat\":3}}")))
+                .verifyErrorMessage("Hold.customer: the field is missing");
+
+        StepVerifier.create(seats.read(new SeatsOf("nobody")))
+                .expectNext(List.of())
+                .verifyComplete();
+        StepVerifier.create(seats.read(new SeatsOf("ann")))
+                .expectNext(List.of(new Row<>(new Key("hamlet", 1), new Seat("ann"))))
+                .verifyComplete();
+    }
+
+    @Seeds(2)
+    void followerGetsRowsThenChangesAcrossAFailOver(RaftClusters clusters) {
+        var cluster = clusters.simulated(SERVICE::machine);
+        ServiceClient seats = client(cluster);
+        List<String> updates = new ArrayList<>();
+        cluster.drive(seats.submit(new Hold("hamlet", 1, "ann"))).block();
+
+        seats.follow(SEATS, Range.prefix("hamlet")).subscribe(update -> updates.add(update.json()));
+        cluster.advance(Duration.ofSeconds(1));
+        cluster.crash(cluster.leader());
+        cluster.drive(seats.submit(new Hold("lear", 1, "bob")).then(seats.submit(new Hold("hamlet", 2, "bob"))))
+                .block();
+        cluster.advance(Duration.ofSeconds(70));
+
+        assertThat(updates)
+                .map(json -> json.replace('"', '\''))
+                .containsExactly(
+                        "{'kind':'reset'}",
+                        "{'kind':'put','key':{'seat':1,'show':'hamlet'},'value':{'customer':'ann'}}",
+                        "{'kind':'synced'}",
+                        "{'kind':'put','key':{'seat':2,'show':'hamlet'},'value':{'customer':'bob'}}",
+                        "{'kind':'remove','key':{'seat':1,'show':'hamlet'},'expired':true}",
+                        "{'kind':'remove','key':{'seat':2,'show':'hamlet'},'expired':true}");
+    }
+
+    @Seeds(2)
+    void consumerGetsTheEventsFromBeforeItStarted(RaftClusters clusters) {
+        var cluster = clusters.simulated(SERVICE::machine);
+        ServiceClient seats = client(cluster);
+        List<Integer> mailed = new ArrayList<>();
+        cluster.drive(seats.submit(new Hold("hamlet", 1, "ann"))).block();
+
+        seats.consume(
+                        MAILER,
+                        delivery -> Mono.fromRunnable(
+                                () -> mailed.add(delivery.event().key().seat())))
+                .subscribe();
+        cluster.drive(seats.submit(new Hold("hamlet", 2, "ann"))).block();
+        cluster.advance(Duration.ofSeconds(20));
+
+        assertThat(mailed).containsExactly(1, 2);
+    }
+}
