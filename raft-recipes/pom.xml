@@ -43,6 +43,10 @@
             <artifactId>raft-transport-rsocket</artifactId>
         </dependency>
         <dependency>
+            <groupId>org.pcollections</groupId>
+            <artifactId>pcollections</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-api</artifactId>
         </dependency>

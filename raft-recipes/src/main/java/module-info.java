@@ -4,6 +4,7 @@ open module io.github.reactiveraft.recipes {
     requires transitive io.github.reactiveraft.core;
     requires transitive io.github.reactiveraft.transport.rsocket;
     requires io.github.reactiveraft.tables;
+    requires org.pcollections;
     requires org.slf4j;
 
     // An application that uses an adapter requires its library.

@@ -136,7 +136,7 @@ public final class Lease {
         return isRevoked;
     }
 
-    /** Ends it because an operator has taken it away. */
+    /** Ends it because an operator or the cluster has taken it away. */
     void revoke() {
         if (!hasEnded.get()) {
             isRevoked = true;

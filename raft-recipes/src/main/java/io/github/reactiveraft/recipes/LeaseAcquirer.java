@@ -80,6 +80,15 @@ final class LeaseAcquirer {
         }
     }
 
+    /** Commits in the present session, and again in a new one if the cluster has ended that. */
+    Mono<Long> inSession(Function<Session, Mono<Long>> commit) {
+        return session()
+                .flatMap(commit)
+                .filter(answer -> answer != TransactionRules.Commit.NO_SESSION)
+                .switchIfEmpty(Mono.error(SessionLost::new))
+                .retryWhen(SessionLost.RETRY);
+    }
+
     /** An owner that nobody else has. */
     String newOwner() {
         return "guard/" + lastOwner.incrementAndGet();

@@ -16,6 +16,13 @@ final class Limits {
 
     static final int CLAIMS_PER_SESSION = 65_536;
 
+    /** The end of a session removes all its ephemeral keys in one command. */
+    static final int KEYS_PER_SESSION = 10_000;
+
+    static final int TRANSACTION_STEPS = 1_000;
+    static final int TRANSACTION_BYTES = 4 << 20;
+    static final int PAGE_ENTRIES = 1_000;
+
     /** For what a client says about itself. */
     static final int DESCRIPTION_LENGTH = 256;
 

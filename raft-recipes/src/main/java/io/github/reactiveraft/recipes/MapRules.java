@@ -5,6 +5,7 @@ import io.github.reactiveraft.recipes.MessageTypes.Event;
 import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import io.github.reactiveraft.recipes.MessageTypes.Query;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -73,11 +74,8 @@ final class MapRules {
             if (old.isEmpty() || old.get().valueBytes() < value.length()) {
                 QuotaRules.requireSpaceForData(store);
             }
-            Stored stored =
-                    new Stored(map, key, value, store.index(), timeToLive == 0 ? Row.NEVER : store.now() + timeToLive);
-            store.put(stored);
-            store.emit(stored);
-            return new Numeric(stored.version());
+            put(store, map, key, value, timeToLive);
+            return new Numeric(store.index());
         }
 
         @Override
@@ -126,8 +124,7 @@ final class MapRules {
             if (old.isEmpty()) {
                 return Numeric.NONE;
             }
-            store.remove(old.get());
-            store.emit(new Removed(map, key, false));
+            remove(store, map, key, false);
             return new Numeric(old.get().version());
         }
 
@@ -162,18 +159,7 @@ final class MapRules {
     record Scan(String map, String from) implements Query<Page> {
         @Override
         public Page answer(RecipeState store) {
-            Iterator<Stored> rest =
-                    store.table(Stored.class).named(RowKey.of(map, from)).iterator();
-            List<Stored> entries = new ArrayList<>();
-            long byteCount = 0;
-            while (rest.hasNext() && byteCount < PAGE_BYTES) {
-                Stored next = rest.next();
-                if (next.isLive(store)) {
-                    entries.add(next);
-                    byteCount += Table.bytes(next.key(), next);
-                }
-            }
-            return new Page(store.index(), from, List.copyOf(entries), rest.hasNext());
+            return Page.of(store, from, store.table(Stored.class).named(RowKey.of(map, from)), Integer.MAX_VALUE);
         }
 
         @Override
@@ -184,14 +170,45 @@ final class MapRules {
 
     /** Entries from a key on, as they were at an index. */
     record Page(long index, String from, List<Stored> entries, boolean hasMore) implements RecipeMessage {
+        /** The first of these rows: up to a limit, and until they count as 256 KiB. */
+        static Page of(RecipeState store, String from, Collection<Stored> rows, int limit) {
+            Iterator<Stored> rest = rows.iterator();
+            List<Stored> entries = new ArrayList<>();
+            long byteCount = 0;
+            while (rest.hasNext() && byteCount < PAGE_BYTES && entries.size() < limit) {
+                Stored next = rest.next();
+                if (next.isLive(store)) {
+                    entries.add(next);
+                    byteCount += Table.bytes(next.key(), next);
+                }
+            }
+            return new Page(store.index(), from, List.copyOf(entries), rest.hasNext());
+        }
+
         /** The least key after this page. */
         String next() {
             return entries.get(entries.size() - 1).text() + '\0';
         }
     }
 
+    /** The key no longer belongs to a session, if it did. */
+    static void put(RecipeState store, String map, String key, EncodedValue value, long timeToLive) {
+        Stored stored =
+                new Stored(map, key, value, store.index(), timeToLive == 0 ? Row.NEVER : store.now() + timeToLive);
+        EphemeralKeyRules.unbind(store, stored.key());
+        store.put(stored);
+        store.emit(stored);
+    }
+
+    /** For a key that has a value. */
+    static void remove(RecipeState store, String map, String key, boolean isExpired) {
+        EphemeralKeyRules.unbind(store, RowKey.of(map, key));
+        store.table(Stored.class).remove(RowKey.of(map, key));
+        store.emit(new Removed(map, key, isExpired));
+    }
+
     /** For commands. From version 2 on, a key whose time is over expires now, also if many others are due before it. */
-    private static Optional<Stored> find(RecipeState store, String map, String key) {
+    static Optional<Stored> find(RecipeState store, String map, String key) {
         Optional<Stored> found = store.table(Stored.class).get(RowKey.of(map, key));
         if (found.isEmpty() || found.get().isLive(store) || store.version() == 1) {
             return found;

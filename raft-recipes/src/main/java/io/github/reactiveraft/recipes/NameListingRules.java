@@ -23,7 +23,8 @@ final class NameListingRules {
             QueueRules.Delayed.class,
             PermitRules.Holder.class);
 
-    private static final List<Class<? extends Row>> OTHERS = List.of(ClaimRules.Waiter.class, PermitRules.Size.class);
+    private static final List<Class<? extends Row>> OTHERS =
+            List.of(ClaimRules.Waiter.class, PermitRules.Size.class, EphemeralKeyRules.Binding.class);
 
     private NameListingRules() {}
 

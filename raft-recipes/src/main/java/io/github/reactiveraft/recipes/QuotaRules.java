@@ -103,6 +103,15 @@ final class QuotaRules {
         }
     }
 
+    /** For a command that may add megabytes. One that adds nothing passes, so that a full state can be emptied. */
+    static void requireSpaceToGrow(RecipeState store, long growth) {
+        long quota = inForce(store);
+        if (growth > 0 && store.byteCount() + growth > quota) {
+            throw RecipeState.refusal("The recipes hold " + store.byteCount() + " bytes, and " + growth
+                    + " more would exceed their limit of " + (quota >> 20) + " MiB: remove data, or raise the quota");
+        }
+    }
+
     /** Data may exceed a quota that was lowered. That must not take the space of leases. */
     static void requireSpaceForLeases(RecipeState store) {
         long quota = inForce(store);

@@ -170,7 +170,7 @@ final class RecipeClient {
     }
 
     /** Whether the node or client under the recipes is gone. */
-    private static boolean hasEnded(Throwable failure) {
+    static boolean hasEnded(Throwable failure) {
         return failure instanceof RaftException.Closed || failure instanceof RaftException.Fatal;
     }
 }

@@ -15,7 +15,8 @@ import reactor.core.scheduler.Schedulers;
 
 /**
  * Locks, leaders, maps, queues and more, on a cluster that runs {@link RecipeMachine}. One instance is enough for a
- * process. It has one session, which it opens with the first {@link Lease}, renews, and replaces after a loss.
+ * process. It has one session, which it opens with the first {@link Lease} or ephemeral key, renews, and replaces after
+ * a loss.
  *
  * <p>A recipe is only a handle for a name of up to 1,024 characters: it is cheap and needs no closing. Each kind has
  * its own names, but locks and read-write locks share theirs. All types are for any thread.
@@ -154,7 +155,7 @@ public final class Recipes {
 
     /** One value, absent at first. */
     public <T> AtomicValue<T> atomicValue(String name, Codec<T> codec) {
-        return new AtomicValue<>(new ReplicatedMap<>(client, named("value/", name), codec));
+        return new AtomicValue<>(new ReplicatedMap<>(client, leases, named("value/", name), codec, KeyRange.ALL));
     }
 
     /** A counter, 0 at first. */
@@ -169,7 +170,12 @@ public final class Recipes {
 
     /** A sorted map with versions, expiry and watches. */
     public <V> ReplicatedMap<V> map(String name, Codec<V> codec) {
-        return new ReplicatedMap<>(client, named("map/", name), codec);
+        return new ReplicatedMap<>(client, leases, named("map/", name), codec, KeyRange.ALL);
+    }
+
+    /** A new, empty transaction over the keys of {@link #map maps}. */
+    public MapTransaction transaction() {
+        return new MapTransaction(client, leases);
     }
 
     /** A queue that delivers each item at least once, and not before its time. */
@@ -193,8 +199,8 @@ public final class Recipes {
     }
 
     /**
-     * Cancels guarded work, and then gives all leases back. Who waits for a lease, now or later, gets
-     * {@link RaftException.Closed}. The node or client stays open: close it afterwards.
+     * Cancels guarded work, and then gives all leases back and removes all ephemeral keys. Who waits for a lease, now
+     * or later, gets {@link RaftException.Closed}. The node or client stays open: close it afterwards.
      */
     public Mono<Void> close() {
         return leases.close();

@@ -86,7 +86,18 @@ final class Schema {
             Map.entry(142, SessionInspectionRules.ListSessions.class),
             Map.entry(143, SessionInspectionRules.Sessions.class),
             Map.entry(144, SessionInspectionRules.ListClaims.class),
-            Map.entry(145, SessionInspectionRules.Line.class));
+            Map.entry(145, SessionInspectionRules.Line.class),
+            Map.entry(150, KeyRange.class),
+            Map.entry(151, MapRangeRules.Read.class),
+            Map.entry(152, MapRangeRules.Count.class),
+            Map.entry(155, EphemeralKeyRules.Binding.class),
+            Map.entry(156, EphemeralKeyRules.Owned.class),
+            Map.entry(160, TransactionRules.Commit.class),
+            Map.entry(161, TransactionRules.Held.class),
+            Map.entry(162, TransactionRules.HasVersion.class),
+            Map.entry(163, TransactionRules.HasValue.class),
+            Map.entry(164, TransactionRules.Put.class),
+            Map.entry(165, TransactionRules.Remove.class));
 
     static final RecordCodec CODEC = new RecordCodec(TYPES);
 

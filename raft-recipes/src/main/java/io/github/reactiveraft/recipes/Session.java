@@ -21,6 +21,7 @@ import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 import reactor.util.retry.Retry;
 
 /**
@@ -48,6 +49,8 @@ final class Session {
     private final Map<Long, Lease> leases = new LinkedHashMap<>();
 
     private final AtomicInteger lateAnswerCount = new AtomicInteger();
+
+    private final Sinks.Empty<Void> ended = Sinks.empty();
 
     private long lastClaim;
     private volatile @Nullable Throwable lastingFailure;
@@ -109,6 +112,13 @@ final class Session {
     /** What has ended it, if a new session would fare no better: a missing permission, for example. */
     Optional<Throwable> lastingFailure() {
         return Optional.ofNullable(lastingFailure);
+    }
+
+    /** Completes on the timers when it is lost or closed, or fails with the {@link #lastingFailure}. */
+    Mono<Void> ended() {
+        return ended.asMono()
+                .publishOn(client.timers())
+                .then(Mono.defer(() -> lastingFailure().map(Mono::<Void>error).orElseGet(Mono::empty)));
     }
 
     private void failed(Throwable failure) {
@@ -274,6 +284,20 @@ final class Session {
                 .then();
     }
 
+    /** Commits a transaction whose ephemeral keys belong to this session, and returns the cluster's answer. */
+    Mono<Long> commit(
+            List<TransactionRules.Held> held,
+            List<TransactionRules.Condition> conditions,
+            List<TransactionRules.Write> writes) {
+        return client.submit(() -> new TransactionRules.Commit(id, held, conditions, writes))
+                .map(Numeric::value)
+                .doOnNext(answer -> {
+                    if (answer == TransactionRules.Commit.NO_SESSION) {
+                        lose("the cluster has ended it");
+                    }
+                });
+    }
+
     synchronized void forget(long claim) {
         leases.remove(claim);
     }
@@ -342,6 +366,8 @@ final class Session {
         upkeep.dispose();
         leases().forEach(Lease::end);
         client.yieldToRenewals(false);
+        // It fails only if another call has ended the session, or does so just now.
+        Sinks.EmitResult unused = ended.tryEmitEmpty();
     }
 
     private synchronized List<Lease> leases() {

@@ -39,6 +39,7 @@ final class SessionRules {
 
         @Override
         public void expired(RecipeState store) {
+            EphemeralKeyRules.removeAll(store, id);
             ClaimRules.releaseAll(store, id);
             RevocationRules.forget(store, id);
             store.table(Client.class).remove(key());

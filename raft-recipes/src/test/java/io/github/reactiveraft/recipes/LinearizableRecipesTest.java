@@ -1,6 +1,7 @@
 package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.SnapshotPolicy;
 import io.github.reactiveraft.test.RaftCluster;
@@ -15,6 +16,7 @@ import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -50,6 +52,8 @@ class LinearizableRecipesTest {
     @Seeds(2)
     void everyRecipeIsLinearizable() {
         OperatorRounds operator = new OperatorRounds(cluster, random);
+        MapRounds maps = new MapRounds(random, aWhile());
+        Supplier<Recipes> passing = newRecipesOver(cluster.backgroundClient("passing"));
         List<Round> rounds = List.of(
                 permits("lock", 1, List.of(1), (recipes, count) -> recipes.lock("a")),
                 permits(
@@ -67,6 +71,9 @@ class LinearizableRecipesTest {
                 service(),
                 value(),
                 map(),
+                maps.transactions(history("transactions", Map.of())),
+                maps.ephemeralKeys(history("ephemeral keys", NOTHING), passing),
+                maps.fencedWrites(history("fenced writes", NOTHING)),
                 counter(),
                 ids(),
                 queue(),
@@ -319,6 +326,10 @@ class LinearizableRecipesTest {
             FencedLocks locks = recipes.locks(sets.get(random.nextInt(sets.size())));
             return random.nextBoolean() ? locks.guard(work) : locks.tryGuard(Duration.ofSeconds(1), leases -> work);
         };
+    }
+
+    private Supplier<Recipes> newRecipesOver(RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client) {
+        return () -> Recipes.over(client, Duration.ofMinutes(2), cluster.scheduler());
     }
 
     private <S> RecipeHistory<S> history(String recipe, S initial) {

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -33,6 +34,9 @@ final class LocksAndKeys implements Workload<RecipeMessage, RecipeMessage, Recip
     private static final Duration TIME_TO_LIVE = Duration.ofSeconds(5);
     private static final Duration TOLERANCE = Duration.ofMillis(1_500);
     private static final Duration POLL = Duration.ofSeconds(1);
+
+    /** Beyond the timeout after which a client's watch gives up. */
+    private static final int MOST_POLLS_BEHIND = 20;
 
     private final Simulation simulation;
     private final Histories histories;
@@ -89,7 +93,30 @@ final class LocksAndKeys implements Workload<RecipeMessage, RecipeMessage, Recip
         Flux<?> others = aWhile().flatMapMany(waited -> calls.get(random.nextInt(calls.size())))
                 .onErrorComplete(failure -> failure instanceof LeaseLostException || failure instanceof RaftException)
                 .repeat();
-        return Mono.when(holds, keys, others);
+        ReplicatedMap<String> own = recipes.map("cached " + ++keyCount, Codec.utf8());
+        Mono<Void> cached = own.cache().flatMap(cache -> compare(own, cache).doFinally(signal -> cache.close()));
+        return Mono.when(holds, keys, others, cached);
+    }
+
+    /** Changes a key whenever the cache has caught up. While the cluster answers, the cache must do so. */
+    private Mono<Void> compare(ReplicatedMap<String> map, MapCache<String> cache) {
+        AtomicInteger behindCount = new AtomicInteger();
+        return map.get("k")
+                .singleOptional()
+                .delaySubscription(POLL, timers)
+                .flatMap(actual -> {
+                    if (!cache.isCurrent() || !cache.get("k").equals(actual)) {
+                        require(behindCount.incrementAndGet() < MOST_POLLS_BEHIND, "A cache lacks " + actual);
+                        return Mono.empty();
+                    }
+                    behindCount.set(0);
+                    operationCount++;
+                    return random.nextBoolean() ? map.put("k", "") : map.remove("k");
+                })
+                .doOnError(failure -> behindCount.set(0))
+                .onErrorComplete(RaftException.class)
+                .repeat()
+                .then();
     }
 
     /** The calls of command version 2. They must not stop a member, or make the lock have two holders. */
@@ -101,11 +128,19 @@ final class LocksAndKeys implements Workload<RecipeMessage, RecipeMessage, Recip
         DelayedQueue<String> dead = recipes.queue("dead", Codec.utf8());
         FencedSemaphore semaphore = recipes.semaphore("semaphore", 2);
         RateLimiter limiter = recipes.rateLimiter("rate", 1 + random.nextInt(3), TIME_TO_LIVE);
+        ReplicatedMap<String> kept = recipes.map("kept", Codec.utf8());
         return List.of(
                 admin.claims(lock)
                         .flatMapIterable(Claims::holders)
                         .concatMap(holder -> admin.revoke(lock, holder.token())),
                 admin.sessions().next().flatMap(session -> admin.revokeSession(session.id())),
+                kept.keepEphemeral("key " + random.nextInt(3), "").take(TIME_TO_LIVE, timers),
+                recipes.lock("lock")
+                        .guard(lease -> recipes.transaction()
+                                .ifHeld(lease)
+                                .putEphemeral(kept, "holder", "")
+                                .put(kept, "token " + lease.token(), "", TIME_TO_LIVE)
+                                .commit()),
                 admin.names("").then(admin.usage()),
                 client.submit(new QuotaRules.Announce(new QuotaRules.Share("n1", 64 << 20), List.of("n1"))),
                 queue.offer("", POLL).delayUntil(id -> aWhile()).flatMap(queue::cancel),

@@ -56,6 +56,20 @@ class MapWatchTest {
     }
 
     @Test
+    void norDoOtherKeysOfItsMapEndTheWatchOfOneKey() {
+        Mono<?> noise = map.put("b", new byte[1_000]).repeat(300).then();
+
+        run(map.only("a")
+                .watch()
+                .doOnNext(change -> seen.add(change.key()))
+                .concatMap(change ->
+                        (change.value().isPresent() ? noise.then(map.remove("a")) : Mono.empty()).thenReturn(change))
+                .take(2));
+
+        assertThat(seen).containsExactly("a", "a");
+    }
+
+    @Test
     void thePresentEntriesMayBeLeftOut() {
         map.watch(present -> Flux.empty()).subscribe(change -> seen.add(change.key()));
         cluster.advance(Duration.ofSeconds(1));

@@ -155,6 +155,18 @@ class RecipeMachineTest {
                 put,
                 new MapRules.PutIfEqual(EncodedValue.EMPTY, put),
                 new MapRules.Remove("m", "k", MapRules.ANY),
+                new TransactionRules.Commit(
+                        session,
+                        List.of(),
+                        List.of(new TransactionRules.HasVersion("m", "absent", MapRules.ABSENT)),
+                        List.of(
+                                new TransactionRules.Put("m", "j", EncodedValue.EMPTY, 0, true),
+                                new TransactionRules.Remove("m", "k"))),
+                new TransactionRules.Commit(
+                        session,
+                        List.of(new TransactionRules.Held("p", session, 2, 1)),
+                        List.of(new TransactionRules.HasValue("m", "j", EncodedValue.EMPTY)),
+                        List.of()),
                 new CounterRules.Add("c", 1),
                 new LegacyRateLimitRules.Reserve("r", 1_000_000, 5_000_000, 10),
                 new SessionRules.OpenAs(new SessionRules.Open(600), "who"),

@@ -13,12 +13,15 @@ import io.github.reactiveraft.test.sim.SimCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
@@ -62,6 +65,8 @@ class UpgradeTest {
         restart(today(2), 1, 2);
         StepVerifier.create(cluster.drive(recipes.queue("q", Codec.utf8()).clear()))
                 .verifyError(RaftException.NewerVersion.class);
+        StepVerifier.create(cluster.drive(recipes.map("m", Codec.utf8()).putEphemeral("k", "")))
+                .verifyError(RaftException.NewerVersion.class);
         restart(today(1), 3);
         restart(released::machine, 1, 2, 3);
         restart(today(2), 1, 2, 3);
@@ -75,6 +80,46 @@ class UpgradeTest {
         await(recipes.lock("old").acquire());
         assertThat(ReleasedRecipes.call(oldHeld, "isHeld")).isEqualTo(false);
         assertThat(await(old("lock", "acquire", "again"))).isNotNull();
+    }
+
+    @Seeds(1)
+    void releasedMembersServePartsAndPagesOfAMap(RaftClusters clusters) {
+        cluster = clusters.simulated(released::machine);
+        recipes = Recipes.over(cluster.backgroundClient("new"), TIMEOUT, cluster.scheduler());
+        ReplicatedMap<String> map = recipes.map("m", Codec.utf8());
+        await(Flux.just("a", "b1", "b2", "c").flatMap(key -> map.put(key, "")).count());
+
+        assertThat(await(map.withPrefix("b").entries().count())).isEqualTo(2);
+        assertThat(await(map.withPrefix("b").page(1)).cursor()).contains("b1");
+        assertThat(await(map.only("c").cache()).entries()).containsOnlyKeys("c");
+        StepVerifier.create(cluster.drive(map.size())).verifyError(RaftException.Rejected.class);
+    }
+
+    @Seeds(1)
+    void aReleasedClientWatchesTransactionsAndEphemeralKeys(RaftClusters clusters) throws Exception {
+        cluster = clusters.simulated(RecipeMachine::new);
+        recipes = Recipes.over(cluster.backgroundClient("new"), TIMEOUT, cluster.scheduler());
+        oldRecipes = released.recipes(cluster.backgroundClient("old"), TIMEOUT, cluster.scheduler());
+        ReplicatedMap<String> map = recipes.map("m", Codec.utf8());
+        Object oldMap = ReleasedRecipes.call(oldRecipes, "map", "m", Codec.utf8());
+        await(map.putEphemeral("a", "1"));
+        List<String> seen = new ArrayList<>();
+        List<String> seenByOld = new ArrayList<>();
+        map.watch().map(Object::toString).subscribe(seen::add);
+        ((Flux<?>) ReleasedRecipes.call(oldMap, "watch")).map(Object::toString).subscribe(seenByOld::add);
+        cluster.advance(Duration.ofSeconds(1));
+
+        await(recipes.transaction()
+                .remove(map, "a")
+                .putEphemeral(map, "b", "2")
+                .putEphemeral(map, "c", "3")
+                .commit());
+        await((Mono<?>) ReleasedRecipes.call(oldMap, "put", "c", "4"));
+        cluster.drive(recipes.close()).block();
+        cluster.advance(Duration.ofSeconds(1));
+
+        assertThat(seenByOld).hasSize(6).isEqualTo(seen);
+        assertThat(await(map.page(10)).entries()).containsOnlyKeys("c");
     }
 
     @Test

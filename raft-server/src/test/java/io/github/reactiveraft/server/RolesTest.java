@@ -145,6 +145,25 @@ class RolesTest {
     }
 
     @Test
+    void aTransactionNeedsTheRoleForEachOfItsMaps() throws IOException {
+        Recipes billing = recipes("billing");
+        var own = billing.map("billing/rates", Codec.utf8());
+        var other = billing.map("shop/prices", Codec.utf8());
+        Lease lease = await(billing.lock("billing/run").acquire());
+
+        isDenied(billing.transaction().put(own, "a", "").remove(other, "a").commit(), "access to 'shop/prices'");
+        isDenied(billing.transaction().ifAbsent(other, "a").put(own, "a", "").commit(), "access to 'shop/prices'");
+        isDenied(other.size(), "no READ access");
+        isDenied(other.page(1), "no READ access");
+        isDenied(other.cache(), "no READ access");
+        await(billing.transaction().ifHeld(lease).putEphemeral(own, "b", "").commit());
+
+        assertThat(await(recipes("viewer").map("billing/rates", Codec.utf8()).page(9))
+                        .entries())
+                .containsOnlyKeys("b");
+    }
+
+    @Test
     void connectedClientsAreShutOutWithoutARestart() throws IOException {
         Recipes billing = recipes("billing");
         Recipes viewer = recipes("viewer");
