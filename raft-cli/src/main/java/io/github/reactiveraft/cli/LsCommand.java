@@ -37,9 +37,8 @@ final class LsCommand extends RecipeCommand {
             return NamesCommand.show(recipes.admin().names(""), recipes, this);
         }
         Flux<DisplayFormat.Entry> entries = recipes.map(map, Codec.bytes())
+                .withPrefix(prefix)
                 .entries()
-                .skipUntil(entry -> entry.getKey().startsWith(prefix))
-                .takeWhile(entry -> entry.getKey().startsWith(prefix))
                 .map(entry -> DisplayFormat.Entry.of(
                         entry.getKey(),
                         entry.getValue().version(),

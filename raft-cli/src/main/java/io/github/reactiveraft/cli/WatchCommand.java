@@ -79,12 +79,12 @@ final class WatchCommand extends ConnectedCommand {
             throw new IllegalArgumentException("The watch of a map begins with its current keys: leave out --from");
         }
         return connected(
-                new RecipeMachine(), client -> watchMap(Recipes.over(client).map(name, Codec.bytes())));
+                new RecipeMachine(),
+                client -> watchMap(Recipes.over(client).map(name, Codec.bytes()).withPrefix(prefix)));
     }
 
     private int watchMap(ReplicatedMap<byte[]> watched) {
-        Flux<MapChange<byte[]>> changes = watched.watch(present -> present.filter(entry -> !isChangesOnly))
-                .filter(change -> change.key().startsWith(prefix));
+        Flux<MapChange<byte[]>> changes = watched.watch(present -> present.filter(entry -> !isChangesOnly));
         // A value may take a megabyte, so few are read ahead.
         for (MapChange<byte[]> change : changes.take(count).toIterable(16)) {
             DisplayFormat.Entry entry = change.value()
