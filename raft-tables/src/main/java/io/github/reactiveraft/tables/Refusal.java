@@ -26,7 +26,7 @@ public final class Refusal extends RuntimeException {
     /** Null in a caller, which gets only the JSON. */
     private final transient @Nullable Record reason;
 
-    /** The reason of {@link #Refusal(String)}. */
+    /** The reason of {@link Refusal#Refusal(String)}. */
     @StoredAs("raft-Message")
     public record Message(String text) {}
 

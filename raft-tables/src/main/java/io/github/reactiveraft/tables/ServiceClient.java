@@ -35,7 +35,7 @@ public final class ServiceClient {
         return of(raft, Schedulers.parallel());
     }
 
-    /** @param timers measures pauses and leases, such as the scheduler of a simulated cluster */
+    /** A client that measures pauses and leases on this scheduler, such as that of a simulated cluster. */
     public static ServiceClient of(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> raft, Scheduler timers) {
         return new ServiceClient(new Calls(raft, timers));
     }

@@ -70,7 +70,7 @@ public final class KeyParts {
             } catch (ClassCastException wrongType) {
                 throw new InvalidValueException(
                         InvalidValueException.Kind.MALFORMED,
-                        "part " + (i + 1) + " of the key " + this + " cannot be a "
+                        "part " + (i + 1) + " of the key " + this + " cannot be of the type "
                                 + value.getClass().getSimpleName(),
                         wrongType);
             }

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 public interface HandlerInspector {
 
     /**
+     * Called before each run of a handler.
+     *
      * @param name such as {@code command Hold}, {@code query SeatsOf} or {@code migration split-names}
      * @param source the user's function
      * @param call runs the handler, and returns its result or null

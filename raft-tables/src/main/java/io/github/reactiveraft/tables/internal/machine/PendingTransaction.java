@@ -128,7 +128,7 @@ final class PendingTransaction extends StateView implements Transaction {
 
     /** Rounded up to a later millisecond than the present one. */
     private long after(Duration delay) {
-        if (delay.getSeconds() > LATEST.getEpochSecond()) {
+        if (delay.toSeconds() > LATEST.getEpochSecond()) {
             return LATEST.toEpochMilli();
         }
         return state.position().time()

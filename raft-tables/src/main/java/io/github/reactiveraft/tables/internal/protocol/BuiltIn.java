@@ -43,6 +43,8 @@ public final class BuiltIn {
     public record Batch(long lease, List<Waiting> events) {}
 
     /**
+     * An event that waits.
+     *
      * @param number counts the events of the topic
      * @param index of the command that emitted it
      */
@@ -59,6 +61,8 @@ public final class BuiltIn {
     public record GetHead(String topic) implements Query<Head> {}
 
     /**
+     * Where a topic stands.
+     *
      * @param history changes when the cluster is restored or recovered by force
      * @param index of the latest command
      * @param number of the topic's latest change, or 0
@@ -81,7 +85,7 @@ public final class BuiltIn {
             @Default("1000") int limit)
             implements Query<Void> {}
 
-    /** @param next the key with which the next page begins; empty on the last page */
+    /** A page, and the key with which the next one begins, if there is one. */
     public record Rows<K, V>(Head head, List<Row<K, V>> rows, Optional<byte[]> next) {}
 
     /** Asks for the schema and the sizes. */
@@ -89,6 +93,8 @@ public final class BuiltIn {
     public record GetStatus() implements Query<Status> {}
 
     /**
+     * The schema and the sizes.
+     *
      * @param schema the elements in force
      * @param pending what the answering member's release adds to these or retires
      * @param tables the number of rows of each
@@ -111,6 +117,8 @@ public final class BuiltIn {
     public record GetBacklog(String consumer) implements Query<Backlog> {}
 
     /**
+     * What waits for a consumer.
+     *
      * @param topic of the consumer's events
      * @param index of the latest command
      */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record RangeSpec(
         List<Object> prefix, List<Bound> bounds, @Nullable String cursor, boolean isDescending) implements Range {
 
-    /** @param narrow takes the range so far, and the bytes of the prefix followed by the parts */
+    /** A bound. Its function takes the range so far, and the bytes of the prefix followed by the parts. */
     public record Bound(List<Object> parts, BiFunction<KeyRange, byte[], KeyRange> narrow) {}
 
     @Override
@@ -73,7 +73,7 @@ public record RangeSpec(
                 : keys.parts().prefix(parts));
     }
 
-    /** @param encode gives the bytes of the first parts of a key */
+    /** The range in keys for whose first parts a function gives the bytes. */
     public KeyRange keys(Function<List<Object>, byte[]> encode) {
         KeyRange range = KeyRange.ALL.withPrefix(encode.apply(prefix));
         for (Bound bound : bounds) {

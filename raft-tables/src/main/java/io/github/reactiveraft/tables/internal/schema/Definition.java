@@ -41,10 +41,10 @@ public final class Definition {
         }
     }
 
-    /** @param table the events that wait, by their numbers */
+    /** The events that wait for a durable consumer, in a table by their numbers. */
     public record Outbox(EventType event, Table<Long, BuiltIn.Waiting> table, String element) {}
 
-    /** @param source the user's function, for the test kit */
+    /** A migration. Its source is the user's function, for the test kit. */
     public record Migration(Table<?, ?> table, Object source, BiConsumer<StoredRow, Transaction> code) {}
 
     /** @param declared must not change any more */

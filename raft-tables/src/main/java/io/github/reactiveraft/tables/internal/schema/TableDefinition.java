@@ -36,7 +36,7 @@ public record TableDefinition(
 
     private static final byte[][] NO_INDEX_KEYS = new byte[0][];
 
-    /** @param name such as {@code seats(customer)} */
+    /** An index, with a name such as {@code seats(customer)}. */
     public record IndexDefinition(String name, KeyParts parts, boolean isUnique) {
 
         public String element() {

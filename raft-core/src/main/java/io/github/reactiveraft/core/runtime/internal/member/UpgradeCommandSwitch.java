@@ -17,7 +17,7 @@ import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +40,7 @@ public final class UpgradeCommandSwitch<C> {
     private Optional<C> command = Optional.empty();
     private Bytes payload = Bytes.empty();
     private volatile Bytes offer = Bytes.empty();
-    private SortedSet<NodeId> awaited = new TreeSet<>();
+    private Set<NodeId> awaited = new TreeSet<>();
 
     public UpgradeCommandSwitch(
             GroupContext group,
@@ -112,7 +112,7 @@ public final class UpgradeCommandSwitch<C> {
 
     private Mono<Long> submit(Bytes own, List<NodeId> agreeing) {
         // Members may have been added since they were asked.
-        SortedSet<NodeId> missing = VersionSwitch.everybody(loop.view().membership());
+        Set<NodeId> missing = VersionSwitch.everybody(loop.view().membership());
         agreeing.forEach(missing::remove);
         if (!missing.isEmpty() && !missing.equals(awaited)) {
             LOG.info(

@@ -1,0 +1,151 @@
+package io.github.reactiveraft.tables;
+
+import io.github.reactiveraft.api.ApplyContext;
+import io.github.reactiveraft.api.Chunks;
+import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.tables.internal.protocol.Outcomes;
+import io.github.reactiveraft.tables.internal.protocol.Signature;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.random.RandomGenerator;
+import org.reactivestreams.Publisher;
+import reactor.core.publisher.Flux;
+import reactor.test.StepVerifier;
+
+/** A service's state machine that is fed by hand, as a node would feed it. */
+final class Member {
+
+    final StateMachine<ServiceMessage, ServiceMessage, ServiceMessage> machine;
+    final List<ServiceMessage> log = new ArrayList<>();
+    final List<String> changes = new ArrayList<>();
+
+    private long index;
+    private Instant now = Instant.parse("2030-01-01T00:00:00Z");
+
+    private Member(Service service) {
+        machine = service.machine();
+    }
+
+    /** The leader of a new cluster. */
+    static Member of(Service service) {
+        Member member = new Member(service);
+        member.apply(member.machine.nextWakeup().orElseThrow().command());
+        member.upgrade();
+        return member;
+    }
+
+    /** Another release on this one's snapshot, which arrives in chunks of a few bytes. */
+    Member restartedAs(Service service) {
+        Member next = new Member(service);
+        byte[] snapshot = snapshot();
+        StepVerifier.create(next.machine.restore(Flux.range(0, (snapshot.length + 6) / 7)
+                        .map(n -> ByteBuffer.wrap(snapshot, 7 * n, Math.min(7, snapshot.length - 7 * n)))))
+                .verifyComplete();
+        next.index = index;
+        next.now = now;
+        return next;
+    }
+
+    /** Another release that replays this one's log. */
+    Member replayedBy(Service service) {
+        Member next = new Member(service);
+        log.forEach(next::apply);
+        return next;
+    }
+
+    byte[] snapshot() {
+        return bytes(machine.snapshot());
+    }
+
+    static byte[] bytes(Publisher<ByteBuffer> chunks) {
+        ByteBuffer whole = Objects.requireNonNull(Chunks.join(Flux.from(chunks)).block());
+        byte[] bytes = new byte[whole.remaining()];
+        whole.get(bytes);
+        return bytes;
+    }
+
+    /** As if all members ran this release. */
+    Member upgrade() {
+        while (machine.upgradeCommand().isPresent()) {
+            apply(machine.upgradeCommand().orElseThrow());
+            advance(Duration.ZERO);
+        }
+        return this;
+    }
+
+    /** Moves the time, and applies the wakeups that are due or that continue a migration. */
+    void advance(Duration time) {
+        now = now.plus(time);
+        while (machine.nextWakeup().filter(wakeup -> !wakeup.at().isAfter(now)).isPresent()) {
+            apply(machine.nextWakeup().orElseThrow().command());
+            now = now.plusMillis(10);
+        }
+    }
+
+    /** Moves the time, but no wakeup comes. */
+    void skip(Duration time) {
+        now = now.plus(time);
+    }
+
+    <R> R submit(Command<R> command) {
+        return open(send(Signature.message(command).json()), command);
+    }
+
+    /** Returns the outcome. */
+    ServiceMessage send(String json) {
+        machine.validate(ServiceMessage.of(json));
+        return apply(ServiceMessage.of(json));
+    }
+
+    <R> R read(Query<R> query) {
+        return open(machine.query(Signature.message(query)), query);
+    }
+
+    /** The rows of a table as JSON, with ' for ". */
+    String rows(Table<?, ?> table) {
+        String answer = machine.query(ServiceMessage.of("{\"raft-rows\":{\"table\":\"" + table.name() + "\"}}"))
+                .json();
+        return answer.substring(answer.indexOf("\"rows\":") + 7, answer.length() - 2)
+                .replace('"', '\'');
+    }
+
+    @SuppressWarnings({"unchecked", "NullAway"}) // A command without a result gives null.
+    private static <R> R open(ServiceMessage outcome, Object request) {
+        return (R) Outcomes.open(outcome, Signature.of(request.getClass()).result());
+    }
+
+    ServiceMessage apply(ServiceMessage command) {
+        index++;
+        log.add(command);
+        return machine.apply(command, new ApplyContext<>() {
+            @Override
+            public long index() {
+                return index;
+            }
+
+            @Override
+            public long term() {
+                return 1;
+            }
+
+            @Override
+            public Instant timestamp() {
+                return now;
+            }
+
+            @Override
+            public RandomGenerator random() {
+                throw new AssertionError("A service seeds its own");
+            }
+
+            @Override
+            public void emit(ServiceMessage change) {
+                changes.add(change.json().replace('"', '\''));
+            }
+        });
+    }
+}
