@@ -2,6 +2,7 @@ package io.github.reactiveraft.tables.internal.machine;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -17,7 +18,14 @@ final class FailureLog {
     /** By handler and class of exception, in log time. */
     private final Map<String, Long> warnedAt = new HashMap<>();
 
+    private BiConsumer<String, RuntimeException> listener = (handler, thrown) -> {};
+
+    void alsoTell(BiConsumer<String, RuntimeException> listener) {
+        this.listener = listener;
+    }
+
     void failed(String handler, ServiceState state, RuntimeException thrown) {
+        listener.accept(handler, thrown);
         ServiceState.Position position = state.position();
         String kind = handler + " " + thrown.getClass().getName();
         Long last = warnedAt.get(kind);

@@ -17,6 +17,9 @@ public interface HandlerInspector {
      */
     void inspect(String name, Object source, Call call, Supplier<Transaction> transactions);
 
+    /** Gets what a handler has thrown in its real run, or why its transaction could not be committed. */
+    default void onFailure(String name, RuntimeException thrown) {}
+
     /** A handler with its request. */
     interface Call {
         @Nullable

@@ -64,6 +64,17 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
     /** For the test kit, before the first command. */
     public void inspectWith(HandlerInspector inspector) {
         this.inspector = inspector;
+        failures.alsoTell(inspector::onFailure);
+    }
+
+    /** For the test kit: a transaction on the present state that is never committed. */
+    public Transaction scratch() {
+        return new PendingTransaction(state, 0);
+    }
+
+    /** For the test kit: an object that is the same for all state machines of one {@code Service}. */
+    public Object release() {
+        return definition;
     }
 
     @Override
