@@ -9,9 +9,11 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.test.sim.SimCluster;
 import java.util.Optional;
+import java.util.function.Supplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -202,6 +204,12 @@ public final class ClusterNode<C, Q, R> {
     void powerCut() {
         processes.powerCut(index);
         crash.tryEmitEmpty();
+    }
+
+    void restartWith(Supplier<StateMachine<C, Q, R>> release) {
+        run.requireOwner();
+        cluster.install(index, release);
+        restart();
     }
 
     void restart() {

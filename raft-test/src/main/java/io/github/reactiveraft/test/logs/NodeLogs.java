@@ -64,6 +64,16 @@ public final class NodeLogs {
         quiet.off();
     }
 
+    /** Runs code that is no step of a simulation, between {@link #begin} and {@link #end}. */
+    public <T> T quietly(Supplier<T> work) {
+        begin();
+        try {
+            return work.get();
+        } finally {
+            end();
+        }
+    }
+
     /** The last lines of each node, each on a line of its own; empty if there are none. */
     public String told() {
         StringBuilder text = new StringBuilder();

@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.Wakeup;
+import io.github.reactiveraft.tables.internal.machine.ServiceMachine;
 import io.github.reactiveraft.test.replicas.ComparisonPoint.Source;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -43,7 +44,7 @@ public final class ComparedMachine<C, Q, R> implements StateMachine<C, Q, R> {
             ReplicaComparison<C, Q, R> comparison, String name, StateMachine<C, Q, R> machine, ComparisonPoint start) {
         this.comparison = comparison;
         this.machine = machine;
-        this.source = new Source(name, 0);
+        this.source = new Source(name, 0, machine instanceof ServiceMachine service ? service.release() : "");
         this.point = start;
     }
 
@@ -64,7 +65,7 @@ public final class ComparedMachine<C, Q, R> implements StateMachine<C, Q, R> {
 
     /** The state has become that of a snapshot up to an index. */
     public void onRestored(long index) {
-        source = new Source(source.name(), index);
+        source = new Source(source.name(), index, source.release());
         point = comparison.pointUpTo(index);
         comparison.onArrived(this);
     }

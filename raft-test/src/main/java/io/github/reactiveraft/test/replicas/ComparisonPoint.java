@@ -36,8 +36,16 @@ final class ComparisonPoint {
     private final Bytes command;
     private @Nullable Seen seen;
 
-    /** Who put something out, and up to which index its state came from a snapshot, 0 for none. */
-    record Source(String name, long restoredUpTo) {}
+    /**
+     * Who put something out.
+     *
+     * @param restoredUpTo up to which index its state came from a snapshot, 0 for none
+     * @param release tells the releases of a service apart; the same for all other state machines
+     */
+    record Source(String name, long restoredUpTo, Object release) {
+
+        static final Source NOBODY = new Source("", 0, "");
+    }
 
     /** Something that was put out, and by whom. */
     record Said(Output output, Source source) {}
@@ -109,7 +117,7 @@ final class ComparisonPoint {
 
     /** The first replica that was here. */
     Source source() {
-        return seen == null ? new Source("", 0) : seen.source();
+        return seen == null ? Source.NOBODY : seen.source();
     }
 
     /** What was asked here, with the first answers; to be added to. */

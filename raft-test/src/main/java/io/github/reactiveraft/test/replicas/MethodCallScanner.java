@@ -1,17 +1,11 @@
 package io.github.reactiveraft.test.replicas;
 
-import java.io.DataInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.URL;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -37,9 +31,11 @@ final class MethodCallScanner {
         Set<String> known = new LinkedHashSet<>(open);
         while (loader != null && !home.isEmpty() && !open.isEmpty() && known.size() < MOST_CLASSES) {
             String name = open.remove();
-            ConstantPool pool = ConstantPool.of(loader, name);
-            pool.methods().forEach(method -> calls.add(method.calledBy(simple(name))));
-            pool.classes().stream()
+            ClassFile file = ClassFile.of(loader, name);
+            file.calledMethods()
+                    .forEach(method ->
+                            calls.add(new Call(simple(name), method.type(), method.name(), method.descriptor())));
+            file.classes().stream()
                     .filter(named ->
                             !known.contains(named) && home(loader, named).equals(home))
                     .forEach(named -> {
@@ -51,92 +47,13 @@ final class MethodCallScanner {
     }
 
     /** The directory or archive that a class is in, empty if it has no file. */
-    private static String home(ClassLoader loader, String name) {
-        String path = path(name);
+    static String home(ClassLoader loader, String name) {
+        String path = ClassFile.path(name);
         URL file = loader.getResource(path);
         return file == null ? "" : file.toString().substring(0, file.toString().length() - path.length());
     }
 
-    private static String path(String name) {
-        return name.replace('.', '/') + ".class";
-    }
-
-    private static String simple(String name) {
+    static String simple(String name) {
         return name.substring(name.lastIndexOf('.') + 1).replace('$', '.');
-    }
-
-    /** The part of a class file that names other classes and their methods. */
-    private record ConstantPool(Map<Integer, Object> entries) {
-
-        private record Pair(int first, int second, boolean isMethod) {}
-
-        private record Method(String type, String name, String descriptor) {
-            Call calledBy(String caller) {
-                return new Call(caller, type, name, descriptor);
-            }
-        }
-
-        static ConstantPool of(ClassLoader loader, String name) {
-            try (InputStream file = loader.getResourceAsStream(path(name))) {
-                return file == null ? new ConstantPool(Map.of()) : read(new DataInputStream(file));
-            } catch (IOException unreadable) {
-                throw new UncheckedIOException("The file of " + name + " cannot be read", unreadable);
-            }
-        }
-
-        private static ConstantPool read(DataInputStream file) throws IOException {
-            file.readLong();
-            int count = file.readUnsignedShort();
-            Map<Integer, Object> entries = new LinkedHashMap<>();
-            for (int i = 1; i < count; i++) {
-                int tag = file.readUnsignedByte();
-                switch (tag) {
-                    case 1 -> entries.put(i, file.readUTF());
-                    case 7 -> entries.put(i, file.readUnsignedShort());
-                    case 10, 11, 12 ->
-                        entries.put(i, new Pair(file.readUnsignedShort(), file.readUnsignedShort(), tag != 12));
-                    case 5, 6 -> {
-                        file.readLong();
-                        i++; // These two take the place of two entries.
-                    }
-                    case 8, 16, 19, 20 -> file.readUnsignedShort();
-                    case 15 -> file.skipNBytes(3);
-                    default -> file.readInt();
-                }
-            }
-            return new ConstantPool(entries);
-        }
-
-        List<String> classes() {
-            return entries.values().stream()
-                    .filter(Integer.class::isInstance)
-                    .map(index -> typeName((Integer) index))
-                    .toList();
-        }
-
-        List<Method> methods() {
-            return entries.values().stream()
-                    .filter(entry -> entry instanceof Pair pair && pair.isMethod())
-                    .map(entry -> method((Pair) entry))
-                    .toList();
-        }
-
-        private Method method(Pair method) {
-            Pair signature = (Pair) at(method.second());
-            return new Method(typeName((Integer) at(method.first())), (String) at(signature.first()), (String)
-                    at(signature.second()));
-        }
-
-        private String typeName(int index) {
-            return ((String) at(index)).replace('/', '.');
-        }
-
-        private Object at(int index) {
-            Object entry = entries.get(index);
-            if (entry == null) {
-                throw new IllegalStateException("No entry " + index + " in a class file");
-            }
-            return entry;
-        }
     }
 }

@@ -4,7 +4,9 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Looks into objects of users' classes, whose fields are private. */
@@ -28,6 +30,14 @@ final class PrivateFields {
             fields.addAll(0, own);
         }
         return Optional.of(fields);
+    }
+
+    /** A field that a class declares or inherits, also a static one. */
+    static Optional<Field> named(Class<?> type, String name) {
+        return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                .flatMap(each -> Stream.of(each.getDeclaredFields()))
+                .filter(field -> field.getName().equals(name))
+                .findFirst();
     }
 
     /** What a field of {@link #of} holds. */

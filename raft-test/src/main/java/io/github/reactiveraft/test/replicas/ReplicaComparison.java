@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.tables.internal.machine.ServiceMachine;
 import io.github.reactiveraft.test.replicas.ComparisonPoint.Said;
 import io.github.reactiveraft.test.replicas.ComparisonPoint.Source;
 import java.util.ArrayDeque;
@@ -49,6 +50,8 @@ public final class ReplicaComparison<C, Q, R> {
     private final Set<Class<?>> shown = new LinkedHashSet<>();
     private final ComparisonBudget states = new ComparisonBudget();
     private final ComparisonBudget answers = new ComparisonBudget();
+    private final HandlerCheck handlers;
+    private final Set<Object> releases = new LinkedHashSet<>();
     private long openBytes;
     private boolean isOver;
 
@@ -61,9 +64,10 @@ public final class ReplicaComparison<C, Q, R> {
     public ReplicaComparison(Supplier<? extends StateMachine<C, Q, R>> machines, Consumer<Throwable> failures) {
         this.machines = machines;
         this.failures = failures;
+        this.handlers = new HandlerCheck(this::onMistake, (name, thrown) -> {});
         this.rerun = new CommandReplay<>(machines, points);
         ComparisonPoint start = new ComparisonPoint(null, Codec.bytes(), Bytes.empty());
-        start.open(List.of(), new Source("", 0));
+        start.open(List.of(), Source.NOBODY);
         points.add(start);
     }
 
@@ -71,7 +75,17 @@ public final class ReplicaComparison<C, Q, R> {
     public ComparedMachine<C, Q, R> join(String name, StateMachine<C, Q, R> machine) {
         ComparedMachine<C, Q, R> joining = new ComparedMachine<>(this, name, machine, points.get(0));
         standing.add(joining);
+        releases.add(joining.source().release());
+        if (machine instanceof ServiceMachine service) {
+            service.inspectWith(handlers);
+        }
         return joining;
+    }
+
+    private void onMistake(AssertionError mistake) {
+        if (!isOver) {
+            end(String.valueOf(mistake.getMessage()));
+        }
     }
 
     void leave(ComparedMachine<C, Q, R> replica) {
@@ -167,7 +181,7 @@ public final class ReplicaComparison<C, Q, R> {
      * here.
      */
     void onAnswered(ComparedMachine<C, Q, R> replica, Bytes query, Output answer) {
-        StateProbe question = new StateProbe.Answer(query);
+        StateProbe question = new StateProbe.Answer(query, replica.source().release());
         ComparisonPoint point = replica.point();
         if (point == null || isOver) {
             return;
@@ -189,7 +203,9 @@ public final class ReplicaComparison<C, Q, R> {
     /** Answers how many bytes that took. */
     private long compare(ComparedMachine<C, Q, R> replica, StateProbe probe) {
         ComparisonPoint point = replica.point();
-        if (isOver || point == null || !point.isOpen()) {
+        boolean isOfOtherRelease = probe instanceof StateProbe.Answer answer
+                && !answer.release().equals(replica.source().release());
+        if (isOver || point == null || !point.isOpen() || isOfOtherRelease) {
             return 0;
         }
         Output output = probe.ask(replica.machine(), point, machines);
@@ -233,6 +249,12 @@ public final class ReplicaComparison<C, Q, R> {
             ComparedReplica right,
             Function<CommandReplay.Fed<C, Q, R>, List<Output>> again) {
         Divergence divergence = left.divergence(right);
+        if (releases.size() > 1) {
+            boolean isSameRelease =
+                    left.source().release().equals(right.source().release());
+            end("Replicas differ: " + divergence.told() + ". " + (isSameRelease ? "" : Mistake.changedByRelease()));
+            return;
+        }
         end("Replicas differ: " + divergence.told() + ". "
                 + new DivergenceDiagnosis<>(rerun).of(divergence, point, left, right, again));
     }
@@ -257,6 +279,10 @@ public final class ReplicaComparison<C, Q, R> {
             return;
         }
         List.copyOf(standing).forEach(this::compareAll);
+        // Perhaps no single release of a service can execute all commands.
+        if (releases.size() > 1) {
+            return;
+        }
         RealClock.moveOn();
         ComparedMachine<C, Q, R> again = join("in a second run of the same commands", machines.get());
         try {

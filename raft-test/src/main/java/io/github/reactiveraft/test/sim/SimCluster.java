@@ -324,7 +324,7 @@ public final class SimCluster<C, Q, R> {
      */
     public void compareReplicas() {
         if (simulation.failure().isEmpty()) {
-            comparison.compareAll();
+            simulation.quietly(comparison::compareAll);
         }
     }
 

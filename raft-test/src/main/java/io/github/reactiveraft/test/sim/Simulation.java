@@ -171,6 +171,20 @@ public final class Simulation {
         return foreignCall().map(refusal -> "\n" + refusal.getMessage()).orElse("") + logs.told();
     }
 
+    /** Runs state machines outside of any step, and keeps what they log out of the test's log. */
+    void quietly(Runnable work) {
+        if (isRunning) {
+            work.run();
+            return;
+        }
+        logs.begin();
+        try {
+            work.run();
+        } finally {
+            logs.end();
+        }
+    }
+
     /** Why the run has failed; empty if it has not. */
     public Optional<AssertionError> failure() {
         return Optional.ofNullable(failure);
