@@ -44,14 +44,16 @@ public final class Calls {
             return Mono.error(rejected(invalid));
         }
         JsonType type = Signature.of(command.getClass()).result();
-        return send(message, new AtomicReference<>(raft.submit(message))).handle((outcome, sink) -> {
-            try {
-                Calls.<R>emit(outcome, type, sink);
-            } catch (InvalidValueException unreadable) {
-                sink.error(new RaftException.ResultLost(
-                        "Done, but the result is unreadable: " + unreadable.getMessage(), unreadable));
-            }
-        });
+        return send(message, new AtomicReference<>(raft.submit(message)))
+                .onErrorMap(Calls::typed)
+                .handle((outcome, sink) -> {
+                    try {
+                        Calls.<R>emit(outcome, type, sink);
+                    } catch (InvalidValueException unreadable) {
+                        sink.error(new RaftException.ResultLost(
+                                "Done, but the result is unreadable: " + unreadable.getMessage(), unreadable));
+                    }
+                });
     }
 
     /**
@@ -110,6 +112,13 @@ public final class Calls {
                 "The service's data does not fit the records of this client, which may be too old: "
                         + cause.getMessage(),
                 cause);
+    }
+
+    private static Throwable typed(Throwable failure) {
+        String message = String.valueOf(failure.getMessage());
+        return failure.getClass() == RaftException.Rejected.class && message.endsWith(Outcomes.NOT_YET_TEXT)
+                ? new RaftException.NewerVersion(message)
+                : failure;
     }
 
     private static RaftException rejected(IllegalArgumentException invalid) {

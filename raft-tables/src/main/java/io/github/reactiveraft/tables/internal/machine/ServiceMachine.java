@@ -98,9 +98,9 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
         } catch (RuntimeException invalid) {
             if (invalid instanceof InvalidValueException value
                     && value.kind() == InvalidValueException.Kind.NOT_IN_FORCE) {
-                throw new RaftException.NewerVersion(
-                        invalid.getMessage()
-                                + ". If it is new, send it again when all members are upgraded and run; otherwise it has been retired");
+                throw binding.isAhead()
+                        ? new RaftException.NewerVersion(invalid.getMessage() + Outcomes.NOT_YET_TEXT)
+                        : new RaftException.Rejected(invalid.getMessage() + ", because it has been retired", invalid);
             }
             throw new RaftException.Rejected(
                     Objects.requireNonNullElse(invalid.getMessage(), invalid.toString()), invalid);

@@ -17,6 +17,9 @@ public final class Outcomes {
 
     public static final String BUSY_TEXT = "The service is starting or migrating its data: try again in a moment";
 
+    /** Ends the message of a {@link RaftException.NewerVersion}, which crosses the network as a plain rejection. */
+    public static final String NOT_YET_TEXT = " yet: send it again when all members are upgraded and run";
+
     /** Nothing was done; the client tries again. */
     public static final JsonMessage BUSY = text("unavailable", BUSY_TEXT);
 
