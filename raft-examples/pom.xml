@@ -38,6 +38,10 @@
             <artifactId>raft-micrometer</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-tables</artifactId>
+        </dependency>
+        <dependency>
             <groupId>io.micrometer</groupId>
             <artifactId>micrometer-registry-prometheus</artifactId>
         </dependency>

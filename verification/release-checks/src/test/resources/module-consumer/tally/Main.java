@@ -3,10 +3,14 @@ package tally;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.examples.readme.Tally;
+import io.github.reactiveraft.tables.Command;
+import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import java.nio.file.Path;
 
 public class Main {
+
+    private record Echo(String text) implements Command<String> {}
 
     public static void main(String[] arguments) {
         var node = RaftServer.of(
@@ -18,5 +22,6 @@ public class Main {
                 .block();
         System.out.println("total " + node.submit(5L).block());
         node.close().block();
+        System.out.println("schema " + Service.named("s").command(Echo.class, (echo, tx) -> echo.text()).build().schema());
     }
 }

@@ -58,11 +58,12 @@ class ReadmeTest {
 
     @Test
     void readmeShowsWhatItTakes() throws IOException {
-        assertThat(snippets(README)).containsExactly("state-machine", "start", "main", "use");
+        assertThat(snippets(README)).containsExactly("service", "start", "main", "use");
         assertThat(snippets(DOCS.resolve("develop/testing.md")))
                 .containsExactly("test", "contract", "full-disk", "linearizability", "request", "drive", "no-majority");
         assertThat(snippets(DOCS.resolve("develop/state-machine.md")))
-                .containsExactly("chunks", "digest", "wakeup", "command", "versions", "upgrade");
+                .containsExactly(
+                        "state-machine", "use", "chunks", "digest", "wakeup", "command", "versions", "upgrade");
         assertThat(snippets(DOCS.resolve("develop/node.md")))
                 .containsExactly("from-file", "start", "settings", "join", "health", "main");
         assertThat(snippets(DOCS.resolve("develop/client.md")))

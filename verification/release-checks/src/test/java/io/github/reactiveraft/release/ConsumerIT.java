@@ -34,6 +34,8 @@ class ConsumerIT {
                 project.resolve("pom.xml"),
                 Files.readString(Path.of("src/test/resources/consumer-pom.xml"))
                         .replace("<!-- README -->", dependencies.group(1)));
+        copy("main", "Scores");
+        copy("test", "ScoresNode");
         copy("main", "Tally");
         copy("main", "TallyNode");
         copy("test", "TallyTest");
@@ -101,7 +103,7 @@ class ConsumerIT {
                 "tally/tally.Main",
                 project.resolve("data").toString())) {
             assertThat(node.exitCode()).as("%s", node.errLines()).isZero();
-            assertThat(node.outLines()).contains("total 5");
+            assertThat(node.outLines()).contains("total 5").anyMatch(line -> line.contains("Echo.text=String"));
         }
     }
 
