@@ -29,6 +29,10 @@
             <groupId>io.github.reactiveraft</groupId>
             <artifactId>raft-recipes</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-tables</artifactId>
+        </dependency>
         <!-- Errors are one line; the library logs nothing beside it. -->
         <dependency>
             <groupId>org.slf4j</groupId>

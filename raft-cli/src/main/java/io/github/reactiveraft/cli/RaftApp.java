@@ -25,8 +25,9 @@ import picocli.CommandLine.ScopeType;
 /** {@code java -jar raft.jar}. */
 @Command(
         name = "raft",
-        description = "Looks at a cluster and changes it, whatever its state machine is; and uses the locks and maps of"
-                + " the recipes.",
+        description =
+                "Looks at a cluster and changes it, whatever its state machine is; calls services, and uses the locks"
+                        + " and maps of the recipes.",
         versionProvider = VersionProvider.class,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
@@ -40,6 +41,9 @@ import picocli.CommandLine.ScopeType;
             VerifyBackupCommand.class,
             RestoreCommand.class,
             WatchCommand.class,
+            CallCommand.class,
+            TableCommand.class,
+            ServiceStatusCommand.class,
             NamesCommand.class,
             HoldersCommand.class,
             SessionsCommand.class,
@@ -103,7 +107,9 @@ public final class RaftApp {
         // Otherwise a name, a value or an argument for another program that begins with @ would be read as a file.
         CommandLine named = arguments.length == 0 ? null : line.getSubcommands().get(arguments[0]);
         Object command = named == null ? null : named.getCommand();
-        line.setExpandAtFiles(!(command instanceof RecipeCommand));
+        line.setExpandAtFiles(!(command instanceof RecipeCommand
+                || command instanceof CallCommand
+                || command instanceof TableCommand));
         // JSON is UTF-8 in every locale.
         int exitCode = line.setOut(new PrintWriter(out, true, StandardCharsets.UTF_8))
                 .setErr(err)

@@ -23,11 +23,28 @@ abstract class RecipeCommand extends ConnectedCommand {
         return connected(new RecipeMachine(), client -> {
             Recipes recipes = configure(Recipes.builder(client)).build();
             try {
-                return run(recipes);
+                return run(checked(recipes));
             } finally {
                 recipes.close().block();
             }
         });
+    }
+
+    /** Sends a query first, so that no command goes to another state machine that would accept its bytes. */
+    static Recipes checked(Recipes recipes) {
+        recipes.admin()
+                .usage()
+                .onErrorMap(
+                        failure -> failure instanceof RaftException.Rejected
+                                && failure.getCause() instanceof IllegalArgumentException,
+                        foreignAnswer -> new IllegalArgumentException(
+                                "This cluster does not serve the recipes. Check --cluster and --seeds; for a service,"
+                                        + " use 'raft call' and 'raft table ls'",
+                                foreignAnswer))
+                // Release 0.2 does not know the query, and a client may be allowed only to write.
+                .onErrorComplete(RaftException.Rejected.class)
+                .block();
+        return recipes;
     }
 
     /** Tells why there is nothing to show or to do, and returns the exit code for that. */

@@ -80,7 +80,9 @@ final class WatchCommand extends ConnectedCommand {
         }
         return connected(
                 new RecipeMachine(),
-                client -> watchMap(Recipes.over(client).map(name, Codec.bytes()).withPrefix(prefix)));
+                client -> watchMap(RecipeCommand.checked(Recipes.over(client))
+                        .map(name, Codec.bytes())
+                        .withPrefix(prefix)));
     }
 
     private int watchMap(ReplicatedMap<byte[]> watched) {

@@ -1,0 +1,169 @@
+package io.github.reactiveraft.cli;
+
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.cli.json.Json;
+import io.github.reactiveraft.cli.report.ExitCodes;
+import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.util.RawValue;
+
+@Command(
+        name = "call",
+        description = "Sends a command or a query to a service, and prints its result as JSON.",
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:done",
+            "1:the handler has refused it",
+            "2:wrong options, malformed JSON, or the cluster runs no service",
+            "3:no answer; nothing was changed",
+            "4:certificate or token is not accepted, or lacks the permission",
+            "5:rejected before it ran: unknown name, wrong fields, or invalid",
+            "6:the handler has failed; nothing was changed",
+            "7:the outcome is unknown; the command may have run"
+        })
+final class CallCommand extends ServiceCommand {
+
+    private static final int REJECTED = 5;
+    private static final int HANDLER_FAILED = 6;
+    private static final int OUTCOME_UNKNOWN = 7;
+
+    private static final Set<String> BUILT_IN_QUERIES = Set.of("raft-status", "raft-head", "raft-rows", "raft-backlog");
+
+    @Parameters(
+            index = "0",
+            paramLabel = "NAME",
+            converter = RecipeCommand.Exact.class,
+            description = "The command or the query; 'raft service' lists them.")
+    private String name = "";
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "JSON",
+            converter = RecipeCommand.Exact.class,
+            description = "Its fields, as an object (default: {}); - for standard input.")
+    private @Nullable String json;
+
+    @Option(
+            names = {"-f", "--file"},
+            paramLabel = "FILE",
+            description = "Read the fields from this file, in UTF-8 or UTF-16.")
+    private @Nullable Path file;
+
+    private record Refused(String error, String message, String type, RawValue reason) {}
+
+    private record Failed(String error, String message) {}
+
+    @Override
+    protected int run() {
+        ServiceMessage request = ServiceMessage.of("{" + Json.line(name) + ":" + fields() + "}");
+        return withService((client, status) -> {
+            try {
+                return show(outcome(await(send(request, client, status))));
+            } catch (RaftException.Denied denied) {
+                throw denied;
+            } catch (RaftException.Rejected rejected) {
+                report(rejected, "Rejected: " + rejected.getMessage());
+                return REJECTED;
+            } catch (RaftException failure) {
+                if (failure.isDefinitelyNotDone()) {
+                    throw failure;
+                }
+                report(failure, "The command may have run, so check before you repeat it: " + failure.getMessage());
+                return OUTCOME_UNKNOWN;
+            }
+        });
+    }
+
+    /** They are checked here, so that an error has the line and the column of the user's own text. */
+    private String fields() {
+        if (json != null && file != null) {
+            throw new IllegalArgumentException("Give the JSON either as an argument or with --file, not both");
+        }
+        if (file != null || "-".equals(json)) {
+            String text = read(file == null ? PIPE : file);
+            new JsonText(text).fields();
+            return text;
+        }
+        String text = json == null ? "{}" : json;
+        try {
+            new JsonText(text).fields();
+            return text;
+        } catch (IllegalArgumentException malformed) {
+            throw new IllegalArgumentException(
+                    malformed.getMessage() + ". To read a file, or if your shell removes quotes, use --file",
+                    malformed);
+        }
+    }
+
+    private String read(Path source) {
+        try (InputStream in = source.equals(PIPE) ? program(RaftApp.class).in() : Files.newInputStream(source)) {
+            return TextInput.read(in);
+        } catch (NoSuchFileException missing) {
+            throw new UncheckedIOException("There is no file " + source, missing);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException("Cannot read " + source + ": " + unreadable, unreadable);
+        }
+    }
+
+    private Mono<ServiceMessage> send(
+            ServiceMessage request,
+            RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> client,
+            JsonText status) {
+        List<String> queries = ServiceStatusCommand.strings(status.field("queries"));
+        if (queries.contains(name) || BUILT_IN_QUERIES.contains(name)) {
+            return client.read(request);
+        }
+        List<String> commands = ServiceStatusCommand.commands(status);
+        // The leader says when a command of the next release can be sent.
+        if (commands.contains(name)
+                || ServiceStatusCommand.strings(status.field("pending")).contains("add command " + name)) {
+            return client.submit(request);
+        }
+        throw new RaftException.Rejected(
+                "The service " + status.field("service").string() + " has no command or query '" + name + "', only "
+                        + Stream.concat(commands.stream(), queries.stream()).toList(),
+                null);
+    }
+
+    private int show(Map.Entry<String, JsonText> outcome) {
+        if (outcome.getKey().equals("refused")) {
+            Map.Entry<String, JsonText> reason =
+                    outcome.getValue().fields().entrySet().iterator().next();
+            String type = reason.getKey();
+            JsonText fields = reason.getValue();
+            String message = "Refused: "
+                    + (type.equals("raft-Message") ? fields.field("text").string() : type + " " + fields.text());
+            return fail(new Refused("Refusal", message, type, new RawValue(fields.text())), message, ExitCodes.REFUSED);
+        } else if (outcome.getKey().equals("failed")) {
+            String message = outcome.getValue().string();
+            return fail(new Failed("HandlerException", message), message, HANDLER_FAILED);
+        }
+        printJson(result(outcome));
+        return ExitCodes.DONE;
+    }
+
+    private int fail(Record failure, String message, int exitCode) {
+        if (isJsonWanted()) {
+            print(failure, PrintableText.of(message));
+        }
+        tell(message);
+        return exitCode;
+    }
+}
