@@ -8,6 +8,7 @@ const COMPOSITE = "message/x.rsocket.composite-metadata.v0";
 const TICKET = "application/x.reactive-raft.ticket.v1";
 const INDEX = "application/x.reactive-raft.index.v1";
 const DEFINITELY_NOT_DONE = ["NOT_LEADER", "UNAVAILABLE", "CLOSED", "OVERLOADED"];
+const POSITION_BYTES = 32;
 const PAUSE_IN_MILLIS = 50;
 
 /** Big-endian, as everything here. */
@@ -74,13 +75,19 @@ class Member {
     return this.stream("watch", [[INDEX, int64s(fromIndex)]], demand, onNext, onError);
   }
 
+  /** The changes of one topic, without its bookmarks. */
+  topic(name, fromIndex, onChange, onError) {
+    const onNext = element => element.metadata.length === POSITION_BYTES && onChange(element.data);
+    return this.stream("topic", [[INDEX, int64s(fromIndex)]], 0x7fffffff, onNext, onError, Buffer.from(name));
+  }
+
   /** Text such as "3 n1 127.0.0.1:7001", at once and at every change. */
   leaders(onNext, onError) {
     return this.stream("leaders", [], 0x7fffffff, answer => onNext(answer.data.toString("utf8")), onError);
   }
 
-  stream(operation, entries, demand, onNext, onError) {
-    return this.rsocket.requestStream(this.payload(operation, null, entries), demand, {
+  stream(operation, entries, demand, onNext, onError, data = null) {
+    return this.rsocket.requestStream(this.payload(operation, data, entries), demand, {
       onNext: answer => onNext(answer),
       onComplete: () => {},
       onError,

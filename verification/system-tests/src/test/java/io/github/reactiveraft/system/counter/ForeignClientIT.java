@@ -2,7 +2,20 @@ package io.github.reactiveraft.system.counter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.RaftSettings;
+import io.github.reactiveraft.core.RaftServer;
+import io.github.reactiveraft.core.storage.MemoryStorage;
 import io.github.reactiveraft.processes.ChildProcess;
+import io.github.reactiveraft.processes.FreePorts;
+import io.github.reactiveraft.tables.Command;
+import io.github.reactiveraft.tables.DurableConsumer;
+import io.github.reactiveraft.tables.Refusal;
+import io.github.reactiveraft.tables.Service;
+import io.github.reactiveraft.tables.ServiceClient;
+import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.tables.Table;
+import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +39,30 @@ class ForeignClientIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final JsonMapper JSON = new JsonMapper();
+
+    record Key(String show, int seat) {}
+
+    record Seat(String customer) {}
+
+    record Hold(String show, int seat, String customer) implements Command<Seat> {}
+
+    record Release(String show, int seat) implements Command<Boolean> {}
+
+    private static final Table<Key, Seat> SEATS = Table.of("seats", Key.class, Seat.class);
+
+    private static final Service SERVICE = Service.named("seats")
+            .table(SEATS)
+            .consumer(DurableConsumer.of("mailer", Seat.class))
+            .command(Hold.class, (hold, tx) -> {
+                Key key = new Key(hold.show(), hold.seat());
+                if (tx.get(SEATS, key).isPresent()) {
+                    throw new Refusal("taken");
+                }
+                tx.emit(new Seat(hold.customer()));
+                return tx.put(SEATS, key, new Seat(hold.customer()));
+            })
+            .command(Release.class, (release, tx) -> tx.remove(SEATS, new Key(release.show(), release.seat())))
+            .build();
 
     @TempDir
     private Path directory = Path.of("given by JUnit");
@@ -75,6 +112,39 @@ class ForeignClientIT {
                 assertThat(report.get("watch").get("unasked").asLong()).isZero();
                 assertThat(report.get("refused").asString()).isEqualTo("REJECTED");
             }
+        }
+    }
+
+    @Test
+    void serviceIsCalledAndFollowedWithoutItsClasses() throws Exception {
+        NodeScripts scripts = NodeScripts.installed(directory);
+        String address = "127.0.0.1:" + FreePorts.find(1).get(0);
+        RaftNode<ServiceMessage, ServiceMessage, ServiceMessage> node = RaftServer.of(
+                        SERVICE.machine(),
+                        RaftSettings.of(s -> s.cluster("seats").node("n1").members("n1")))
+                .transport(RSocketRaftTransport.listening(address))
+                .storage(new MemoryStorage())
+                .warmUp(false)
+                .start()
+                .blockOptional(TIMEOUT)
+                .orElseThrow();
+        try {
+            ServiceClient.of(node).submit(new Hold("lear", 1, "ann")).block(TIMEOUT);
+            try (ChildProcess script = scripts.start(directory, "service.js", List.of("seats", address))) {
+                assertThat(report(script)).isEqualTo(JSON.readTree("""
+                        {"held": {"result": {"customer": "bob"}},
+                         "refused": {"refused": {"raft-Message": {"text": "taken"}}},
+                         "rejected": "REJECTED Hold.customer: the field is missing",
+                         "numbers": [3, 4, 5],
+                         "copy": [[{"seat": 2, "show": "lear"}, {"customer": "bob"}],
+                                  [{"seat": 3, "show": "lear"}, {"customer": "cy"}],
+                                  [{"seat": 4, "show": "lear"}, {"customer": "dee"}]],
+                         "mailed": ["ann", "bob", "cy", "dee"],
+                         "acknowledged": true,
+                         "waiting": 0}"""));
+            }
+        } finally {
+            node.close().block(TIMEOUT);
         }
     }
 
