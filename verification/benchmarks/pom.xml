@@ -39,6 +39,10 @@
         </dependency>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-tables</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.github.reactiveraft</groupId>
             <artifactId>raft-micrometer</artifactId>
         </dependency>
         <dependency>

@@ -22,6 +22,7 @@ import picocli.CommandLine.ScopeType;
             LocksCommand.class,
             MicroCommand.class,
             RestartCommand.class,
+            RowsCommand.class,
             SnapshotCommand.class,
             SoakCommand.class
         })

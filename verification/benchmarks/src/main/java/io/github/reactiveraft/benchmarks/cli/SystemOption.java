@@ -10,7 +10,8 @@ import picocli.CommandLine.ParameterException;
 final class SystemOption {
 
     /** Systems without elections and recovery, whose members cannot be restarted. */
-    static final String CHOICES = "ours, ours-tls, ours-metrics, released; limit or limit-batched, which are only"
+    static final String CHOICES = "ours, ours-tls, ours-metrics, released; service or by-hand, which book seats;"
+            + " limit or limit-batched, which are only"
             + " the network and the disk without a protocol; or a rival that was built (default: ${DEFAULT-VALUE}).";
 
     private static final Set<String> LIMITS = Set.of("limit", "limit-batched");

@@ -16,8 +16,8 @@ public final class ClassPaths {
     public static final String RELEASED = "released";
 
     /** The systems in this module, now or then. */
-    private static final Set<String> OWN =
-            Set.of("ours", "ours-tls", "ours-metrics", RELEASED, "recipes", "limit", "limit-batched");
+    private static final Set<String> OWN = Set.of(
+            "ours", "ours-tls", "ours-metrics", "service", "by-hand", RELEASED, "recipes", "limit", "limit-batched");
 
     /** The attribute in a jar's manifest that has the system's version. */
     private static final String VERSION = "Implementation-Version";

@@ -301,6 +301,11 @@ public final class Cluster implements AutoCloseable {
         return client.ask(question, "done", timeout.plus(ANSWER_TIMEOUT)).number("at");
     }
 
+    /** Kills the client, and with it the background load. */
+    public void killClient() {
+        client.close();
+    }
+
     /** Kills a member, like {@code kill -9}, and waits until it has ended. */
     public void kill(int member) {
         down.add(member);
@@ -358,9 +363,9 @@ public final class Cluster implements AutoCloseable {
         return members.get(member).ask(question, "operated", OPERATION_TIMEOUT).number("answer");
     }
 
-    /** Restarts a killed member and waits until it is ready. */
-    public void restart(int member) {
-        MeasuredProcess again = startMember(member);
+    /** Restarts a killed member and waits until it is ready. The options of java replace those of the cluster. */
+    public void restart(int member, String... options) {
+        MeasuredProcess again = startMember(member, options);
         members.set(member, again);
         again.await("ready", START_TIMEOUT);
         down.remove(member);

@@ -1,10 +1,12 @@
 package io.github.reactiveraft.benchmarks.ours;
 
+import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.SnapshotPolicy;
+import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.benchmarks.system.Caller;
 import io.github.reactiveraft.benchmarks.system.ClientSpec;
 import io.github.reactiveraft.benchmarks.system.MeasuredSystem;
@@ -21,6 +23,8 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /** This library with its defaults, except where the measurement needs other settings. */
@@ -49,19 +53,28 @@ public class Ours implements MeasuredSystem {
 
     @Override
     public RunningMember serve(MemberSpec member) {
+        BallastCounter machine = new BallastCounter(Boolean.getBoolean(CHANGES), member.ballast());
+        return serve(member, machine, node -> new ReactiveCaller(node, () -> node), machine::restoredBytes);
+    }
+
+    /** Runs another state machine with the same settings. */
+    final <C, Q, R> RunningMember serve(
+            MemberSpec member,
+            StateMachine<C, Q, R> machine,
+            Function<RaftClient<C, Q, R>, Caller> embedded,
+            LongSupplier restoredBytes) {
         LongAdder forces = new LongAdder();
         RSocketRaftTransport plain = transport(member);
         RSocketRaftTransport transport =
                 tls(name(member.number())).map(plain::tls).orElse(plain);
-        BallastCounter machine = new BallastCounter(Boolean.getBoolean(CHANGES), member.ballast());
-        RaftServer<byte[], Long, Long> server =
+        RaftServer<C, Q, R> server =
                 RaftServer.of(machine, settings(member)).transport(transport).warmUp(!Boolean.getBoolean(NO_WARM_UP));
         Disk disk = new CountingDisk(Disk.in(member.directory()), forces);
-        RaftNode<byte[], Long, Long> node = Objects.requireNonNull(
+        RaftNode<C, Q, R> node = Objects.requireNonNull(
                 server.storage(member.isDurable() ? RaftStorage.on(disk).log() : new MemoryStorage())
                         .start()
                         .block());
-        return new OursMember(node, machine, transport, forces);
+        return new OursMember(node, () -> embedded.apply(node), restoredBytes, transport, forces);
     }
 
     /** The files of a member or client, if connections are secured. */
@@ -109,16 +122,19 @@ public class Ours implements MeasuredSystem {
 
     @Override
     public Caller connect(ClientSpec client) {
-        RaftLimits usual = RaftLimits.defaults();
-        RSocketRaftClient<byte[], Long, Long> plain = RSocketRaftClient.of(new BallastCounter(), CLUSTER)
-                .seeds(client.addresses().toArray(String[]::new))
-                .pending(Math.max(client.inFlight(), usual.pendingCount()), usual.pendingBytes());
-        RSocketRaftClient<byte[], Long, Long> described =
-                tls("admin").map(plain::tls).orElse(plain);
+        RSocketRaftClient<byte[], Long, Long> described = describe(client, new BallastCounter());
         return new ReactiveCaller(connect(described), () -> connect(described.readsFromFollowers()));
     }
 
-    private static RaftClient<byte[], Long, Long> connect(RSocketRaftClient<byte[], Long, Long> described) {
+    final <C, Q, R> RSocketRaftClient<C, Q, R> describe(ClientSpec client, Codecs<C, Q, R> codecs) {
+        RaftLimits usual = RaftLimits.defaults();
+        RSocketRaftClient<C, Q, R> plain = RSocketRaftClient.of(codecs, CLUSTER)
+                .seeds(client.addresses().toArray(String[]::new))
+                .pending(Math.max(client.inFlight(), usual.pendingCount()), usual.pendingBytes());
+        return tls("admin").map(plain::tls).orElse(plain);
+    }
+
+    static <C, Q, R> RaftClient<C, Q, R> connect(RSocketRaftClient<C, Q, R> described) {
         return Objects.requireNonNull(described.connect().block());
     }
 }

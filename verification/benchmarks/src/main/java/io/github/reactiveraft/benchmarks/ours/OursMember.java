@@ -11,13 +11,16 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A running member of this library. For one thread at a time. */
 final class OursMember implements RunningMember {
 
-    private final RaftNode<byte[], Long, Long> node;
-    private final BallastCounter machine;
+    private final RaftNode<?, ?, ?> node;
+    private final Supplier<Caller> embedded;
+    private final LongSupplier restoredBytes;
     private final RSocketRaftTransport transport;
     private final LongAdder forces;
     private @Nullable Metrics metrics;
@@ -25,12 +28,14 @@ final class OursMember implements RunningMember {
     private record Metrics(RaftMetrics binder, PrometheusMeterRegistry registry) {}
 
     OursMember(
-            RaftNode<byte[], Long, Long> node,
-            BallastCounter machine,
+            RaftNode<?, ?, ?> node,
+            Supplier<Caller> embedded,
+            LongSupplier restoredBytes,
             RSocketRaftTransport transport,
             LongAdder forces) {
         this.node = node;
-        this.machine = machine;
+        this.embedded = embedded;
+        this.restoredBytes = restoredBytes;
         this.transport = transport;
         this.forces = forces;
     }
@@ -47,7 +52,7 @@ final class OursMember implements RunningMember {
 
     @Override
     public Caller embedded() {
-        return new ReactiveCaller(node, () -> node);
+        return embedded.get();
     }
 
     @Override
@@ -59,7 +64,7 @@ final class OursMember implements RunningMember {
     public long operate(Operation operation, String argument) {
         return switch (operation) {
             case SNAPSHOT -> Objects.requireNonNull(node.admin().takeSnapshot().block());
-            case RESTORED_BYTES -> machine.restoredBytes();
+            case RESTORED_BYTES -> restoredBytes.getAsLong();
             case ADD_LEARNER -> addLearner(argument);
             case CERTIFICATE_EXPIRY ->
                 transport.security().certificateExpiry().orElseThrow().getEpochSecond();

@@ -69,11 +69,11 @@ final class ReactiveCaller implements Caller {
     }
 
     /** One call. */
-    private static final class Call implements CoreSubscriber<Long> {
+    static final class Call implements CoreSubscriber<Long> {
 
         private final Completion completion;
 
-        private Call(Completion completion) {
+        Call(Completion completion) {
             this.completion = completion;
         }
 
