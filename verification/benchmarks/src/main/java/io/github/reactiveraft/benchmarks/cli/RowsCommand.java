@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         description = {
             "Fills a table of a service with rows of about 100 bytes, and measures its heap, snapshots and restore.",
-            "A million rows need --heap 1g."
+            "A million rows need --heap 1g, and nearly fill the default quota."
         })
 final class RowsCommand implements Callable<Integer> {
 

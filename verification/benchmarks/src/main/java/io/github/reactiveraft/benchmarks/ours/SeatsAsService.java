@@ -18,7 +18,6 @@ public final class SeatsAsService extends Ours {
 
     private static final Service SERVICE = Service.named("seats")
             .table(SEATS)
-            .quota(4L << 30)
             .command(Seats.Book.class, (book, tx) -> {
                 Seats.Key key = book.key();
                 Seats.Seat old = tx.get(SEATS, key).orElse(null);
