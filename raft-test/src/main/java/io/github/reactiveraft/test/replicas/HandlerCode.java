@@ -53,6 +53,10 @@ final class HandlerCode {
         return file((type.isHidden() ? type.getNestHost() : type).getName()).isPresent();
     }
 
+    boolean isUnknown() {
+        return scanned.isEmpty();
+    }
+
     List<Call> calls() {
         return calls;
     }
@@ -73,7 +77,7 @@ final class HandlerCode {
      * @param request the stored name of its command or query
      */
     void addIfUnknown(String request) {
-        if (!scanned.isEmpty()) {
+        if (!isUnknown()) {
             return;
         }
         List<Member> candidates = file(host.getName()).stream()

@@ -38,7 +38,9 @@ final class HandlerFields {
         this.code = code;
         visit(List.of(), handler, 0);
         // Before the first run, nothing is known about the code but its class.
-        Stream.concat(code.fields().stream(), Stream.of(code.host().getDeclaredFields()))
+        Stream.concat(
+                        code.fields().stream(),
+                        code.isUnknown() ? Stream.of(code.host().getDeclaredFields()) : Stream.<Field>empty())
                 .filter(field -> Modifier.isStatic(field.getModifiers()) && !field.isSynthetic())
                 .filter(Field::trySetAccessible)
                 .distinct()
