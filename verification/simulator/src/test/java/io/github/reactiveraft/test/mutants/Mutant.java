@@ -104,8 +104,8 @@ record Mutant(String name, SortedMap<String, String> labels, List<SourceChange> 
     }
 
     /** The simulator and the lab run state machines of their own, so they cannot find such a one. */
-    boolean isOfRecipes() {
-        return changes.stream().allMatch(change -> change.path().startsWith("raft-recipes/"));
+    boolean isOfLibraryMachine() {
+        return changes.stream().allMatch(change -> change.path().matches("raft-(recipes|tables)/.*"));
     }
 
     /** The changed files as they would be, by their path in the project. */

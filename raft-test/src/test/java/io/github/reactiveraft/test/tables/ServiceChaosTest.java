@@ -1,0 +1,23 @@
+package io.github.reactiveraft.test.tables;
+
+import io.github.reactiveraft.test.RaftClusters;
+import io.github.reactiveraft.test.Seeds;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * Failing handlers, expiry, timers, indexes, followers, subscribers, durable consumers and a rolling upgrade, all at
+ * once under random faults. Every third seed has a table of three pages.
+ */
+class ServiceChaosTest {
+
+    @Seeds(3)
+    void serviceKeepsItsPromises(RaftClusters clusters) {
+        new BankRun(clusters).run();
+    }
+
+    @Tag("sweep")
+    @Seeds(300)
+    void withManySeeds(RaftClusters clusters) {
+        new BankRun(clusters).run();
+    }
+}
