@@ -60,7 +60,16 @@ class ReadmeTest {
     void readmeShowsWhatItTakes() throws IOException {
         assertThat(snippets(README)).containsExactly("service", "start", "main", "use");
         assertThat(snippets(DOCS.resolve("develop/testing.md")))
-                .containsExactly("test", "contract", "full-disk", "linearizability", "request", "drive", "no-majority");
+                .containsExactly(
+                        "test",
+                        "contract",
+                        "full-disk",
+                        "linearizability",
+                        "request",
+                        "drive",
+                        "no-majority",
+                        "service-tester",
+                        "service-releases");
         assertThat(snippets(DOCS.resolve("develop/state-machine.md")))
                 .containsExactly(
                         "state-machine", "use", "chunks", "digest", "wakeup", "command", "versions", "upgrade");
