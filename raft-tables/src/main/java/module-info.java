@@ -8,6 +8,7 @@ open module io.github.reactiveraft.tables {
 
     exports io.github.reactiveraft.tables;
     exports io.github.reactiveraft.tables.internal.json to
+            io.github.reactiveraft.spring,
             io.github.reactiveraft.test;
     exports io.github.reactiveraft.tables.internal.machine to
             io.github.reactiveraft.test;
