@@ -44,6 +44,10 @@
         </dependency>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-tables</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.github.reactiveraft</groupId>
             <artifactId>raft-micrometer</artifactId>
             <exclusions>
                 <exclusion>
@@ -61,6 +65,13 @@
         <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-actuator</artifactId>
+            <optional>true</optional>
+        </dependency>
+
+        <!-- For problem details, request bodies and server-sent events. Web MVC needs only spring-web, which it brings. -->
+        <dependency>
+            <groupId>org.springframework</groupId>
+            <artifactId>spring-webflux</artifactId>
             <optional>true</optional>
         </dependency>
 
@@ -86,6 +97,11 @@
         <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-webflux</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-webmvc</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -162,6 +178,8 @@
                                 <exclude>io/github/reactiveraft/spring/SliceConfiguration.class</exclude>
                                 <exclude>io/github/reactiveraft/spring/HealthChecks.class</exclude>
                                 <exclude>io/github/reactiveraft/spring/WatchShutdown.class</exclude>
+                                <exclude>io/github/reactiveraft/spring/NodeConfiguration.class</exclude>
+                                <exclude>io/github/reactiveraft/spring/ServiceConfiguration$Web.class</exclude>
                             </excludes>
                         </configuration>
                     </execution>

@@ -38,6 +38,22 @@ final class EnabledProperties {
         }
     }
 
+    static final class ProblemDetails implements Condition {
+
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return isOn(context.getEnvironment(), "raft.web.problem-details", true);
+        }
+    }
+
+    static final class RequestBodies implements Condition {
+
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return isOn(context.getEnvironment(), "raft.web.request-bodies", true);
+        }
+    }
+
     static final class Health implements Condition {
 
         @Override

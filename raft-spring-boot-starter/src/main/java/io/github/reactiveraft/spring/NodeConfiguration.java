@@ -19,6 +19,7 @@ import io.github.reactiveraft.transport.rsocket.Authenticator;
 import io.github.reactiveraft.transport.rsocket.Authorizer;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -36,6 +37,9 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** Makes the application a member of its cluster. */
 @Configuration(proxyBeanMethods = false)
@@ -44,6 +48,7 @@ final class NodeConfiguration {
 
     static final String TRANSPORT = "raftTransport";
 
+    private static final Duration REPLAY_WAIT = Duration.ofSeconds(5);
     private static final Logger LOG = LoggerFactory.getLogger(NodeConfiguration.class);
 
     private final RaftProperties properties;
@@ -166,7 +171,23 @@ final class NodeConfiguration {
         if (machine.runsRecipes()) {
             keep(quota, node);
         }
+        if (machine.runsService()) {
+            started(() -> replayed(node), "Remove the cause, or run the release that has written the data");
+        }
         return watches.tracked(node, machine.runsRecipes());
+    }
+
+    /**
+     * A release that does not fit the stored schema stops the node when that part of the log is applied, which needs a
+     * leader. Waiting for that makes it a failed start, which a deployment notices. The first member of a cluster that
+     * was down has no leader, so the wait is limited.
+     */
+    private static Mono<RaftNode<?, ?, ?>> replayed(RaftNode<?, ?, ?> node) {
+        long stored = node.status().lastIndex();
+        return Flux.merge(node.statuses().filter(status -> status.lastApplied() >= stored), node.terminated())
+                .next()
+                .take(REPLAY_WAIT, Schedulers.parallel())
+                .thenReturn(node);
     }
 
     /** Empty if the node runs another state machine. */

@@ -1,6 +1,5 @@
 package io.github.reactiveraft.spring;
 
-import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.recipes.Recipes;
 import java.util.List;
 import java.util.Map;
@@ -42,9 +41,7 @@ final class ParentContext {
             return;
         }
         boolean isSame = hasSameProperties(parent, environment);
-        if (isSame
-                && NodeCondition.isNode(environment)
-                && beans.getBeanNamesForType(Codecs.class, true, false).length == 0) {
+        if (isSame && NodeCondition.isNode(environment) && !new StateMachineBeanFinder(beans, environment).hasBean()) {
             BEANS_OF_A_NODE.forEach(name -> remove(beans, name));
         }
         for (String name : BeanFactoryUtils.beanNamesForTypeIncludingAncestors(parent, Recipes.class, true, false)) {

@@ -41,6 +41,7 @@ import org.springframework.core.env.Environment;
     ShutdownListener.class,
     NodeConfiguration.class,
     ClientConfiguration.class,
+    ServiceConfiguration.class,
     HealthConfiguration.class,
     MetricsConfiguration.class,
     RaftEndpoint.Registration.class
@@ -63,7 +64,8 @@ public final class RaftAutoConfiguration {
             PropertyParsers.checkUnits(environment);
             NodeCondition.removeWhatDoesNotApply(beans, environment);
             boolean isNode = !NodeCondition.isBuilding() && NodeCondition.isNode(environment);
-            new StateMachineBeanFinder(beans).parameterize(CLIENT, isNode ? RaftNode.class : RaftClient.class);
+            new StateMachineBeanFinder(beans, environment)
+                    .parameterize(CLIENT, isNode ? RaftNode.class : RaftClient.class);
             ParentContext.removeWhatItProvides(beans, environment);
         };
     }

@@ -19,8 +19,10 @@ import org.springframework.util.unit.DataSize;
  * more components.
  *
  * @param enabled Whether to start a node or a client.
- * @param cluster Name of the cluster, the same for all members and clients. It is stored with the data. Defaults to
- *     "raft", or to "recipes" without a state machine bean.
+ * @param cluster Name of the cluster, the same for all members and clients. It is stored with the data. Defaults to the
+ *     name of the service, to "raft" with a state machine bean, and to "recipes" with neither.
+ * @param service Name of the service that a remote client calls. It gives an application without a Service bean a
+ *     ServiceClient.
  * @param node Name of this node. Leave it out for a remote client.
  * @param members Initial members as name=host:port, the same on all of them. For a node that joins: itself and some
  *     members.
@@ -35,6 +37,7 @@ import org.springframework.util.unit.DataSize;
 record RaftProperties(
         @DefaultValue("true") Boolean enabled,
         @Nullable String cluster,
+        @Nullable String service,
         @Nullable String node,
         @DefaultValue List<String> members,
 
@@ -45,6 +48,7 @@ record RaftProperties(
         @DefaultValue Map<String, String> tokens,
         @DefaultValue Timing timing,
         @DefaultValue Ssl ssl,
+        @DefaultValue Web web,
         @DefaultValue RecipeOptions recipes) {
 
     /** The default of raft-server, too. */
@@ -84,6 +88,16 @@ record RaftProperties(
     }
 
     /**
+     * What the starter adds to the controllers of an application with a service.
+     *
+     * @param problemDetails Whether to answer the errors of the service with problem details.
+     * @param requestBodies Whether to read commands and queries from request bodies as the service reads them.
+     */
+    record Web(
+            @DefaultValue("true") Boolean problemDetails,
+            @DefaultValue("true") Boolean requestBodies) {}
+
+    /**
      * The bean of the recipes.
      *
      * @param sessionTimeout How long the locks and leases of this application outlast it, if it is killed or cut off.
@@ -115,7 +129,8 @@ record RaftProperties(
 
     /** The defaults differ, so that a node refuses its directory if a state machine bean appears or goes missing. */
     String clusterOf(StateMachineBeanFinder machine) {
-        return Objects.requireNonNullElse(cluster, machine.runsRecipes() ? RECIPES_CLUSTER : "raft");
+        String byDefault = machine.serviceName().orElse(machine.runsRecipes() ? RECIPES_CLUSTER : "raft");
+        return Objects.requireNonNullElse(cluster, byDefault);
     }
 
     /** The quota of a member of the recipes. */

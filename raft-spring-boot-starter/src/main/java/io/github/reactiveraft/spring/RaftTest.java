@@ -21,13 +21,13 @@ import org.springframework.test.context.ContextCustomizerFactories;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
 /**
- * A test slice that runs the application's state machine on a simulated cluster: no ports, no files, virtual time. It
- * needs raft-test and spring-boot-starter-test.
+ * A test slice that runs the application's service or state machine on a simulated cluster: no ports, no files, virtual
+ * time. It needs raft-test and spring-boot-starter-test.
  *
  * <p>Each test gets a new context, with a {@link RaftCluster} that has a leader, a {@link RaftClient} and, as in
- * production, {@link Recipes}. A {@link RaftNode} is n1, until that crashes. Time moves while the test's thread is in
- * {@code block()} or in an adapter of the recipes. Wrap other subscriptions in {@code cluster.drive(...)}, or they wait
- * for ever. {@link Seeds} repeats a test with several seeds.
+ * production, a {@code ServiceClient} or {@link Recipes}. A {@link RaftNode} is n1, until that crashes. Time moves
+ * while the test's thread is in {@code block()} or in an adapter of the recipes. Wrap other subscriptions in
+ * {@code cluster.drive(...)}, or they wait for ever. {@link Seeds} repeats a test with several seeds.
  *
  * <p>Of the application's components, only the state machine, {@link RaftCustomizer}s and those in {@link #value} are
  * loaded.

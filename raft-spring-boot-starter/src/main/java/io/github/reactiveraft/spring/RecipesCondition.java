@@ -20,7 +20,8 @@ final class RecipesCondition implements Condition {
 
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-        return new StateMachineBeanFinder(requireNonNull(context.getBeanFactory())).runsRecipes()
+        return new StateMachineBeanFinder(requireNonNull(context.getBeanFactory()), context.getEnvironment())
+                        .runsRecipes()
                 || new Elsewhere().matches(context, metadata);
     }
 
@@ -35,7 +36,7 @@ final class RecipesCondition implements Condition {
             }
             return new FailureAnalysis(
                     "A bean needs Recipes, but the cluster runs your state machine, or the starter is switched off",
-                    "Beside a state machine of your own, set raft.recipes.seeds to a cluster that runs the recipes",
+                    "Beside a service or a state machine of your own, set raft.recipes.seeds to a cluster that runs the recipes",
                     missing);
         }
     }

@@ -6,23 +6,30 @@ import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.config.NodeConfig;
 import io.github.reactiveraft.recipes.RecipeMessage;
 import io.github.reactiveraft.recipes.Recipes;
+import io.github.reactiveraft.tables.ServiceClient;
+import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.test.RaftCluster;
 import io.github.reactiveraft.test.RaftClusterExtension;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
+import org.springframework.http.codec.ServerSentEvent;
+import reactor.core.publisher.Mono;
 
 /** The beans of {@link RaftTest}. None is closed: they hold nothing real, and closing would wait for virtual time. */
 @Configuration(proxyBeanMethods = false)
@@ -31,9 +38,9 @@ import org.springframework.core.env.Environment;
 final class SliceConfiguration {
 
     @Bean
-    static BeanFactoryPostProcessor raftTypeArguments() {
+    static BeanFactoryPostProcessor raftTypeArguments(Environment environment) {
         return beans -> {
-            StateMachineBeanFinder machine = new StateMachineBeanFinder(beans);
+            StateMachineBeanFinder machine = new StateMachineBeanFinder(beans, environment);
             machine.makePrototype();
             machine.parameterize("raftCluster", RaftCluster.class);
             machine.parameterize("raftClient", RaftClient.class);
@@ -50,7 +57,7 @@ final class SliceConfiguration {
             List<RaftCustomizer> customizers) {
         ExtensionContext test = SliceExtension.currentTest();
         RaftTest slice = SliceExtension.annotationOf(test.getRequiredTestClass());
-        StateMachineBeanFinder bean = new StateMachineBeanFinder(beans);
+        StateMachineBeanFinder bean = new StateMachineBeanFinder(beans, environment);
         NodeConfig config = new NodeProperties(properties, environment).config();
         RaftCluster<?, ?, ?> cluster = RaftClusterExtension.clustersOf(test)
                 .simulated(
@@ -85,6 +92,15 @@ final class SliceConfiguration {
         return cluster.node(1).raft().orElseThrow();
     }
 
+    @Bean
+    @Conditional(ServiceCondition.class)
+    @ConditionalOnMissingBean
+    ServiceClient raftServiceClient(
+            @Qualifier("raftClient") RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> raft,
+            RaftCluster<?, ?, ?> cluster) {
+        return ServiceClient.of(raft, cluster.scheduler());
+    }
+
     /** Lazy, because only a cluster of the recipes can have it. */
     @Bean(destroyMethod = "")
     @Lazy
@@ -98,5 +114,16 @@ final class SliceConfiguration {
                 null));
         return Recipes.over(
                 cluster.backgroundClient("recipes"), properties.recipes().sessionTimeout(), cluster.scheduler());
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(ServerSentEvent.class)
+    @Conditional(ServiceCondition.class)
+    static final class Web {
+
+        @Bean
+        ServerSentEvents raftServerSentEvents(ServiceClient client, RaftCluster<?, ?, ?> cluster) {
+            return new ServerSentEvents(client, cluster.scheduler(), Mono.never());
+        }
     }
 }

@@ -36,6 +36,11 @@ final class WatchShutdown {
         var unused = ended.tryEmitEmpty();
     }
 
+    /** Completes when the shutdown begins. */
+    Mono<Void> ended() {
+        return ended.asMono();
+    }
+
     /** A proxy, so that methods that the interfaces get later reach the client, too, and not their defaults. */
     @SuppressWarnings("unchecked") // It has the interface of the client.
     <T extends RaftClient<?, ?, ?>> T tracked(T client, boolean runsRecipes) {

@@ -24,6 +24,8 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.tomcat.autoconfigure.actuate.web.server.TomcatReactiveManagementContextAutoConfiguration;
+import org.springframework.boot.tomcat.autoconfigure.reactive.TomcatReactiveWebServerAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import reactor.core.publisher.Mono;
@@ -43,8 +45,12 @@ abstract class ApplicationFixture {
     @ImportAutoConfiguration({RaftAutoConfiguration.class, SslAutoConfiguration.class})
     static class Least {}
 
-    /** With a web server and Actuator. */
-    @EnableAutoConfiguration
+    /** With a web server and Actuator. Tomcat is only for Web MVC. */
+    @EnableAutoConfiguration(
+            exclude = {
+                TomcatReactiveWebServerAutoConfiguration.class,
+                TomcatReactiveManagementContextAutoConfiguration.class
+            })
     static class Everything {}
 
     @AfterEach

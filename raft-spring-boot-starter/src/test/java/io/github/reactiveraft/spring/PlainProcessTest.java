@@ -18,7 +18,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 class PlainProcessTest extends ApplicationFixture {
 
     private static final String OPTIONAL =
-            ".*(actuator|health|boot-micrometer|micrometer-core|web|jackson|-test)[^/]*\\.jar";
+            ".*(actuator|health|boot-micrometer|micrometer-core|web|tomcat|servlet|boot-http|jackson|-test)[^/]*\\.jar";
 
     @Test
     void aNodeServesWithoutAWebServerAndTheOptionalDependencies() {

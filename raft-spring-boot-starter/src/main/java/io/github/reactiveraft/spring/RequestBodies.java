@@ -1,0 +1,145 @@
+package io.github.reactiveraft.spring;
+
+import io.github.reactiveraft.tables.Command;
+import io.github.reactiveraft.tables.Query;
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
+import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.json.Scope;
+import io.github.reactiveraft.tables.internal.json.TypeMapper;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.codec.AbstractDataBufferDecoder;
+import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.core.io.buffer.DataBufferUtils;
+import org.springframework.http.HttpInputMessage;
+import org.springframework.http.HttpOutputMessage;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.http.MediaType;
+import org.springframework.http.converter.AbstractHttpMessageConverter;
+import org.springframework.util.MimeType;
+import org.springframework.web.server.ResponseStatusException;
+import reactor.core.publisher.Flux;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+
+/**
+ * Reads commands and queries from HTTP requests as the service reads them. Jackson's own mapping knows neither
+ * {@code @Default} nor {@code @StoredAs}, and Jackson 2 takes a missing number for 0, which the service cannot notice.
+ */
+final class RequestBodies {
+
+    private RequestBodies() {}
+
+    /** Spring answers with its status even if {@link ProblemAdvice} is switched off. */
+    static final class UnreadableException extends ResponseStatusException {
+
+        private static final long serialVersionUID = 1L;
+
+        UnreadableException(int status, String reason, @Nullable Throwable cause) {
+            super(HttpStatusCode.valueOf(status), reason, cause);
+        }
+    }
+
+    private static boolean isRequest(Class<?> type) {
+        return type.isRecord() && (Command.class.isAssignableFrom(type) || Query.class.isAssignableFrom(type));
+    }
+
+    private static <T> T parse(byte[] json, Function<JsonParser, T> reader) {
+        try {
+            return Json.read(json, reader);
+        } catch (InvalidValueException invalid) {
+            throw new UnreadableException(400, invalid.getMessage(), invalid);
+        }
+    }
+
+    private static Object one(Class<?> type, JsonParser in) {
+        return TypeMapper.of(type).readNamed(in, Scope.STRICT);
+    }
+
+    private static List<Object> oneOrArray(Class<?> type, JsonParser in) {
+        if (!in.hasToken(JsonToken.START_ARRAY)) {
+            return List.of(one(type, in));
+        }
+        List<Object> requests = new ArrayList<>();
+        while (in.nextToken() != JsonToken.END_ARRAY) {
+            requests.add(one(type, in));
+        }
+        return requests;
+    }
+
+    static final class ForServlets extends AbstractHttpMessageConverter<Object> {
+
+        /** Web MVC has no limit of its own. No command can be larger. */
+        private static final int MAX_BYTES = 16 << 20;
+
+        ForServlets() {
+            super(MediaType.APPLICATION_JSON);
+        }
+
+        @Override
+        protected boolean supports(Class<?> type) {
+            return isRequest(type);
+        }
+
+        @Override
+        protected Object readInternal(Class<?> type, HttpInputMessage request) throws IOException {
+            byte[] json = request.getBody().readNBytes(MAX_BYTES + 1);
+            if (json.length > MAX_BYTES) {
+                throw new UnreadableException(413, "A request takes at most 16 MiB", null);
+            }
+            return parse(json, in -> one(type, in));
+        }
+
+        @Override
+        protected boolean canWrite(@Nullable MediaType mediaType) {
+            return false;
+        }
+
+        @Override
+        protected void writeInternal(Object value, HttpOutputMessage response) {
+            throw new UnsupportedOperationException("This converter only reads");
+        }
+    }
+
+    /** Spring gives it the application's limit for the size of a body. */
+    static final class ForWebFlux extends AbstractDataBufferDecoder<Object> {
+
+        ForWebFlux() {
+            super(MediaType.APPLICATION_JSON);
+        }
+
+        @Override
+        public boolean canDecode(ResolvableType type, @Nullable MimeType mimeType) {
+            return isRequest(type.toClass()) && super.canDecode(type, mimeType);
+        }
+
+        @Override
+        public Object decode(
+                DataBuffer body, ResolvableType type, @Nullable MimeType mime, @Nullable Map<String, Object> hints) {
+            return parse(drain(body), in -> one(type.toClass(), in));
+        }
+
+        /** For a parameter that is a {@code Flux}. */
+        @Override
+        public Flux<Object> decode(
+                Publisher<DataBuffer> body,
+                ResolvableType type,
+                @Nullable MimeType mime,
+                @Nullable Map<String, Object> hints) {
+            return DataBufferUtils.join(body, getMaxInMemorySize())
+                    .flatMapIterable(whole -> parse(drain(whole), in -> oneOrArray(type.toClass(), in)));
+        }
+
+        private static byte[] drain(DataBuffer buffer) {
+            byte[] bytes = new byte[buffer.readableByteCount()];
+            DataBufferUtils.release(buffer.read(bytes));
+            return bytes;
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package io.github.reactiveraft.spring;
+
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.tables.Event;
+import io.github.reactiveraft.tables.Range;
+import io.github.reactiveraft.tables.ServiceClient;
+import io.github.reactiveraft.tables.Table;
+import io.github.reactiveraft.tables.Update;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.codec.ServerSentEvent;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+
+/**
+ * Streams the rows and the events of a service to a browser's {@code EventSource}, which continues on any instance of
+ * the application when it reconnects. Inject it into a controller of WebFlux or Web MVC:
+ *
+ * <pre>{@code
+ * Flux<ServerSentEvent<String>> live(@RequestHeader HttpHeaders headers) {
+ *     return events.follow(BOOKINGS, Range.all(), headers);
+ * }
+ * }</pre>
+ *
+ * <p>A stream has a comment every 15 s, so that proxies keep it open. It completes when the application begins to shut
+ * down. It never fails, because an {@code EventSource} gives up after an error status: an error is logged, and the
+ * stream ends with an event named {@code failure}. For any thread.
+ */
+public final class ServerSentEvents {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ServerSentEvents.class);
+    private static final String LAST_EVENT_ID = "Last-Event-ID";
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(15);
+
+    /** A browser keeps its last id across events that have none. Only an empty id clears it. */
+    private static final String NO_POSITION = "";
+
+    /** Spring sends the headers only with the first element, and a stream that resumes may have none for long. */
+    private static final ServerSentEvent<String> OPENING =
+            ServerSentEvent.<String>builder().retry(Duration.ofSeconds(1)).build();
+
+    private static final ServerSentEvent<String> HEARTBEAT =
+            ServerSentEvent.<String>builder().comment("").build();
+    private static final ServerSentEvent<String> GAP =
+            ServerSentEvent.builder("{}").event("gap").id(NO_POSITION).build();
+    private static final ServerSentEvent<String> FAILURE = ServerSentEvent.builder("{}")
+            .event("failure")
+            .retry(Duration.ofSeconds(10))
+            .build();
+
+    private final ServiceClient client;
+    private final Scheduler timers;
+    private final Mono<Void> shutdown;
+
+    ServerSentEvents(ServiceClient client, Scheduler timers, Mono<Void> shutdown) {
+        this.client = client;
+        this.timers = timers;
+        this.shutdown = shutdown;
+    }
+
+    /**
+     * One message for each update of {@link ServiceClient#follow}, whose data is {@link Update#json}.
+     *
+     * @param request its {@code Last-Event-ID} says where to continue. If that is not possible, the stream begins with
+     *     a reset
+     */
+    public Flux<ServerSentEvent<String>> follow(Table<?, ?> table, Range range, HttpHeaders request) {
+        return serve(client.follow(table, range, request.getFirst(LAST_EVENT_ID))
+                .map(update -> message(update.json(), update.position().orElse(NO_POSITION))));
+    }
+
+    /**
+     * One message for each event of {@link ServiceClient#events}, whose data is {@link Event#json}. If events were
+     * missed, it sends an event named {@code gap}, and goes on with those from then on.
+     *
+     * @param request its {@code Last-Event-ID} says where to continue
+     */
+    public Flux<ServerSentEvent<String>> events(Class<?> type, HttpHeaders request) {
+        Flux<ServerSentEvent<String>> afterGap = messages(client.events(type))
+                .startWith(GAP)
+                .onErrorComplete(ServerSentEvents::isGap)
+                .repeatWhen(gaps -> gaps.delayElements(Duration.ofSeconds(1), timers));
+        return serve(messages(client.events(type, request.getFirst(LAST_EVENT_ID)))
+                .onErrorResume(ServerSentEvents::isGap, gap -> afterGap));
+    }
+
+    private static boolean isGap(Throwable failure) {
+        return failure instanceof RaftException.Compacted || failure instanceof RaftException.ForeignPosition;
+    }
+
+    private static Flux<ServerSentEvent<String>> messages(Flux<? extends Event<?>> events) {
+        return events.map(event -> message(event.json(), event.position()));
+    }
+
+    private static ServerSentEvent<String> message(String json, String position) {
+        return ServerSentEvent.builder(json).id(position).build();
+    }
+
+    /** The end of the watches is not enough at a shutdown: a stream that waits for a leader has no watch yet. */
+    private Flux<ServerSentEvent<String>> serve(Flux<ServerSentEvent<String>> messages) {
+        Flux<ServerSentEvent<String>> heartbeats =
+                Mono.delay(HEARTBEAT_INTERVAL, timers).thenReturn(HEARTBEAT).repeat();
+        return Flux.merge(1, messages, heartbeats)
+                .onErrorComplete(RaftException.Closed.class)
+                .doOnError(failure -> LOG.error("A stream of server-sent events has failed", failure))
+                .onErrorReturn(FAILURE)
+                .takeUntilOther(shutdown)
+                .startWith(OPENING);
+    }
+}

@@ -1,0 +1,53 @@
+package io.github.reactiveraft.spring;
+
+import static java.util.Objects.requireNonNull;
+
+import io.github.reactiveraft.tables.ServiceClient;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
+import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.ConfigurationCondition;
+import org.springframework.core.annotation.Order;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/** Whether the cluster runs a service. */
+final class ServiceCondition implements ConfigurationCondition {
+
+    /** The beans of the application are not known earlier. */
+    @Override
+    public ConfigurationPhase getConfigurationPhase() {
+        return ConfigurationPhase.REGISTER_BEAN;
+    }
+
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+        return new StateMachineBeanFinder(requireNonNull(context.getBeanFactory()), context.getEnvironment())
+                .runsService();
+    }
+
+    /** Explains the condition to whoever injects its beans in vain, before Spring Boot gives its general advice. */
+    @Order(0)
+    static final class Analyzer extends AbstractFailureAnalyzer<NoSuchBeanDefinitionException> {
+
+        /** By name, because one of them needs spring-web. */
+        private static final List<String> BEANS =
+                List.of(ServiceClient.class.getName(), "io.github.reactiveraft.spring.ServerSentEvents");
+
+        @Override
+        protected @Nullable FailureAnalysis analyze(Throwable root, NoSuchBeanDefinitionException missing) {
+            Class<?> type = missing.getBeanType();
+            if (type == null || !BEANS.contains(type.getName()) || missing.getNumberOfBeansFound() > 0) {
+                return null;
+            }
+            return new FailureAnalysis(
+                    "A bean needs " + type.getSimpleName()
+                            + ", but the application has no service, or the starter is switched off",
+                    "Declare a Service bean; with @RaftTest, name its configuration class. In a remote client, it is"
+                            + " enough to set raft.service to the name of the service",
+                    missing);
+        }
+    }
+}
