@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -107,12 +108,16 @@ class ServiceCommandsTest {
     }
 
     private <C, Q, R> RaftNode<C, Q, R> start(String cluster, StateMachine<C, Q, R> machine) {
+        return start(cluster, machine, server -> server.storage(new MemoryStorage()));
+    }
+
+    private <C, Q, R> RaftNode<C, Q, R> start(
+            String cluster, StateMachine<C, Q, R> machine, UnaryOperator<RaftServer<C, Q, R>> storage) {
         String address = "127.0.0.1:" + FreePorts.find(1).get(0);
-        RaftNode<C, Q, R> node = Objects.requireNonNull(RaftServer.of(
+        RaftNode<C, Q, R> node = Objects.requireNonNull(storage.apply(RaftServer.of(
                         machine,
-                        RaftSettings.of(s -> s.cluster(cluster).node("n1").members("n1")))
+                        RaftSettings.of(s -> s.cluster(cluster).node("n1").members("n1"))))
                 .transport(RSocketRaftTransport.listening(address))
-                .storage(new MemoryStorage())
                 .warmUp(false)
                 .start()
                 .block(LIMIT));
@@ -256,6 +261,31 @@ class ServiceCommandsTest {
                         "Pending   nothing");
         assertThat(raft("service --schema").done()).containsPattern("Hold.seat +int");
         assertThat(raft("service --json").done()).contains(quoted("'consumers':{'mailer':1}"));
+    }
+
+    @Test
+    void heldUpgradeIsShownAndItsCommandIsRejected(@TempDir Path directory) {
+        Service first = Service.named("shop")
+                .voidCommand(Close.class, (close, tx) -> {})
+                .build();
+        Service second = Service.named("shop")
+                .voidCommand(Close.class, (close, tx) -> {})
+                .voidCommand(Crash.class, (crash, tx) -> {})
+                .table(PLACES)
+                .holdUpgrade(true)
+                .build();
+        var node = start("shop", first.machine(), server -> server.directory(directory));
+        ServiceClient.of(node).submit(new Close("upgrade")).then(node.close()).block(LIMIT);
+
+        node = start("shop", second.machine(), server -> server.directory(directory));
+        try {
+            assertThat(at("shop", new byte[0], "service").done().lines())
+                    .contains("Commands  Close", "Pending   add command Crash", "Pending   add table places");
+            assertThat(at("shop", new byte[0], "table ls").done()).containsPattern("places +0 +pending");
+            assertThat(at("shop", new byte[0], "call Crash").failed(5)).contains("when all members are upgraded");
+        } finally {
+            node.close().block(LIMIT);
+        }
     }
 
     @Test
