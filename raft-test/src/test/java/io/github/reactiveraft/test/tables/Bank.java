@@ -77,6 +77,8 @@ final class Bank<V> {
 
     record Journal(Optional<String> after) implements Query<Page<Long, Entry>> {}
 
+    record Now() implements Query<Instant> {}
+
     record Levels() implements Query<Set<Integer>> {}
 
     /** The accounts that clients use. {@link Fill} adds those between, so that a follower needs three pages. */
@@ -151,6 +153,7 @@ final class Bank<V> {
                                 new Reminder(remind.id(), tx.now().plusMillis(remind.millis()))))
                 .voidCommand(Reminder.class, (reminder, tx) -> add(reminder.id(), 1, reminder.due(), tx))
                 .query(Balance.class, (balance, view) -> balance(balance.id(), view))
+                .query(Now.class, (now, view) -> view.now())
                 .query(Audit.class, this::audit)
                 .query(
                         Journal.class,

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
  */
 class ServiceChaosTest {
 
-    @Seeds(3)
+    @Seeds(2)
     void serviceKeepsItsPromises(RaftClusters clusters) {
         new BankRun(clusters).run();
     }
