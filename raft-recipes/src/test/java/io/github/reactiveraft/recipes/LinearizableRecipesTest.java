@@ -73,7 +73,7 @@ class LinearizableRecipesTest {
                 map(),
                 maps.transactions(history("transactions", Map.of())),
                 maps.ephemeralKeys(history("ephemeral keys", NOTHING), passing),
-                maps.fencedWrites(history("fenced writes", NOTHING)),
+                maps.fencedWrites(history("fenced writes", NOTHING), cluster.backgroundClient("late")),
                 counter(),
                 ids(),
                 queue(),

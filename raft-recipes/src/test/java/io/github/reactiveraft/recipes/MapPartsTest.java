@@ -57,7 +57,7 @@ class MapPartsTest extends RecipesFixture {
     @Test
     void keysThatWaitForTheirRemovalAreNotCounted() {
         HandFedMachine state = new HandFedMachine();
-        for (int n = 0; n < 1_500; n++) {
+        for (int n = 0; n < 2_500; n++) {
             state.apply(new MapRules.Put(n % 2 == 0 ? "m" : "n", "k" + n, MapRules.ANY, EncodedValue.EMPTY, 5));
         }
         state.pass(5);

@@ -3,12 +3,13 @@ package io.github.reactiveraft.recipes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.recipes.LinearizableRecipesTest.Round;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -104,29 +105,44 @@ final class MapRounds {
         };
     }
 
-    /** A holder sends its write and releases without waiting. The write must not land in another holder's turn. */
-    Round fencedWrites(RecipeHistory<Object> history) {
+    /**
+     * The network delays a holder's write, often beyond its turn. It must not land in the turn of another holder.
+     *
+     * @param network takes the write past the client's own check of the lease
+     */
+    Round fencedWrites(RecipeHistory<Object> history, RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> network) {
         return (recipes, id) -> {
             ReplicatedMap<Long> map = recipes.map("fenced", Codec.int64());
+            Mono<Object> read =
+                    history.read(map.get("k").<Object>map(Versioned::value).defaultIfEmpty(NOTHING), now -> now);
+            Mono<Object> turn = read.delayUntil(before -> aWhile.then(read)
+                    .doOnNext(after -> assertThat(after).as("fenced").isEqualTo(before)));
             return recipes.lock("fenced").guard(lease -> {
-                Mono<Object> read =
-                        history.read(map.get("k").<Object>map(Versioned::value).defaultIfEmpty(NOTHING), now -> now);
-                Mono<Long> write =
-                        recipes.transaction().ifHeld(lease).put(map, "k", id).commit();
-                return read.delayUntil(before -> aWhile.then(read)
-                                .doOnNext(after -> assertThat(after).isEqualTo(before)))
-                        .doOnNext(unchanged -> send(history, id, write));
+                Mono<RecipeMessage> write = network.submit(new TransactionRules.Commit(
+                        lease.session().id(),
+                        List.of(new TransactionRules.Held(
+                                "lock/fenced", lease.session().id(), lease.claim(), lease.token())),
+                        List.of(),
+                        List.of(new TransactionRules.Put("map/fenced", "k", map.encode(id), 0, false))));
+                return turn.doOnNext(unchanged -> send(history, id, aWhile.then(write)))
+                        .then(aWhile);
             });
         };
     }
 
-    private static void send(RecipeHistory<Object> history, long id, Mono<Long> write) {
-        Consumer<Object> end = history.begin("write " + id, now -> NOTHING, now -> id);
-        write.onErrorComplete(failure -> failure instanceof LeaseLostException || RecipeClient.mayPass(failure))
-                .subscribe(version -> end.accept(NOTHING));
+    private static void send(RecipeHistory<Object> history, long id, Mono<RecipeMessage> write) {
+        AtomicBoolean isRefused = new AtomicBoolean();
+        history.write(
+                        "write " + id,
+                        write.doOnNext(answer -> isRefused.set(((MessageTypes.Numeric) answer).value() < 0))
+                                .then(),
+                        now -> NOTHING,
+                        now -> isRefused.get() ? now : id)
+                .onErrorComplete(RecipeClient::mayPass)
+                .subscribe();
     }
 
-    static Map<String, Long> valuesOf(Map<String, Versioned<Long>> entries) {
+    private static Map<String, Long> valuesOf(Map<String, Versioned<Long>> entries) {
         Map<String, Long> values = new TreeMap<>();
         entries.forEach((key, entry) -> values.put(key, entry.value()));
         return values;
