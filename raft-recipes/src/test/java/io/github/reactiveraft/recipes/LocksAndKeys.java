@@ -94,7 +94,11 @@ final class LocksAndKeys implements Workload<RecipeMessage, RecipeMessage, Recip
                 .onErrorComplete(failure -> failure instanceof LeaseLostException || failure instanceof RaftException)
                 .repeat();
         ReplicatedMap<String> own = recipes.map("cached " + ++keyCount, Codec.utf8());
-        Mono<Void> cached = own.cache().flatMap(cache -> compare(own, cache).doFinally(signal -> cache.close()));
+        // A client without ids may read from one cluster while it watches another.
+        Mono<Void> cached = client.clusterIds()
+                .next()
+                .flatMap(id -> own.cache())
+                .flatMap(cache -> compare(own, cache).doFinally(signal -> cache.close()));
         return Mono.when(holds, keys, others, cached);
     }
 
