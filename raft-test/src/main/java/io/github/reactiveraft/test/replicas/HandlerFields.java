@@ -29,7 +29,7 @@ final class HandlerFields {
     private static final int MOST_OBJECTS = 2_000;
 
     private final HandlerCode code;
-    private final Map<Object, Integer> seen = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Integer> seen = new IdentityHashMap<>();
 
     /** By the way from the handler to a field, what that holds apart from the fields of its own objects. */
     private final Map<List<Field>, List<@Nullable Object>> contents = new LinkedHashMap<>();
