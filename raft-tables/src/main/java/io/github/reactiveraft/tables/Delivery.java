@@ -3,7 +3,7 @@ package io.github.reactiveraft.tables;
 /**
  * An event for a {@link DurableConsumer}.
  *
- * @param id is unique in its consumer, and the same if the event is delivered again; pass it on as an idempotency key
+ * @param id is unique in the service, and the same if the event is delivered again; pass it on as an idempotency key
  * @param <E> events
  */
 public record Delivery<E>(String id, E event) {}

@@ -43,7 +43,8 @@ public interface Range {
     Range startingWith(String text);
 
     /**
-     * Only the rows that follow a {@link Page}. A text that is no cursor ends the handler with a {@link Refusal}.
+     * Only the rows that follow a {@link Page}. A text that is no cursor of the same table or index, prefix and
+     * direction ends the handler with a {@link Refusal}.
      *
      * @param cursor the page's {@link Page#next}; empty for the first page
      */

@@ -102,6 +102,15 @@ public final class ServiceBuilder {
     }
 
     /**
+     * Replaces a {@link #feature} or a {@link #migration} whose former code is deleted. The release then refuses to
+     * start on data, or to replay a log, from before it.
+     */
+    public ServiceBuilder requireFeature(String name) {
+        declarations.requireFeature(name);
+        return this;
+    }
+
+    /**
      * Takes elements out of the schema once all members run this release, so that the next release can delete their
      * code. A table stays until it is empty. <b>The events that wait for a retired consumer are deleted.</b>
      *

@@ -100,7 +100,7 @@ public final class ServiceClient {
     /**
      * Runs a side effect for each event of a durable consumer, in order and at least once. Subscribe in every process:
      * only one of them works at a time, and another takes over within 10 s if it dies. An effect that fails is logged
-     * and tried again, with pauses of up to 30 s, and later events wait for it.
+     * and tried again, here and by other workers, and later events wait for it.
      *
      * @param effect must not block; it is cancelled if this process loses contact with the cluster
      * @return runs until it is cancelled, and completes when the node or client is closed

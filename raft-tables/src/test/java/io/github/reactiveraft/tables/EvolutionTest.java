@@ -308,6 +308,88 @@ class EvolutionTest {
     }
 
     @Test
+    void releaseWithoutAMigrationNeedsDataThatHasHadIt() {
+        Service without = first().table(NAMES)
+                .requireFeature("z-move")
+                .requireFeature("a-shout")
+                .build();
+
+        assertRefused(old, without, "from before the feature z-move");
+        assertThat(old.restartedAs(moving().build())
+                        .upgrade()
+                        .restartedAs(without)
+                        .machine
+                        .upgradeCommand())
+                .isEmpty();
+        assertThat(Member.of(without)
+                        .replayedBy(without)
+                        .submit(new Add("1", "ann"))
+                        .name())
+                .isEqualTo("ann");
+    }
+
+    @Test
+    void fieldIsRetiredAfterTheMigrationsAndIsThenAbsent() {
+        old.submit(new EvolutionTest.Add("1", "ann"));
+        Table<String, Retiring.User> users = Table.of("users", String.class, Retiring.User.class);
+        record Add(String id, String name) implements Command<Retiring.User> {}
+        Service retiring = Service.named("users")
+                .table(users, NAMES)
+                .command(Add.class, (add, tx) -> tx.get(users, add.id()).orElseThrow())
+                .migration("touch", users, (row, tx) -> tx.put(users, row.key(), row.value()))
+                .migration(
+                        "copy",
+                        users,
+                        (row, tx) -> tx.put(NAMES, row.key(), row.value().name().orElseThrow()))
+                .query(
+                        Get.class,
+                        (get, view) -> view.get(users, "1").orElseThrow().name().isPresent())
+                .retire("User.name")
+                .build();
+
+        Member next = old.restartedAs(retiring).upgrade();
+
+        assertThat(next.rows(NAMES)).contains("'ann'");
+        assertThat(next.read(new Get())).isFalse();
+    }
+
+    record Get() implements Query<Boolean> {}
+
+    record Sorry() {}
+
+    record Fail() implements Command<Void> {}
+
+    @Test
+    void retiredRefusalFailsOnlyItsCommand() {
+        ServiceBuilder refusing = first().refusal(Sorry.class).voidCommand(Fail.class, (fail, tx) -> {
+            throw new Refusal(new Sorry());
+        });
+        Member next = Member.of(refusing.build())
+                .restartedAs(refusing.retire("refusal Sorry").build())
+                .upgrade();
+
+        assertThatThrownBy(() -> next.submit(new Fail())).isInstanceOf(HandlerException.class);
+    }
+
+    record Title(String text) {
+        Title {
+            text = text.substring(1);
+        }
+    }
+
+    @Test
+    void newReleaseRunsNoMoreConstructorsOnWhatItStores() {
+        Table<String, Title> titles = Table.of("titles", String.class, Title.class);
+        ServiceBuilder service = Service.named("s")
+                .table(titles)
+                .voidCommand(Fail.class, (fail, tx) -> tx.put(titles, "t", new Title("abcdef")));
+        Member former = Member.of(service.build());
+        former.submit(new Fail());
+
+        assertThat(former.replayedBy(service.table(NAMES).build()).snapshot()).isEqualTo(former.snapshot());
+    }
+
+    @Test
     void migrationCannotChaseItsOwnOutput() {
         old.submit(new Add("1", "ann"));
         Service chasing = first().migration("copy", USERS, (row, tx) -> tx.put(USERS, row.key() + "1", row.value()))

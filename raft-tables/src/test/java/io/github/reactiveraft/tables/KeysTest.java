@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.reactiveraft.tables.internal.json.KeyType;
+import io.github.reactiveraft.tables.internal.json.Scope;
 import io.github.reactiveraft.tables.internal.json.TypeMapper;
 import io.github.reactiveraft.tables.internal.store.KeyRange;
 import java.math.BigDecimal;
@@ -82,6 +83,14 @@ class KeysTest {
                 Comparator.naturalOrder(),
                 () -> BigDecimal.valueOf(random.nextInt(-120, 120), random.nextInt(-2, 3)));
         check(BigInteger.class, Comparator.naturalOrder(), () -> BigInteger.valueOf(number()));
+    }
+
+    @Test
+    void negativeZeroIsZero() {
+        KeyType keys = new KeyType(TypeMapper.of(Double.class));
+
+        assertThat(keys.encode(-0.0)).isEqualTo(keys.encode(0.0));
+        assertThat(keys.toJson(-0.0, Scope.LENIENT)).asString(UTF_8).isEqualTo("0.0");
     }
 
     @Test

@@ -234,6 +234,54 @@ class TransactionTest {
     }
 
     @Test
+    void indexHasTheValueThatIsReadBack() {
+        record Task(@Default("inbox") String folder) {}
+        Index<String, Task> byFolder =
+                Table.of("tasks", String.class, Task.class).index("folder");
+        member = Member.of(builder.table(byFolder).build());
+        @SuppressWarnings("NullAway")
+        Task withoutFolder = new Task(null);
+
+        run(tx -> tx.put(byFolder.table(), "t", withoutFolder));
+
+        assertThat(this.<Long>ask(view -> view.count(byFolder, Range.prefix("inbox"))))
+                .isOne();
+    }
+
+    @Test
+    void cursorFitsOnlyItsOwnRange() {
+        fill();
+        Optional<String> cursor =
+                ask(view -> view.page(SEATS, Range.prefix("a"), 1).next());
+
+        assertThat(keys(SEATS, Range.prefix("a").before(3).after(cursor))).containsExactly("a2");
+        for (Range other : List.of(
+                Range.prefix("b").after(cursor),
+                Range.prefix("a").descending().after(cursor),
+                Range.all().after(Optional.of("undefined1")))) {
+            assertThatThrownBy(() -> keys(SEATS, other)).isInstanceOf(Refusal.class);
+        }
+    }
+
+    @Test
+    void timerThatTheQuotaRefusesIsTriedAgain() {
+        member = Member.of(builder.quota(290).build());
+        run(tx -> {
+            tx.put(SEATS, A1, new Seat("ann"));
+            tx.schedule("t", MINUTE, new Run());
+        });
+        code = tx -> tx.put(SEATS, A2, new Seat("b".repeat(50)));
+        member.advance(MINUTE.plusSeconds(1));
+        assertThat(member.rows(SEATS)).doesNotContain("bbb");
+
+        run(tx -> tx.remove(SEATS, A1));
+        code = tx -> tx.put(SEATS, A2, new Seat("b".repeat(50)));
+        member.advance(Duration.ofSeconds(2));
+
+        assertThat(member.rows(SEATS)).contains("bbb");
+    }
+
+    @Test
     void updateKeepsTheExpiryAndPutClearsIt() {
         run(tx -> tx.put(SEATS, A1, new Seat("ann"), MINUTE));
         Optional<Instant> expiry = ask(view -> view.expiry(SEATS, A1));
@@ -331,6 +379,40 @@ class TransactionTest {
         mistakes.forEach(mistake -> assertThatThrownBy(() -> run(mistake)).isInstanceOf(HandlerException.class));
 
         assertThat(member.changes).isEmpty();
+    }
+
+    record Few(List<String> names) implements Command<Void> {
+        Few {
+            if (!names.isEmpty()) {
+                throw new IllegalArgumentException("Too many");
+            }
+        }
+    }
+
+    @Test
+    void whatCannotBeReadBackIsRolledBack() {
+        Table<String, Few> table = Table.of("few", String.class, Few.class);
+        member = Member.of(builder.table(table)
+                .event(Few.class)
+                .voidCommand(Few.class, (few, tx) -> {})
+                .build());
+        Few changed = new Few(new ArrayList<>());
+        changed.names().add("ann");
+
+        List<Consumer<Transaction>> mistakes = List.of(
+                tx -> tx.put(table, "k", changed), tx -> tx.emit(changed), tx -> tx.schedule("t", MINUTE, changed));
+
+        mistakes.forEach(mistake -> assertThatThrownBy(() -> run(mistake)).isInstanceOf(HandlerException.class));
+    }
+
+    @Test
+    void restoredStateAsksForOneTickToLearnItsCluster() {
+        member = member.restartedAs(builder.build());
+        assertThat(member.machine.nextWakeup()).isPresent();
+
+        member.advance(MINUTE);
+
+        assertThat(member.log).hasSize(1);
     }
 
     @Test

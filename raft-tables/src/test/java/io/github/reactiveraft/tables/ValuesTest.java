@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -239,6 +240,29 @@ class ValuesTest {
         assertThatThrownBy(() -> read(Tree.class, "{'children':[".repeat(10_000)))
                 .isInstanceOf(InvalidValueException.class)
                 .hasMessageContaining("nesting depth");
+    }
+
+    record Unhashable(int number) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Unhashable that && number == that.number;
+        }
+
+        @Override
+        public int hashCode() {
+            throw new AssertionError("Equal hash codes would take quadratic time");
+        }
+    }
+
+    record Crowd(Set<Unhashable> all) {}
+
+    @Test
+    void setOfRecordsUsesNoHashCodes() {
+        Set<Unhashable> all = ((Crowd) read(Crowd.class, "{'all':[{'number':2},{'number':1},{'number':2}]}")).all();
+
+        assertThat(List.copyOf(all)).containsExactly(new Unhashable(2), new Unhashable(1));
+        assertThat(Stream.of(new Unhashable(1), new Unhashable(3), "text").map(all::contains))
+                .containsExactly(true, false, false);
     }
 
     @Test

@@ -24,7 +24,7 @@ class StateMachineHooksTest {
     private static final class Latest implements StateMachine<String, String, String> {
 
         private final String release;
-        private String latest = "none";
+        private volatile String latest = "none";
 
         Latest(String release) {
             this.release = release;
@@ -34,6 +34,9 @@ class StateMachineHooksTest {
         public void validate(String command) {
             if (command.startsWith("release")) {
                 throw new StackOverflowError("not for clients");
+            }
+            if (command.equals("second") && latest.equals("none")) {
+                throw new IllegalStateException("too early");
             }
         }
 
@@ -111,6 +114,16 @@ class StateMachineHooksTest {
         cluster.crash(cluster.node(3));
         assertThat(afterRestart(cluster, 1, "release b")).isEqualTo("none");
         assertThat(afterRestart(cluster, 3, "release b")).isEqualTo("release b");
+    }
+
+    @Seeds(3)
+    void newLeaderRejectsNothingByAStateThatIsBehindItsLog(RaftClusters clusters) {
+        RaftCluster<String, String, String> cluster = clusters.simulated(() -> new Latest(""));
+        StepVerifier.create(cluster.submit("first")).expectNextCount(1).verifyComplete();
+
+        cluster.nodes().forEach(cluster::restart);
+
+        StepVerifier.create(cluster.submit("second")).expectNext("second").verifyComplete();
     }
 
     private @Nullable String afterRestart(RaftCluster<String, String, String> cluster, int node, String next) {

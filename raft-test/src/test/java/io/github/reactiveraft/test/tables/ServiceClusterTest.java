@@ -3,7 +3,9 @@ package io.github.reactiveraft.test.tables;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.tables.Command;
+import io.github.reactiveraft.tables.Delivery;
 import io.github.reactiveraft.tables.DurableConsumer;
 import io.github.reactiveraft.tables.HandlerException;
 import io.github.reactiveraft.tables.Index;
@@ -15,12 +17,16 @@ import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.Table;
+import io.github.reactiveraft.tables.Update;
 import io.github.reactiveraft.test.RaftCluster;
 import io.github.reactiveraft.test.RaftClusters;
 import io.github.reactiveraft.test.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
@@ -126,6 +132,50 @@ class ServiceClusterTest {
                         "{'kind':'put','key':{'seat':2,'show':'hamlet'},'value':{'customer':'bob'}}",
                         "{'kind':'remove','key':{'seat':1,'show':'hamlet'},'expired':true}",
                         "{'kind':'remove','key':{'seat':2,'show':'hamlet'},'expired':true}");
+    }
+
+    @Seeds(1)
+    void slowFollowerOfAQuietRangeIsNotResetByOtherRows(RaftClusters clusters) {
+        var cluster = clusters.simulated(
+                SERVICE::machine,
+                spec -> spec.settings(
+                        settings -> settings.limits(RaftLimits.defaults().withWatchBytes(64 << 10))));
+        ServiceClient seats = client(cluster);
+        List<Update.Kind> kinds = new ArrayList<>();
+        cluster.drive(Flux.range(1, 5).concatMap(seat -> seats.submit(new Hold("hamlet", seat, "ann"))))
+                .blockLast();
+
+        seats.follow(SEATS, Range.prefix("hamlet"))
+                .concatMap(
+                        update -> Mono.delay(Duration.ofSeconds(2), cluster.scheduler())
+                                .thenReturn(update.kind()),
+                        0)
+                .subscribe(kinds::add);
+        cluster.drive(Flux.range(1, 500).concatMap(seat -> seats.submit(new Hold("lear", seat, "bob"))))
+                .blockLast();
+        cluster.advance(Duration.ofSeconds(20));
+
+        assertThat(kinds).hasSize(7).containsOnlyOnce(Update.Kind.RESET).endsWith(Update.Kind.SYNCED);
+    }
+
+    @Seeds(2)
+    void cancelledWorkerHandsOverAtOnceAndRepeatsNothing(RaftClusters clusters) {
+        var cluster = clusters.simulated(SERVICE::machine);
+        ServiceClient seats = client(cluster);
+        List<Integer> mailed = new ArrayList<>();
+        cluster.drive(Flux.range(1, 3).concatMap(seat -> seats.submit(new Hold("hamlet", seat, "ann"))))
+                .blockLast();
+        Function<Delivery<Held>, Mono<Void>> mail = delivery ->
+                Mono.fromRunnable(() -> mailed.add(delivery.event().key().seat()));
+        Disposable first = seats.consume(MAILER, delivery -> mailed.size() < 2 ? mail.apply(delivery) : Mono.never())
+                .subscribe();
+        cluster.advance(Duration.ofSeconds(1));
+
+        first.dispose();
+        seats.consume(MAILER, mail).subscribe();
+        cluster.advance(Duration.ofSeconds(2));
+
+        assertThat(mailed).containsExactly(1, 2, 3);
     }
 
     @Seeds(2)

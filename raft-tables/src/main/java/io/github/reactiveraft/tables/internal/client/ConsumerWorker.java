@@ -17,6 +17,7 @@ import org.reactivestreams.Publisher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
+import reactor.core.Exceptions;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
@@ -31,7 +32,11 @@ public final class ConsumerWorker<E> {
     private static final Duration RENEWAL = BuiltIn.LEASE.dividedBy(5);
 
     private static final Duration POLL = Duration.ofSeconds(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+
+    /**
+     * After so many, the worker pauses for the time of a lease: the fault may be its own, and another one may succeed.
+     */
+    private static final int EFFECT_RETRIES = 5;
 
     private final Calls calls;
     private final DurableConsumer<E> consumer;
@@ -104,14 +109,16 @@ public final class ConsumerWorker<E> {
                 .repeat()
                 .takeWhile(isHeld -> isHeld)
                 .then();
-        Mono<Boolean> release = Mono.defer(() -> acknowledge(batch, done.get(), true));
-        // An event that this release cannot read is left to another worker.
-        return Mono.firstWithSignal(lost, work)
-                .onErrorResume(
-                        InvalidValueException.class,
-                        unreadable -> release.then(Mono.error(Calls.unreadable(unreadable))))
-                .then(release)
+        // Also if it is cancelled, or cannot read an event: another worker then continues at once, with the next event.
+        Mono<Void> release = Mono.defer(() -> acknowledge(batch, done.get(), true))
+                .doOnError(this::report)
+                .onErrorComplete(failure -> failure instanceof RaftException || failure instanceof TimeoutException)
                 .then();
+        return Mono.usingWhen(Mono.just(batch), held -> Mono.firstWithSignal(lost, work), held -> release)
+                .onErrorResume(
+                        Exceptions::isRetryExhausted,
+                        logged -> Mono.delay(BuiltIn.LEASE, calls.timers).then())
+                .onErrorMap(InvalidValueException.class, Calls::unreadable);
     }
 
     private Mono<Boolean> acknowledge(BuiltIn.Batch batch, long upTo, boolean isRelease) {
@@ -121,7 +128,7 @@ public final class ConsumerWorker<E> {
 
     private Mono<Void> deliver(BuiltIn.Waiting event) {
         return Mono.fromSupplier(() -> new Delivery<>(
-                        event.index() + "-" + event.number(),
+                        consumer.name() + "-" + event.index() + "-" + event.number(),
                         consumer.eventType().cast(type.decode(Json.utf8(event.json())))))
                 .flatMap(delivery -> Flux.defer(() -> Flux.<Object>from(effect.apply(delivery)))
                         .then()
@@ -130,8 +137,7 @@ public final class ConsumerWorker<E> {
                                 consumer.name(),
                                 delivery.id(),
                                 failure))
-                        .retryWhen(Retry.backoff(Long.MAX_VALUE, Calls.PAUSE)
-                                .maxBackoff(LONGEST_PAUSE)
+                        .retryWhen(Retry.backoff(EFFECT_RETRIES, Calls.PAUSE)
                                 .jitter(0)
                                 .scheduler(calls.timers)));
     }

@@ -16,17 +16,21 @@ import io.github.reactiveraft.tables.internal.protocol.Changes;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.protocol.RangeSpec;
 import io.github.reactiveraft.tables.internal.store.KeyRange;
-import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
+import tools.jackson.core.JsonParser;
 
 /**
  * The rows of a range, and then their changes. The rows are read in pages, which may be of different moments. So it
@@ -50,9 +54,9 @@ public final class TableFollower<K, V> {
         this.table = table.name();
         this.types =
                 new TableUpdate.Types(new KeyType(TypeMapper.of(table.keyType())), TypeMapper.of(table.valueType()));
-        this.range = ((RangeSpec) range).keys(types.keys());
-        String selection = RangeSpec.cursorOf(this.range.from()) + " "
-                + this.range.before().map(RangeSpec::cursorOf).orElse("all");
+        this.range = ((RangeSpec) range).keys(table.name(), types.keys()::prefix);
+        String selection = HexFormat.of().formatHex(this.range.from()) + " "
+                + this.range.before().map(HexFormat.of()::formatHex).orElse("all");
         this.stream = new TopicStream(calls, Changes.tableTopic(table.name()), selection);
     }
 
@@ -80,7 +84,7 @@ public final class TableFollower<K, V> {
     private Optional<Update<K, V>> update(
             TopicStream.Numbered next, @Nullable StreamPosition position, Predicate<byte[]> isWanted) {
         return Json.readStart(JsonMessage.bytesOf(next.change()), in -> {
-            K key = (K) types.keys().json().readNamed(Changes.field(in, "key"), Scope.LENIENT);
+            K key = (K) key(in);
             if (!isWanted.test(types.keys().encode(key))) {
                 return Optional.empty();
             }
@@ -99,6 +103,10 @@ public final class TableFollower<K, V> {
         });
     }
 
+    private Object key(JsonParser change) {
+        return types.keys().json().readNamed(Changes.field(change, "key"), Scope.LENIENT);
+    }
+
     private Update<K, V> marker(Update.Kind kind, @Nullable StreamPosition position) {
         return new TableUpdate<>(types, kind, null, null, false, position);
     }
@@ -112,28 +120,80 @@ public final class TableFollower<K, V> {
         /** By the first key of each page, the number of the last change that it has. */
         private final NavigableMap<byte[], Long> readAt = new ConcurrentSkipListMap<>(KeyRange.ORDER);
 
+        /** The numbers of the changes that were buffered before the last page was read. */
+        private final NavigableSet<Long> buffered = new TreeSet<>();
+
+        private long newestNumber;
+
+        /** The number of the change after which the copy is complete; negative until the last page was read. */
+        private long syncedAfter = -1;
+
+        private volatile @Nullable StreamPosition lastPage;
+
         Flux<Update<K, V>> run() {
             return page(range.from()).flatMapMany(first -> {
                 StreamPosition start = stream.positionAt(first.head());
                 // The watch begins at once, because a member keeps its changes only for so long.
                 return stream.after(start)
+                        .filter(this::buffer)
                         .publish(
                                 changes -> Flux.concat(
                                         Mono.just(marker(Update.Kind.RESET, null)),
                                         rows(first, start),
-                                        Mono.fromSupplier(() -> lastNumber() == start.number()
-                                                ? marker(Update.Kind.SYNCED, start)
-                                                : null),
-                                        changes.concatMapIterable(this::onChange, 1)),
+                                        Flux.defer(() -> catchUp(changes, start))),
                                 PREFETCH);
             });
+        }
+
+        /**
+         * Decides whether a change is buffered. Those outside the range must not fill the buffer of a slow subscriber.
+         */
+        private synchronized boolean buffer(TopicStream.Numbered next) {
+            newestNumber = next.position().number();
+            boolean isNeeded = newestNumber == syncedAfter
+                    || range.contains(Json.readStart(
+                            JsonMessage.bytesOf(next.change()),
+                            in -> types.keys().encode(key(in))));
+            if (isNeeded && syncedAfter < 0) {
+                buffered.add(newestNumber);
+            }
+            return isNeeded;
+        }
+
+        private synchronized long chooseSyncedAfter(long first, long last) {
+            syncedAfter = newestNumber < last ? last : Objects.requireNonNullElse(buffered.floor(last), first);
+            return syncedAfter;
+        }
+
+        private Flux<Update<K, V>> catchUp(Flux<TopicStream.Numbered> changes, StreamPosition start) {
+            StreamPosition last = Objects.requireNonNull(lastPage);
+            long after = chooseSyncedAfter(start.number(), last.number());
+            Update<K, V> synced = marker(Update.Kind.SYNCED, last);
+            Flux<Update<K, V>> updates = changes.concatMapIterable(
+                    next -> {
+                        long number = next.position().number();
+                        Optional<Update<K, V>> news = update(
+                                next,
+                                number > last.number() ? next.position() : null,
+                                key -> range.contains(key)
+                                        && number
+                                                > Objects.requireNonNull(readAt.floorEntry(key))
+                                                        .getValue());
+                        return Stream.concat(news.stream(), number == after ? Stream.of(synced) : Stream.empty())
+                                .toList();
+                    },
+                    1);
+            return after == start.number() ? updates.startWith(List.of(synced)) : updates;
         }
 
         private Mono<BuiltIn.Rows<K, V>> page(byte[] from) {
             BuiltIn.GetRows query = new BuiltIn.GetRows(table, "[]", Optional.of(from), range.before(), PAGE_ROWS);
             return calls.<BuiltIn.Rows<K, V>>read(query, pageType, ReadMode.LINEARIZABLE)
                     .retryWhen(calls.whileUnavailable())
-                    .doOnNext(page -> readAt.put(from, page.head().number()));
+                    .doOnNext(page -> {
+                        readAt.put(from, page.head().number());
+                        lastPage = stream.positionAt(page.head());
+                    });
         }
 
         private Flux<Update<K, V>> rows(BuiltIn.Rows<K, V> first, StreamPosition start) {
@@ -146,27 +206,6 @@ public final class TableFollower<K, V> {
                                     : Flux.error(new RaftException.ForeignPosition("The cluster was restored")),
                             0)
                     .map(row -> new TableUpdate<>(types, Update.Kind.PUT, row.key(), row.value(), false, null));
-        }
-
-        private long lastNumber() {
-            return readAt.lastEntry().getValue();
-        }
-
-        private List<Update<K, V>> onChange(TopicStream.Numbered next) {
-            long number = next.position().number();
-            List<Update<K, V>> updates = new ArrayList<>(2);
-            update(
-                            next,
-                            number > lastNumber() ? next.position() : null,
-                            key -> range.contains(key)
-                                    && number
-                                            > Objects.requireNonNull(readAt.floorEntry(key))
-                                                    .getValue())
-                    .ifPresent(updates::add);
-            if (number == lastNumber()) {
-                updates.add(marker(Update.Kind.SYNCED, next.position()));
-            }
-            return updates;
         }
     }
 }

@@ -68,7 +68,8 @@ final class CollectionType extends JsonType {
             throw invalid.within("[" + elements.size() + "]");
         }
         return isSet
-                ? Collections.unmodifiableSet(new LinkedHashSet<>(elements))
+                ? Collections.unmodifiableSet(
+                        element instanceof TextualType ? new LinkedHashSet<>(elements) : new JsonSet(element, elements))
                 : Collections.unmodifiableList(elements);
     }
 

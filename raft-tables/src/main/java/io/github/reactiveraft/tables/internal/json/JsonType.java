@@ -67,7 +67,11 @@ public abstract class JsonType {
 
     /** Reads stored data. Throws {@link InvalidValueException}. */
     public final Object decode(byte[] json) {
-        return Json.read(json, in -> readNamed(in, Scope.LENIENT));
+        return decode(json, Scope.LENIENT);
+    }
+
+    public final Object decode(byte[] json, Scope scope) {
+        return Json.read(json, in -> readNamed(in, scope));
     }
 
     /** Reads the result of a handler, which may be null whatever its type. */

@@ -45,12 +45,8 @@ final class KeyFormats {
             single(Byte.class, Byte::longValue, number -> (byte) number),
             single(Short.class, Short::longValue, number -> (short) number),
             single(Integer.class, Integer::longValue, number -> (int) number),
-            single(
-                    Double.class,
-                    value -> ordered(Double.doubleToLongBits(value)),
-                    number -> Double.longBitsToDouble(ordered(number))),
-            single(Float.class, value -> ordered(Double.doubleToLongBits(value)), number ->
-                    (float) Double.longBitsToDouble(ordered(number))),
+            single(Double.class, KeyFormats::bits, number -> Double.longBitsToDouble(ordered(number))),
+            single(Float.class, value -> bits(value), number -> (float) Double.longBitsToDouble(ordered(number))),
             single(LocalDate.class, LocalDate::toEpochDay, LocalDate::ofEpochDay),
             single(LocalTime.class, LocalTime::toNanoOfDay, LocalTime::ofNanoOfDay),
             single(Year.class, Year::getValue, number -> Year.of((int) number)),
@@ -91,6 +87,11 @@ final class KeyFormats {
             out.putLong(second.applyAsLong(type.cast(each)));
         };
         return Map.entry(type, new KeyFormat(writer, in -> value.apply(KeyBuffer.getLong(in), KeyBuffer.getLong(in))));
+    }
+
+    /** Adding zero turns -0.0 into 0.0, so that they are one key. */
+    private static long bits(double value) {
+        return ordered(Double.doubleToLongBits(value + 0.0));
     }
 
     /** Makes the bits of a double sort like the number. It is its own inverse. */

@@ -15,7 +15,12 @@ public final class KeyParts {
     private final List<Part> parts;
 
     /** @param getter takes the key, or for an index the key and the value of the row */
-    record Part(String name, JsonType type, KeyFormat format, BiFunction<Object, Object, @Nullable Object> getter) {}
+    record Part(
+            String name,
+            String element,
+            JsonType type,
+            KeyFormat format,
+            BiFunction<Object, Object, @Nullable Object> getter) {}
 
     KeyParts(List<Part> parts) {
         this.parts = parts;
@@ -38,7 +43,7 @@ public final class KeyParts {
 
     static Part part(RecordField field, BiFunction<Object, Object, @Nullable Object> getter) {
         JsonType type = field.type() instanceof OptionalType optional ? optional.present() : field.type();
-        return new Part(field.name(), type, KeyType.format(type, field.element(), 0), getter);
+        return new Part(field.name(), field.element(), type, KeyType.format(type, field.element(), 0), getter);
     }
 
     /** The bytes for a row; null if one of the fields is null or empty. */
@@ -95,6 +100,11 @@ public final class KeyParts {
             throw new InvalidValueException("the range has more parts than the key " + this);
         }
         return parts.get(position);
+    }
+
+    /** Whether one of the parts is this field of the schema. */
+    public boolean has(String element) {
+        return parts.stream().anyMatch(part -> part.element().equals(element));
     }
 
     /** The stored names of the parts, separated by commas. */

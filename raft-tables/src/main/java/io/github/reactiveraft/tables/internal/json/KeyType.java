@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The keys of a table: a scalar, or a record of scalars and records, which sorts by its fields in their order. */
 public final class KeyType {
@@ -21,13 +22,13 @@ public final class KeyType {
     public KeyType(JsonType json) {
         this.json = json;
         this.format = format(json, "the key", 0);
-        this.hasDecimals = layout(json).contains("BigDecimal");
+        this.hasDecimals = Stream.of("BigDecimal", "double", "float").anyMatch(layout(json)::contains);
         this.parts = new KeyParts(
                 json instanceof RecordType record
                         ? record.fields().stream()
                                 .map(field -> KeyParts.part(field, (key, value) -> field.valueOf(key)))
                                 .toList()
-                        : List.of(new KeyParts.Part("key", json, format, (key, value) -> key)));
+                        : List.of(new KeyParts.Part("key", "", json, format, (key, value) -> key)));
     }
 
     static KeyFormat format(JsonType type, String place, int depth) {
@@ -78,9 +79,13 @@ public final class KeyType {
         return parts;
     }
 
-    /** Whether a value is a whole composite key, and not a part of one. */
-    public boolean isWhole(Object value) {
-        return json instanceof RecordType record && record.javaType().isInstance(value);
+    /** The bytes with which all keys begin that have these first parts. A whole key may stand for all its parts. */
+    public byte[] prefix(List<Object> values) {
+        return values.size() == 1
+                        && json instanceof RecordType record
+                        && record.javaType().isInstance(values.get(0))
+                ? encode(values.get(0))
+                : parts.prefix(values);
     }
 
     public byte[] encode(Object key) {
@@ -90,6 +95,11 @@ public final class KeyType {
     /** The JSON of a key, which is the same for keys with the same bytes, such as 1.0 and 1.00. */
     public byte[] toJson(Object key, Scope scope) {
         return json.encode(hasDecimals ? decode(encode(key)) : key, scope);
+    }
+
+    /** The JSON of a stored key. */
+    public byte[] toJson(byte[] stored) {
+        return json.encode(decode(stored), Scope.LENIENT);
     }
 
     public Object decode(byte[] bytes) {

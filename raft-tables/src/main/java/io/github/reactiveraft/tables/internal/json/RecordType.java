@@ -81,7 +81,8 @@ public final class RecordType extends JsonType {
         for (String name = in.nextName(); name != null; name = in.nextName()) {
             in.nextToken();
             Integer position = positions.get(name);
-            if (position == null) {
+            if (position == null
+                    || (!scope.isStrict() && scope.hides(fields.get(position).element()))) {
                 skipUnknown(name, in, scope);
             } else if (isSeen[position]) {
                 throw new InvalidValueException("the field '" + name + "' occurs twice");

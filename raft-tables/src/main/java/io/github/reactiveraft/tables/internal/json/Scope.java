@@ -7,7 +7,7 @@ import java.util.Set;
  * so its bytes are those of a member with an earlier release.
  *
  * @param hidden the schema elements that this release has, but the schema in force does not
- * @param isStrict whether a reader refuses unknown fields; otherwise it skips them
+ * @param isStrict whether a reader refuses unknown and hidden fields; otherwise it skips them
  */
 public record Scope(Set<String> hidden, boolean isStrict) {
 

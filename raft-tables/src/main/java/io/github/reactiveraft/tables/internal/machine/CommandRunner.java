@@ -1,12 +1,15 @@
 package io.github.reactiveraft.tables.internal.machine;
 
+import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.Transaction;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.json.KeyType;
 import io.github.reactiveraft.tables.internal.json.RecordType;
 import io.github.reactiveraft.tables.internal.json.Scope;
+import io.github.reactiveraft.tables.internal.json.TypeMapper;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.Changes;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
@@ -20,7 +23,6 @@ import io.github.reactiveraft.tables.internal.store.StoredRow;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,10 @@ final class CommandRunner {
 
     /** The most expiries and timers, or rows of a migration, in one entry, so that they do not stall the node. */
     private static final int PORTION = 1_000;
+
+    private static final long QUOTA_RETRY_MILLIS = 1_000;
+    private static final String QUOTA_EXCEEDED =
+            TypeMapper.of(Refusal.QuotaExceeded.class).name();
 
     private static final Signature TICK = Signature.of(BuiltIn.Tick.class);
     private static final Signature SET_SCHEMA = Signature.of(BuiltIn.SetSchema.class);
@@ -91,7 +97,9 @@ final class CommandRunner {
                 return new Request(
                         name,
                         handler,
-                        handler != null && isInForce ? handler.signature().read(in, Scope.LENIENT) : null);
+                        handler != null && isInForce
+                                ? handler.signature().read(in, state.binding().stored())
+                                : null);
             });
         } catch (InvalidValueException invalid) {
             if (invalid.kind() == InvalidValueException.Kind.USER_CODE) {
@@ -115,6 +123,10 @@ final class CommandRunner {
             return transact(name, handler.source(), tx -> handler.code().run(command, tx), (result, commit) -> {
                 JsonMessage outcome = Outcomes.result(
                         handler.signature().encodeResult(result, state.binding().scope()));
+                if (JsonMessage.bytesOf(outcome).length > RaftLimits.MOST_ENTRY_BYTES) {
+                    throw new IllegalArgumentException(
+                            "The result takes more than " + RaftLimits.MOST_ENTRY_BYTES + " bytes");
+                }
                 // A full cluster must still deliver its events, which frees space.
                 if (!handler.element().equals(Schema.SERVICE)) {
                     commit.requireWithinQuota();
@@ -167,13 +179,10 @@ final class CommandRunner {
         if (refusal.type().startsWith(BuiltIn.PREFIX)) {
             return Outcomes.refused(refusal.type(), json);
         }
-        if (type == null) {
-            return failed(
-                    name,
-                    new IllegalArgumentException(
-                            "The refusal " + refusal.type()
-                                    + " is not declared: pass it to refusal() when the service is built",
-                            refusal));
+        if (type == null || state.binding().schema().retired().contains("refusal " + type.name())) {
+            RuntimeException undeclared = Definition.undeclared("refusal " + refusal.type(), "refusal()");
+            undeclared.initCause(refusal);
+            return failed(name, undeclared);
         }
         try {
             state.binding().scope().require("refusal " + type.name());
@@ -203,39 +212,60 @@ final class CommandRunner {
             state.install(table.name(), state.data(table).replace(row, null));
             String topic = table.topic();
             if (topic != null) {
-                byte[] key = table.keys().json().encode(table.keys().decode(row.key()), Scope.LENIENT);
+                byte[] key = table.keys().toJson(row.key());
                 watchers.accept(new JsonMessage(Changes.removal(topic, state.countChange(topic), key, true)));
             } else if (table.table().equals(Definition.TIMERS)) {
-                execute(read(Json.utf8((String) table.values().decode(row.value()))), true);
+                fire(table, row);
             }
+        }
+    }
+
+    /** A timer that the quota refuses stays, because its handler can neither see that nor set the timer again. */
+    private void fire(TableDefinition timers, StoredRow timer) {
+        JsonMessage outcome = execute(read(Json.utf8((String) timers.values().decode(timer.value()))), true);
+        if (Outcomes.isRefusal(outcome, QUOTA_EXCEEDED)) {
+            long later = state.position().time() + QUOTA_RETRY_MILLIS;
+            state.install(timers.name(), state.data(timers).with(timers.row(timer.key(), timer.value(), later)));
         }
     }
 
     private void migrate() {
         for (int count = 0; count < PORTION && state.isMigrating(); count++) {
             List<String> names = state.migrating().names();
-            Definition.Migration migration =
-                    Objects.requireNonNull(state.definition().migrations().get(names.get(0)));
+            Definition.Migration migration = state.definition().migrations().get(names.get(0));
+            if (migration == null) {
+                throw new IllegalStateException(
+                        "The migration " + names.get(0) + " is not over: run a release that still has it");
+            }
             NavigableMap<byte[], StoredRow> rows =
                     state.data(migration.table().name()).rows().byKey();
             Optional<byte[]> last = state.migrating().lastKey();
-            Map.Entry<byte[], StoredRow> next = last.isEmpty() ? rows.firstEntry() : rows.higherEntry(last.get());
+            Map.Entry<byte[], StoredRow> next =
+                    last.isEmpty() ? rows.ceilingEntry(new byte[0]) : rows.higherEntry(last.get());
             if (next == null) {
-                state.migrating(new ServiceState.Migrating(names.subList(1, names.size()), Optional.empty()));
+                failures.migrated(names.get(0), state);
+                state.migrating(ServiceState.Migrating.of(names.subList(1, names.size())));
             } else {
-                state.migrating(new ServiceState.Migrating(names, Optional.of(next.getKey())));
-                migrate("migration " + names.get(0), migration, next.getValue());
+                boolean isDone = migrate("migration " + names.get(0), migration, next.getValue());
+                long failedCount = state.migrating().failedCount() + (isDone ? 0 : 1);
+                state.migrating(new ServiceState.Migrating(names, Optional.of(next.getKey()), failedCount));
             }
         }
     }
 
     /** The quota does not apply, because a row that was refused would never get another chance. */
-    private void migrate(String name, Definition.Migration migration, StoredRow row) {
+    private boolean migrate(String name, Definition.Migration migration, StoredRow row) {
         if (row.expiresAt() <= state.position().time()) {
-            return;
+            return true;
         }
         HandlerInspector.Call call = tx -> {
-            migration.code().accept(row, tx);
+            migration
+                    .code()
+                    .accept(
+                            state.definition()
+                                    .table(migration.table())
+                                    .decode(row, state.binding().stored()),
+                            tx);
             return null;
         };
         try {
@@ -243,10 +273,13 @@ final class CommandRunner {
                 commit.requireOnly(migration.table(), row.key());
                 return DONE;
             });
+            return true;
         } catch (ReleaseMismatchException mismatch) {
             throw mismatch;
         } catch (RuntimeException thrown) {
-            failures.failed(name + " of one row", state, thrown);
+            KeyType keys = state.definition().table(migration.table()).keys();
+            failures.failedRow(name, Json.text(keys.toJson(row.key())), state, thrown);
+            return false;
         }
     }
 }

@@ -4,6 +4,7 @@ import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.json.Scope;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.Changes;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
-import org.jspecify.annotations.Nullable;
 
 /** The effects of a transaction under the schema in force. The constructor may still fail; {@link #install} cannot. */
 final class Commit {
@@ -35,44 +35,32 @@ final class Commit {
 
     Commit(PendingTransaction transaction) {
         state = transaction.state;
+        // Otherwise the handler has seen tables and fields that are not kept.
         boolean isComplete = state.binding().isComplete();
         tables = isComplete ? transaction.touched() : new HashMap<>();
         effects = transaction.end();
         for (PendingTransaction.Effect effect : effects) {
             if (effect instanceof PendingTransaction.Write write) {
-                announce(write, isComplete ? write.row() : rewrite(write));
+                if (!isComplete) {
+                    TableData data = data(write.table());
+                    tables.put(write.table().name(), data.replace(data.rows().get(write.keyBytes()), write.row()));
+                }
+                announce(write);
             } else if (effect instanceof PendingTransaction.Emission event) {
                 announce(event);
             }
         }
     }
 
-    /** Writes a row again, without the fields that are not in force. */
-    private @Nullable StoredRow rewrite(PendingTransaction.Write write) {
-        TableDefinition table = write.table();
-        StoredRow row = write.row();
-        if (row != null) {
-            byte[] value = table.values()
-                    .encode(table.values().decode(row.value()), state.binding().scope());
-            row = table.row(row.key(), value, row.expiresAt());
-        }
-        TableData data = data(table);
-        tables.put(table.name(), data.replace(data.rows().get(write.keyBytes()), row));
-        return row;
-    }
-
     private TableData data(TableDefinition table) {
         return tables.getOrDefault(table.name(), state.data(table));
     }
 
-    private void announce(PendingTransaction.Write write, @Nullable StoredRow row) {
-        if (row != null) {
-            write.table().requireStorable(row);
-        }
+    private void announce(PendingTransaction.Write write) {
         String topic = write.table().topic();
         if (topic != null) {
-            byte[] key =
-                    write.table().keys().toJson(write.key(), state.binding().scope());
+            byte[] key = write.keyJson();
+            StoredRow row = write.row();
             changes.add(new Change(
                     topic,
                     number -> row == null
@@ -92,7 +80,11 @@ final class Commit {
                         new BuiltIn.Waiting(number, state.position().index(), Json.text(event.json()));
                 tables.put(
                         table.name(),
-                        data(table).with(table.row(table.keys().encode(number), number, waiting, SortedRows.NEVER)));
+                        data(table)
+                                .with(table.row(
+                                        table.keys().encode(number),
+                                        table.values().encode(waiting, Scope.LENIENT),
+                                        SortedRows.NEVER)));
             }
         }
     }

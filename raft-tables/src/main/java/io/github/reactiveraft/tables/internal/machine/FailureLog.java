@@ -13,6 +13,7 @@ import org.slf4j.event.Level;
 final class FailureLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(FailureLog.class);
+    private static final int NAMED_ROWS = 20;
     private static final long QUIET_MILLIS = 10_000;
 
     /** By handler and class of exception, in log time. */
@@ -22,6 +23,30 @@ final class FailureLog {
 
     void alsoTell(BiConsumer<String, RuntimeException> listener) {
         this.listener = listener;
+    }
+
+    /** Warns of the first rows; {@link #migrated} tells how many there were. */
+    void failedRow(String migration, String key, ServiceState state, RuntimeException thrown) {
+        listener.accept(migration + " of the key " + key, thrown);
+        LOG.atLevel(state.migrating().failedCount() < NAMED_ROWS ? Level.WARN : Level.DEBUG)
+                .setCause(thrown)
+                .log(
+                        "service={} index={} the {} has failed for the key {}, whose row stays as it is",
+                        state.definition().name(),
+                        state.position().index(),
+                        migration,
+                        key);
+    }
+
+    void migrated(String migration, ServiceState state) {
+        long failedCount = state.migrating().failedCount();
+        LOG.atLevel(failedCount == 0 ? Level.INFO : Level.WARN)
+                .log(
+                        "service={} index={} the migration {} is over, and has failed for {} rows",
+                        state.definition().name(),
+                        state.position().index(),
+                        migration,
+                        failedCount);
     }
 
     void failed(String handler, ServiceState state, RuntimeException thrown) {

@@ -54,12 +54,12 @@ final class PendingTransaction extends StateView implements Transaction {
     /** What a handler has done, in its order. */
     sealed interface Effect {}
 
-    /** @param row null for a removal */
+    /** The row is null for a removal. The JSON of the key is there only if the table has a topic. */
     @SuppressWarnings("ArrayRecordComponent")
     record Write(
             TableDefinition table,
-            Object key,
             byte[] keyBytes,
+            byte[] keyJson,
             @Nullable StoredRow row) implements Effect {}
 
     @SuppressWarnings("ArrayRecordComponent")
@@ -90,8 +90,19 @@ final class PendingTransaction extends StateView implements Transaction {
 
     /** Encodes a value under the schema in force. */
     private byte[] encode(JsonType type, Object value) {
+        return inForce(() -> type.encode(value, state.binding().scope()));
+    }
+
+    /** Like {@link #encode}, but it also proves that the bytes can be read, which would be too late to learn later. */
+    private byte[] encodeReadable(JsonType type, Object value) {
+        byte[] json = encode(type, value);
+        type.decode(json);
+        return json;
+    }
+
+    private byte[] inForce(Supplier<byte[]> encoder) {
         try {
-            return type.encode(value, state.binding().scope());
+            return encoder.get();
         } catch (InvalidValueException invalid) {
             mismatch = invalid.kind() == InvalidValueException.Kind.NOT_IN_FORCE ? invalid : mismatch;
             throw invalid;
@@ -137,13 +148,39 @@ final class PendingTransaction extends StateView implements Transaction {
 
     private <K, V> V put(Table<K, V> table, K key, V value, long expiresAt) {
         TableDefinition types = state.definition().table(table);
-        StoredRow row = types.row(types.keys().encode(key), key, value, expiresAt);
+        boolean isKept = !state.binding().scope().hides(types.element());
+        byte[] json = isKept ? encode(types.values(), value) : types.values().encode(value, Scope.LENIENT);
+        StoredRow row = types.checkedRow(types.keys().encode(key), json, expiresAt);
+        types.requireStorable(row);
         TableData data = data(types);
         StoredRow old = data.rows().get(row.key());
         requireUnique(types, data, old, row);
-        record(new Write(types, key, row.key(), row), types.element(), row.byteCount());
-        touched.put(types.name(), data.replace(old, row));
+        write(types, key, row.key(), row);
+        touched.put(
+                types.name(),
+                data.replace(old, state.binding().isComplete() ? row : withHiddenFields(types, row, value)));
         return value;
+    }
+
+    /** The handler reads back the new fields that it has written, though they are not kept. */
+    private static StoredRow withHiddenFields(TableDefinition table, StoredRow row, Object value) {
+        try {
+            return table.checkedRow(row.key(), table.values().encode(value, Scope.LENIENT), row.expiresAt());
+        } catch (InvalidValueException inHiddenField) {
+            // The former release succeeds, so a field that is not in force must not make this one fail.
+            return row;
+        }
+    }
+
+    private void write(TableDefinition table, Object key, byte[] keyBytes, @Nullable StoredRow row) {
+        Scope scope = state.binding().scope();
+        byte[] keyJson = table.topic() == null || scope.hides(table.element())
+                ? keyBytes
+                : inForce(() -> table.keys().toJson(key, scope));
+        record(
+                new Write(table, keyBytes, keyJson, row),
+                table.element(),
+                row == null ? keyBytes.length : row.byteCount());
     }
 
     /** Rows that had equal fields before the index was declared unique may keep them. */
@@ -173,7 +210,7 @@ final class PendingTransaction extends StateView implements Transaction {
         if (old == null || !(isLive(old) || table.equals(Definition.TIMERS))) {
             return false;
         }
-        record(new Write(types, key, old.key(), null), types.element(), old.key().length);
+        write(types, key, old.key(), null);
         touched.put(types.name(), data(types).replace(old, null));
         return true;
     }
@@ -182,15 +219,14 @@ final class PendingTransaction extends StateView implements Transaction {
     public void emit(Object event) {
         Definition.EventType type = state.definition().events().get(event.getClass());
         if (type == null) {
-            throw new IllegalArgumentException("The event " + event.getClass().getName()
-                    + " is not declared: pass it to event() when the service is built");
+            throw Definition.undeclared("event " + event.getClass().getName(), "event()");
         }
         Scope scope = state.binding().scope();
         if (state.binding().isComplete()
                 || !(scope.hides(type.element())
                         || scope.hides(type.type().name() + "."
                                 + TypeMapper.of(event.getClass()).name()))) {
-            byte[] json = encode(type.type(), event);
+            byte[] json = encodeReadable(type.type(), event);
             if (json.length > TableDefinition.MAX_VALUE_BYTES) {
                 throw new IllegalArgumentException("An event takes " + json.length + " bytes, but the limit is "
                         + TableDefinition.MAX_VALUE_BYTES);
@@ -205,16 +241,14 @@ final class PendingTransaction extends StateView implements Transaction {
                 .commands()
                 .get(Signature.of(command.getClass()).name());
         if (handler == null || handler.signature().request().javaType() != command.getClass()) {
-            throw new IllegalArgumentException(
-                    "The command " + command.getClass().getName()
-                            + " is not declared: pass it to command() when the service is built");
+            throw Definition.undeclared("command " + command.getClass().getName(), "command()");
         }
         if (!state.binding().scope().hides(handler.element())) {
             put(
                     Definition.TIMERS,
                     timer,
                     Json.text(Json.tagged(
-                            handler.name(), encode(handler.signature().request(), command))),
+                            handler.name(), encodeReadable(handler.signature().request(), command))),
                     after(delay));
         }
     }

@@ -95,14 +95,24 @@ final class QueryRunner {
                     () -> new PendingTransaction(state, 0));
         }
         try {
-            return Outcomes.result(
-                    handler.signature().encodeResult(handler.code().run(query, new StateView(state)), Scope.LENIENT));
+            return Outcomes.result(encode(handler.signature(), handler.code().run(query, new StateView(state))));
         } catch (Refusal refusal) {
             return Outcomes.refused(refusal.type(), Json.utf8(refusal.json()));
         } catch (RuntimeException thrown) {
             failures.failed(name, state, thrown);
             return Outcomes.failed("The " + name + " has failed with "
                     + thrown.getClass().getName() + ". The member has logged the cause");
+        }
+    }
+
+    /**
+     * As the former release would, so that its clients can read it; but an answer is not replicated, so it may differ.
+     */
+    private byte[] encode(Signature signature, @Nullable Object answer) {
+        try {
+            return signature.encodeResult(answer, state.binding().scope());
+        } catch (InvalidValueException notInForce) {
+            return signature.encodeResult(answer, Scope.LENIENT);
         }
     }
 
@@ -159,7 +169,7 @@ final class QueryRunner {
                 next = ",\"next\":\"" + Base64.getEncoder().encodeToString(row.key()) + "\"";
                 break;
             }
-            byte[] key = table.keys().json().encode(table.keys().decode(row.key()), Scope.LENIENT);
+            byte[] key = table.keys().toJson(row.key());
             rows.add("{\"key\":" + Json.text(key) + ",\"value\":" + Json.text(row.value()) + "}");
             byteCount += row.byteCount();
         }

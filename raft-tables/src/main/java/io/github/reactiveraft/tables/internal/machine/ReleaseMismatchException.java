@@ -14,7 +14,7 @@ final class ReleaseMismatchException extends IllegalStateException {
     private ReleaseMismatchException(String handler, RuntimeException cause) {
         super(
                 "This release cannot execute the " + handler + " as the former release does: " + cause.getMessage()
-                        + ". Run the former release again, or one that makes this change only if isEnabled() is true for a feature",
+                        + ". Run the former release again. Then make this change only if isEnabled() is true for a feature; or, if the command fails in the former release, take a snapshot before you upgrade",
                 cause);
     }
 

@@ -56,6 +56,9 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
 
     private long announcedRevision;
 
+    /** The snapshot may be a backup of another cluster. One tick tells the state the present id, before any read. */
+    private boolean isRestored;
+
     public ServiceMachine(Definition definition) {
         this.definition = definition;
         this.state = new ServiceState(definition);
@@ -109,6 +112,7 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
 
     @Override
     public ServiceMessage apply(ServiceMessage command, ApplyContext<ServiceMessage> context) {
+        isRestored = false;
         if (!clusterId.equals(context.clusterId())) {
             clusterId = context.clusterId();
             history = clusterId.map(ClusterId::toString).orElse("");
@@ -154,7 +158,7 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
         if (state.binding().schema().revision() == 0) {
             return nextSchema().map(first -> new Wakeup<>(Instant.EPOCH, first));
         }
-        if (state.isMigrating()) {
+        if (state.isMigrating() || isRestored) {
             return Optional.of(
                     new Wakeup<>(Instant.ofEpochMilli(state.position().time()), TICK));
         }
@@ -197,6 +201,7 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
 
     private void become(ServiceState next) {
         state = next;
+        isRestored = true;
         publish();
     }
 

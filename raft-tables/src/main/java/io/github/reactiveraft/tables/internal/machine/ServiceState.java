@@ -19,7 +19,7 @@ final class ServiceState {
 
     private Binding binding;
     private Position position = new Position("", 0, 0);
-    private Migrating migrating = Migrating.NONE;
+    private Migrating migrating = Migrating.of(List.of());
     private final SortedMap<String, Topic> topics = new TreeMap<>();
     private final SortedMap<String, TableData> tables = new TreeMap<>();
 
@@ -36,10 +36,14 @@ final class ServiceState {
         static final Topic UNUSED = new Topic(0, 0);
     }
 
-    /** The migrations that are still to do, and the last key that the first of them has done. */
+    /**
+     * The migrations that are still to do; the last key that the first of them has done, and how many it has failed.
+     */
     @SuppressWarnings("ArrayRecordComponent") // It is only encoded and decoded.
-    record Migrating(List<String> names, Optional<byte[]> lastKey) {
-        static final Migrating NONE = new Migrating(List.of(), Optional.empty());
+    record Migrating(List<String> names, Optional<byte[]> lastKey, long failedCount) {
+        static Migrating of(List<String> names) {
+            return new Migrating(names, Optional.empty(), 0);
+        }
     }
 
     /** Everything but the rows. It is in snapshots, so fields can only be added. */
@@ -140,11 +144,9 @@ final class ServiceState {
         binding = new Binding(definition(), former.followedBy(next));
         leaving.forEach(
                 table -> install(table.name(), TableData.empty(table.indexes().size())));
-        migrating = new Migrating(
-                next.migrations().stream()
-                        .filter(name -> !former.has("migration " + name))
-                        .toList(),
-                Optional.empty());
+        migrating = Migrating.of(next.migrations().stream()
+                .filter(name -> !former.has("feature " + name))
+                .toList());
     }
 
     long byteCount() {

@@ -9,6 +9,7 @@ import io.github.reactiveraft.tables.RowSource;
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.View;
 import io.github.reactiveraft.tables.internal.protocol.RangeSpec;
+import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.SortedRows;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -57,7 +59,8 @@ class StateView implements View {
     @SuppressWarnings("unchecked") // The definition is that of this very table.
     public final <K, V> Optional<V> get(Table<K, V> table, K key) {
         TableDefinition types = state.definition().table(table);
-        return liveRow(types, key).map(row -> (V) decoding(() -> types.values().decode(row.value())));
+        return liveRow(types, key).map(row -> (V) decoding(
+                () -> types.values().decode(row.value(), state.binding().stored())));
     }
 
     @Override
@@ -70,9 +73,10 @@ class StateView implements View {
     @Override
     public final <K, V> Stream<Row<K, V>> scan(RowSource<K, V> source, Range range) {
         TableDefinition table = tableOf(source);
-        return select(source, range).values().stream()
+        return select(source, range).rows().values().stream()
                 .filter(this::isLive)
-                .map(row -> decoding(() -> table.<K, V>decode(row)));
+                .map(row ->
+                        decoding(() -> table.<K, V>decode(row, state.binding().stored())));
     }
 
     @Override
@@ -84,14 +88,17 @@ class StateView implements View {
         List<Row<K, V>> rows = new ArrayList<>();
         long byteCount = 0;
         byte[] last = {};
-        for (Map.Entry<byte[], StoredRow> entry : select(source, range).entrySet()) {
+        Selection selection = select(source, range);
+        for (Map.Entry<byte[], StoredRow> entry : selection.rows().entrySet()) {
             if (!isLive(entry.getValue())) {
                 continue;
             }
             if (rows.size() == limit || byteCount >= PAGE_BYTES) {
-                return new Page<>(List.copyOf(rows), Optional.of(RangeSpec.cursorOf(last)));
+                return new Page<>(
+                        List.copyOf(rows), Optional.of(selection.cursor().apply(last)));
             }
-            rows.add(decoding(() -> table.<K, V>decode(entry.getValue())));
+            rows.add(decoding(
+                    () -> table.<K, V>decode(entry.getValue(), state.binding().stored())));
             byteCount += entry.getValue().byteCount();
             last = entry.getKey();
         }
@@ -100,7 +107,7 @@ class StateView implements View {
 
     @Override
     public final long count(RowSource<?, ?> source, Range range) {
-        NavigableMap<byte[], StoredRow> rows = select(source, range);
+        NavigableMap<byte[], StoredRow> rows = select(source, range).rows();
         boolean areAllLive =
                 data(tableOf(source)).rows().nextExpiry() > state.position().time();
         return areAllLive
@@ -112,18 +119,25 @@ class StateView implements View {
         return state.definition().table(source instanceof Index<?, ?> index ? index.table() : (Table<?, ?>) source);
     }
 
-    private NavigableMap<byte[], StoredRow> select(RowSource<?, ?> source, Range range) {
-        RangeSpec spec = (RangeSpec) range;
+    /** The rows of a range by the keys of their table or index, and the cursor after each such key. */
+    private record Selection(NavigableMap<byte[], StoredRow> rows, Function<byte[], String> cursor) {}
+
+    private Selection select(RowSource<?, ?> source, Range range) {
         TableDefinition table = tableOf(source);
-        NavigableMap<byte[], StoredRow> rows;
         if (source instanceof Index<?, ?> index) {
             int position = state.definition().positionOf(index);
-            rows = spec.keys(table.indexes().get(position).parts()::prefix)
-                    .of(data(table).indexes().get(position));
-        } else {
-            rows = spec.keys(table.keys()).of(data(table).rows().byKey());
+            TableDefinition.IndexDefinition fields = table.indexes().get(position);
+            return select(
+                    data(table).indexes().get(position), fields.name(), fields.parts()::prefix, (RangeSpec) range);
         }
-        return spec.isDescending() ? rows.descendingMap() : rows;
+        return select(data(table).rows().byKey(), table.name(), table.keys()::prefix, (RangeSpec) range);
+    }
+
+    private static Selection select(
+            NavigableMap<byte[], StoredRow> all, String name, Function<List<Object>, byte[]> encode, RangeSpec range) {
+        NavigableMap<byte[], StoredRow> rows = range.keys(name, encode).of(all);
+        return new Selection(
+                range.isDescending() ? rows.descendingMap() : rows, key -> range.cursorOf(name, encode, key));
     }
 
     @Override
@@ -133,12 +147,9 @@ class StateView implements View {
 
     @Override
     public final boolean isEnabled(String feature) {
-        for (String element : List.of("feature " + feature, "migration " + feature)) {
-            if (state.definition().all().containsKey(element)) {
-                return state.binding().schema().hasHad(element);
-            }
+        if (!state.definition().all().containsKey("feature " + feature)) {
+            throw Definition.undeclared("feature " + feature, "feature()");
         }
-        throw new IllegalArgumentException(
-                "The feature '" + feature + "' is not declared: pass it to feature() when the service is built");
+        return state.binding().schema().has("feature " + feature);
     }
 }

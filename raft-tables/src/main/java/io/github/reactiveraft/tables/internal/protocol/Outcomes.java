@@ -33,6 +33,14 @@ public final class Outcomes {
         return new JsonMessage(Json.tagged("refused", Json.tagged(type, json)));
     }
 
+    public static boolean isRefusal(ServiceMessage outcome, String type) {
+        return outcome.json().startsWith(refusalStart(type));
+    }
+
+    private static String refusalStart(String type) {
+        return "{\"refused\":{\"" + type + "\":";
+    }
+
     /** The request does not fit the service. */
     public static JsonMessage rejected(String why) {
         return text("rejected", why);
@@ -67,6 +75,6 @@ public final class Outcomes {
 
     private static Refusal refusal(String type, byte[] outcome) {
         String text = Json.text(outcome);
-        return Refusal.of(type, text.substring(("{\"refused\":{\"" + type + "\":").length(), text.length() - 2));
+        return Refusal.of(type, text.substring(refusalStart(type).length(), text.length() - 2));
     }
 }

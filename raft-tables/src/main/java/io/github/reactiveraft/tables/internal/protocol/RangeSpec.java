@@ -3,8 +3,9 @@ package io.github.reactiveraft.tables.internal.protocol;
 import io.github.reactiveraft.tables.Range;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
-import io.github.reactiveraft.tables.internal.json.KeyType;
+import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.store.KeyRange;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,19 +64,24 @@ public record RangeSpec(
         return new RangeSpec(prefix, bounds, cursor, true);
     }
 
-    public static String cursorOf(byte[] key) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(key);
+    /** The cursor after a key. It begins with a checksum, so that no other table, index or prefix accepts it. */
+    public String cursorOf(String source, Function<List<Object>, byte[]> encode, byte[] key) {
+        CRC32C crc = new CRC32C();
+        crc.update(Json.concat(Json.utf8(source + (isDescending ? " < " : " > ")), encode.apply(prefix), key));
+        byte[] checked = ByteBuffer.allocate(Integer.BYTES + key.length)
+                .putInt((int) crc.getValue())
+                .put(key)
+                .array();
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(checked);
     }
 
-    /** The range in the keys of a table. */
-    public KeyRange keys(KeyType keys) {
-        return keys(parts -> parts.size() == 1 && keys.isWhole(parts.get(0))
-                ? keys.encode(parts.get(0))
-                : keys.parts().prefix(parts));
-    }
-
-    /** The range in keys for whose first parts a function gives the bytes. */
-    public KeyRange keys(Function<List<Object>, byte[]> encode) {
+    /**
+     * The range in the keys of a table or an index.
+     *
+     * @param source its name
+     * @param encode gives the bytes of the first parts of a key
+     */
+    public KeyRange keys(String source, Function<List<Object>, byte[]> encode) {
         KeyRange range = KeyRange.ALL.withPrefix(encode.apply(prefix));
         for (Bound bound : bounds) {
             range = bound.narrow()
@@ -86,10 +93,12 @@ public record RangeSpec(
         if (cursor == null) {
             return range;
         }
-        if (!cursor.matches("[\\w-]+") || cursor.length() % 4 == 1) {
-            throw new Refusal(InvalidValueException.quoted(cursor) + " is not the cursor of a page");
+        boolean isBase64 = cursor.matches("[\\w-]{6,}+") && cursor.length() % 4 != 1;
+        byte[] checked = isBase64 ? Base64.getUrlDecoder().decode(cursor) : new byte[Integer.BYTES];
+        byte[] last = Arrays.copyOfRange(checked, Integer.BYTES, checked.length);
+        if (!cursor.equals(cursorOf(source, encode, last))) {
+            throw new Refusal(InvalidValueException.quoted(cursor) + " is not the cursor of a page of this range");
         }
-        byte[] last = Base64.getUrlDecoder().decode(cursor);
         return isDescending ? range.before(last) : range.after(last);
     }
 }

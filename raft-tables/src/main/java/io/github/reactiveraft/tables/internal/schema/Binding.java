@@ -23,6 +23,7 @@ public final class Binding {
     private final Definition definition;
     private final Schema schema;
     private final Scope scope;
+    private final Scope stored;
 
     /** The next schema, by what it retires. That depends on which retired tables are empty. On the loop only. */
     private final Map<Set<String>, Optional<BuiltIn.SetSchema>> next = new HashMap<>();
@@ -35,6 +36,8 @@ public final class Binding {
                 .filter(name -> !schema.has(name) && (Definition.isDeclared(name) || schema.has(Elements.owner(name))))
                 .collect(Collectors.toUnmodifiableSet());
         this.scope = new Scope(hidden, true);
+        this.stored = new Scope(
+                hidden.stream().filter(schema.retired()::contains).collect(Collectors.toUnmodifiableSet()), false);
         List<String> conflicts = conflicts();
         if (!conflicts.isEmpty()) {
             throw new IllegalStateException("This release of the service '" + definition.name()
@@ -48,7 +51,7 @@ public final class Binding {
             return List.of("it belongs to the service '" + service + "'");
         }
         List<String> conflicts = new ArrayList<>();
-        schema.elements().forEach((name, stored) -> {
+        schema.elements().forEach((name, theirs) -> {
             String own = definition.all().get(name);
             String owner = name.endsWith(Elements.DEFAULT)
                     ? name.substring(0, name.length() - Elements.DEFAULT.length())
@@ -59,9 +62,9 @@ public final class Binding {
                                 ? owner
                                         + " may be missing in stored data, so it must stay optional or keep its @Default"
                                 : name
-                                        + " is missing here (run the newest release; keep a former name with @StoredAs; or retire it in one release, and take a snapshot before the next one deletes it)");
-            } else if (own != null && !own.equals(stored)) {
-                conflicts.add(name + " is " + stored + " in the cluster, but " + own
+                                        + " is missing here (run the newest release; keep a former name with @StoredAs; or see 'Remove something' in the manual)");
+            } else if (own != null && !own.equals(theirs)) {
+                conflicts.add(name + " is " + theirs + " in the cluster, but " + own
                         + " here (add a new field or table instead, and fill it by a migration)");
             }
         });
@@ -75,6 +78,10 @@ public final class Binding {
                         + " is new, so stored data lacks it (make it an Optional or @Nullable, or give it a @Default)");
             }
         });
+        definition.required().stream()
+                .filter(name -> schema.revision() > 0 && !schema.has("feature " + name))
+                .forEach(name -> conflicts.add("the data or the log is from before the feature " + name
+                        + " (run a release that still has its code, and compact the log)"));
         return conflicts;
     }
 
@@ -89,6 +96,11 @@ public final class Binding {
     /** For writing what is replicated, and for reading new commands. */
     public Scope scope() {
         return scope;
+    }
+
+    /** For reading rows and logged commands: a retired field is absent, as in the release that deletes it. */
+    public Scope stored() {
+        return stored;
     }
 
     /** Whether everything that this release has is in force. */
@@ -117,20 +129,20 @@ public final class Binding {
     }
 
     private Optional<BuiltIn.SetSchema> describeNext(Set<String> retiring) {
-        // A cluster that has skipped a release first gets its features and runs its migrations, and retires later.
-        boolean hasSkipped = definition.all().keySet().stream()
-                .anyMatch(name ->
-                        Definition.isDeclared(name) && !definition.wanted().containsKey(name) && !schema.hasHad(name));
+        // Migrations may read what is retired, so they come first. So does what a skipped release would have added.
+        boolean isTooEarly = definition.migrations().keySet().stream().anyMatch(name -> !schema.has("feature " + name))
+                || definition.all().keySet().stream()
+                        .anyMatch(name -> Definition.isDeclared(name)
+                                && !definition.wanted().containsKey(name)
+                                && !schema.hasHad(name));
         Set<String> retired = retiring.stream()
-                .filter(name -> !hasSkipped || schema.retired().contains(name))
+                .filter(name -> !isTooEarly || schema.retired().contains(name))
                 .collect(Collectors.toSet());
         SortedMap<String, String> elements = definition.describe(retired);
         if (elements.equals(schema.elements()) && definition.quota() == schema.quota()) {
             return Optional.empty();
         }
-        List<String> migrations = definition.migrations().keySet().stream()
-                .filter(name -> elements.containsKey("migration " + name))
-                .toList();
+        List<String> migrations = List.copyOf(definition.migrations().keySet());
         return Optional.of(new BuiltIn.SetSchema(schema.revision() + 1, elements, migrations, definition.quota()));
     }
 }

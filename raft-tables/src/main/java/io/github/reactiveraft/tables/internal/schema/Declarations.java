@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -41,6 +40,7 @@ public final class Declarations {
     final Map<String, Definition.Outbox> outboxes = new TreeMap<>();
     final Set<String> features = new TreeSet<>();
     final Map<String, Definition.Migration> migrations = new LinkedHashMap<>();
+    final Set<String> required = new TreeSet<>();
     final Set<String> retired = new TreeSet<>();
     long quota = DEFAULT_QUOTA;
     boolean isHeld;
@@ -134,22 +134,22 @@ public final class Declarations {
     }
 
     public void feature(String name) {
-        features.add(freeFeatureName(name));
+        if (!features.add(Names.checked(name))) {
+            throw new IllegalArgumentException("Two features or migrations have the name '" + name + "'");
+        }
+    }
+
+    public void requireFeature(String name) {
+        feature(name);
+        required.add(name);
     }
 
     public <K, V> void migration(String name, Table<K, V> table, BiConsumer<Row<K, V>, Transaction> function) {
         source(table);
-        TableDefinition types = Objects.requireNonNull(tables.get(table.name()));
-        migrations.put(
-                freeFeatureName(name),
-                new Definition.Migration(table, function, (row, tx) -> function.accept(types.decode(row), tx)));
-    }
-
-    private String freeFeatureName(String name) {
-        if (features.contains(name) || migrations.containsKey(name)) {
-            throw new IllegalArgumentException("Two features or migrations have the name '" + name + "'");
-        }
-        return Names.checked(name);
+        @SuppressWarnings("unchecked") // It gets only rows of this table.
+        BiConsumer<Row<?, ?>, Transaction> code = (row, tx) -> function.accept((Row<K, V>) row, tx);
+        feature(name);
+        migrations.put(name, new Definition.Migration(table, function, code));
     }
 
     public void retire(List<String> elements) {
@@ -196,6 +196,7 @@ public final class Declarations {
         copy.outboxes.putAll(outboxes);
         copy.features.addAll(features);
         copy.migrations.putAll(migrations);
+        copy.required.addAll(required);
         copy.retired.addAll(retired);
         copy.quota = quota;
         copy.isHeld = isHeld;

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.tables.internal.schema;
 
 import io.github.reactiveraft.tables.Index;
+import io.github.reactiveraft.tables.Row;
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.Transaction;
 import io.github.reactiveraft.tables.View;
@@ -8,7 +9,6 @@ import io.github.reactiveraft.tables.internal.json.Elements;
 import io.github.reactiveraft.tables.internal.json.JsonType;
 import io.github.reactiveraft.tables.internal.json.RecordType;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
-import io.github.reactiveraft.tables.internal.store.StoredRow;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -45,7 +45,7 @@ public final class Definition {
     public record Outbox(EventType event, Table<Long, BuiltIn.Waiting> table, String element) {}
 
     /** A migration. Its source is the user's function, for the test kit. */
-    public record Migration(Table<?, ?> table, Object source, BiConsumer<StoredRow, Transaction> code) {}
+    public record Migration(Table<?, ?> table, Object source, BiConsumer<Row<?, ?>, Transaction> code) {}
 
     /** @param declared must not change any more */
     Definition(Declarations declared) {
@@ -62,6 +62,13 @@ public final class Definition {
         return element.contains(" ") && Elements.owner(element).isEmpty();
     }
 
+    /** For a handler that uses something which the service does not declare. */
+    public static IllegalArgumentException undeclared(String what, String method) {
+        return new IllegalArgumentException(
+                "The " + what + " is not declared: pass it to " + method
+                        + " when the service is built. That changes what the handler does, so if this cluster's data must be kept, see 'Change what a handler does' in the manual");
+    }
+
     private void requireRetirable(String element) {
         boolean isField = Elements.isField(element, all.getOrDefault(element, ""));
         if (!all.containsKey(element) || !(isField || isDeclared(element))) {
@@ -69,6 +76,16 @@ public final class Definition {
                     + "' cannot be retired. Name a field, as in 'Seat.note', or one of "
                     + all.keySet().stream().filter(Definition::isDeclared).toList());
         }
+        if (element.startsWith("feature ")) {
+            throw new IllegalArgumentException("A feature or migration is not retired: replace it by requireFeature()");
+        }
+        tables().stream()
+                .flatMap(table -> table.indexes().stream())
+                .filter(index -> index.parts().has(element))
+                .forEach(index -> {
+                    throw new IllegalArgumentException(
+                            element + " cannot be retired while it is in the index " + index.name());
+                });
         if (isField && !all.containsKey(element + Elements.DEFAULT)) {
             throw new IllegalArgumentException(
                     element
@@ -111,11 +128,6 @@ public final class Definition {
                 .forEach(outbox ->
                         elements.add(outbox.element(), outbox.event().type().name()));
         declared.features.forEach(name -> elements.add("feature " + name, "feature"));
-        declared.migrations.forEach((name, migration) -> {
-            if (!retired.contains(table(migration.table()).element())) {
-                elements.add("migration " + name, migration.table().name());
-            }
-        });
         return elements.toMap();
     }
 
@@ -145,6 +157,11 @@ public final class Definition {
         return declared.retired;
     }
 
+    /** The features that the data must have already. */
+    Set<String> required() {
+        return declared.required;
+    }
+
     long quota() {
         return declared.quota;
     }
@@ -165,8 +182,7 @@ public final class Definition {
     public TableDefinition table(Table<?, ?> table) {
         TableDefinition found = table(table.name());
         if (found == null || !found.table().equals(table)) {
-            throw new IllegalArgumentException(
-                    "The table " + table + " is not declared: pass it to table() when the service is built");
+            throw undeclared("table " + table, "table()");
         }
         return found;
     }
@@ -175,8 +191,7 @@ public final class Definition {
     public int positionOf(Index<?, ?> index) {
         Integer position = indexPositions.get(index);
         if (position == null) {
-            throw new IllegalArgumentException(
-                    "The index " + index + " is not declared: pass it to table() when the service is built");
+            throw undeclared("index " + index, "table()");
         }
         return position;
     }

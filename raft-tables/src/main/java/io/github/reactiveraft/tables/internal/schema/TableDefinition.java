@@ -78,26 +78,30 @@ public record TableDefinition(
         return table.name();
     }
 
-    public StoredRow row(byte[] keyBytes, Object key, Object value, long expiresAt) {
-        return new StoredRow(keyBytes, values.encode(value, Scope.LENIENT), expiresAt, indexKeys(keyBytes, key, value));
+    /** A row from its bytes, which are decoded only if the table has indexes. */
+    public StoredRow row(byte[] key, byte[] value, long expiresAt) {
+        return indexes.isEmpty()
+                ? new StoredRow(key, value, expiresAt, NO_INDEX_KEYS)
+                : checkedRow(key, value, expiresAt);
+    }
+
+    /**
+     * A row that is known to be readable. Its index keys are made from the bytes, as after a restore, because a value
+     * need not be read back as it was written.
+     */
+    public StoredRow checkedRow(byte[] key, byte[] value, long expiresAt) {
+        Object decoded = values.decode(value);
+        return new StoredRow(
+                key, value, expiresAt, indexes.isEmpty() ? NO_INDEX_KEYS : indexKeys(key, keys.decode(key), decoded));
     }
 
     @SuppressWarnings("unchecked") // Callers have found this definition by a Table<K, V>.
-    public <K, V> Row<K, V> decode(StoredRow row) {
-        return new Row<>((K) keys.decode(row.key()), (V) values.decode(row.value()));
-    }
-
-    /** A row from its bytes. They are decoded only if the table has indexes. */
-    public StoredRow row(byte[] key, byte[] value, long expiresAt) {
-        return new StoredRow(
-                key,
-                value,
-                expiresAt,
-                indexes.isEmpty() ? NO_INDEX_KEYS : indexKeys(key, keys.decode(key), values.decode(value)));
+    public <K, V> Row<K, V> decode(StoredRow row, Scope scope) {
+        return new Row<>((K) keys.decode(row.key()), (V) values.decode(row.value(), scope));
     }
 
     private byte[][] indexKeys(byte[] keyBytes, Object key, Object value) {
-        byte[][] indexKeys = indexes.isEmpty() ? NO_INDEX_KEYS : new byte[indexes.size()][];
+        byte[][] indexKeys = new byte[indexes.size()][];
         for (int i = 0; i < indexKeys.length; i++) {
             byte[] fields = indexes.get(i).parts().of(key, value);
             indexKeys[i] = fields == null ? new byte[0] : Json.concat(fields, keyBytes);

@@ -61,7 +61,10 @@ public final class SortedRows<K, R> {
         return new SortedRows<>(keyOf, expiryOf, rows, expiring);
     }
 
-    /** All rows, as an unmodifiable map. Its sub-maps and their sizes take logarithmic time. */
+    /**
+     * All rows, as an unmodifiable map. Its sub-maps and their sizes take logarithmic time. Unlike in a TreeMap,
+     * {@code firstEntry} and {@code lastEntry} throw if it is empty.
+     */
     public NavigableMap<K, R> byKey() {
         return byKey;
     }

@@ -75,6 +75,8 @@ public final class ClientFrontend<C, Q, R> {
     private final WakeupTimer<C> wakeups;
     private final RequestObserver observer;
 
+    private volatile long appliedTerm;
+
     /** @param logTime supplies the log's time, if this node leads */
     public ClientFrontend(
             RaftLoop loop,
@@ -121,6 +123,12 @@ public final class ClientFrontend<C, Q, R> {
     private RaftException refusal(RaftException reason) {
         observer.refused(reason);
         return reason;
+    }
+
+    /** Entries were applied, the last of which has this term; on the loop. */
+    public void applied(long term) {
+        appliedTerm = term;
+        wakeups.applied(term);
     }
 
     public ProposalQueue<R> proposals() {
@@ -207,12 +215,20 @@ public final class ClientFrontend<C, Q, R> {
 
     private C requireValid(Bytes payload) {
         C command = requireDecodable(payload);
+        boolean isCurrent = appliedTerm == loop.view().term();
         try {
             machine.validate(command);
-        } catch (RaftException.Rejected | RaftException.Unavailable refused) {
-            throw refused;
+        } catch (RaftException.Unavailable later) {
+            throw later;
         } catch (Throwable thrown) {
-            throw new RaftException.Rejected("The command is not valid: " + thrown, thrown);
+            if (!isCurrent) {
+                // The state that has refused it may be far behind the log.
+                throw new RaftException.Unavailable(
+                        settings.node() + " is still applying its log: try again in a moment");
+            }
+            throw thrown instanceof RaftException.Rejected refused
+                    ? refused
+                    : new RaftException.Rejected("The command is not valid: " + thrown, thrown);
         }
         return command;
     }

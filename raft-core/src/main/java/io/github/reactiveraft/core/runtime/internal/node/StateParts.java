@@ -76,7 +76,7 @@ final class StateParts<C, R> {
         }
         taker.applied(slice);
         roles.announceCommit(watches.lastWithTopic());
-        frontend.wakeups().applied(slice.last().term());
+        frontend.applied(slice.last().term());
         frontend.reads().waiters().applied(applier.lastApplied());
     }
 }
