@@ -10,12 +10,14 @@
     <artifactId>raft-spring-boot-example</artifactId>
 
     <name>Reactive Raft: Spring Boot example</name>
-    <description>A replicated WebFlux service.</description>
+    <description>Two replicated WebFlux services: seat reservations and sequence numbers.</description>
 
     <properties>
         <module.name>io.github.reactiveraft.spring.example</module.name>
         <release.phase>none</release.phase>
         <sources.phase>none</sources.phase>
+        <!-- Otherwise a second build would take the finished sequences.jar for the plain one. -->
+        <maven.jar.forceCreation>true</maven.jar.forceCreation>
         <spring-boot.version>4.2.0</spring-boot.version>
         <!-- Spring sets these fields of tests. -->
         <errorprone.options>-XepOpt:NullAway:ExcludedFieldAnnotations=org.springframework.beans.factory.annotation.Autowired</errorprone.options>
@@ -84,23 +86,76 @@
                     </systemPropertyVariables>
                 </configuration>
             </plugin>
-            <!-- The service in one file: java -jar raft-spring-boot-example/target/sequences.jar -->
+            <!-- Each service in one file: target/seats.jar and target/sequences.jar. The second replaces the plain jar. -->
             <plugin>
                 <groupId>org.springframework.boot</groupId>
                 <artifactId>spring-boot-maven-plugin</artifactId>
                 <version>${spring-boot.version}</version>
                 <executions>
                     <execution>
+                        <id>seats</id>
                         <goals>
                             <goal>repackage</goal>
                         </goals>
                         <configuration>
+                            <classifier>seats</classifier>
+                            <mainClass>io.github.reactiveraft.spring.seats.SeatsApp</mainClass>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>sequences</id>
+                        <goals>
+                            <goal>repackage</goal>
+                        </goals>
+                        <configuration>
+                            <mainClass>io.github.reactiveraft.spring.example.SequencesApp</mainClass>
                             <outputDirectory>${project.basedir}/target</outputDirectory>
                         </configuration>
                     </execution>
                 </executions>
             </plugin>
-            <!-- The test with real processes needs that jar. -->
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-dependency-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>seats</id>
+                        <goals>
+                            <goal>copy</goal>
+                        </goals>
+                        <phase>package</phase>
+                        <configuration>
+                            <artifactItems>
+                                <artifactItem>
+                                    <groupId>${project.groupId}</groupId>
+                                    <artifactId>${project.artifactId}</artifactId>
+                                    <version>${project.version}</version>
+                                    <classifier>seats</classifier>
+                                    <destFileName>seats.jar</destFileName>
+                                    <overWrite>true</overWrite>
+                                </artifactItem>
+                            </artifactItems>
+                            <outputDirectory>${project.basedir}/target</outputDirectory>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>de.thetaphi</groupId>
+                <artifactId>forbiddenapis</artifactId>
+                <executions>
+                    <execution>
+                        <id>main</id>
+                        <configuration>
+                            <excludes>
+                                <!-- It tells the page the time. -->
+                                <exclude>io/github/reactiveraft/spring/seats/PageController.class</exclude>
+                            </excludes>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <!-- The tests with real processes need those jars. -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>

@@ -1,6 +1,5 @@
 package io.github.reactiveraft.spring.seats;
 
-// snippet: imports
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Query;
 import io.github.reactiveraft.tables.Range;
@@ -14,7 +13,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-// end
 
 /** Sells each seat of a show once. A customer holds a seat, and loses it again unless they confirm it in time. */
 public final class BoxOffice {

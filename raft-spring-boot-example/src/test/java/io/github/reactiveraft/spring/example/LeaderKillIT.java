@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Flux;
@@ -24,7 +25,8 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Three processes of the packaged jar. */
+/** Three processes of the packaged jar. The ordinary build kills a leader in SeatsPageIT. */
+@Tag("sweep")
 class LeaderKillIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
