@@ -12,6 +12,7 @@
     <version>1</version>
 
     <properties>
+        <start-class>shop.Shop</start-class>
         <argLine>${env.MAVEN_OPTS}</argLine>
         <spring-boot.aot.jvmArguments>${argLine}</spring-boot.aot.jvmArguments>
         <!-- The versions that our own build has fetched. -->
@@ -47,6 +48,19 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
+
+    <!-- Not always, because Spring Boot 3.5 then runs WebFlux on Tomcat, too. -->
+    <profiles>
+        <profile>
+            <id>servlet</id>
+            <dependencies>
+                <dependency>
+                    <groupId>org.springframework.boot</groupId>
+                    <artifactId>spring-boot-starter-web</artifactId>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 
     <repositories>
         <repository>

@@ -6,6 +6,7 @@ import io.github.reactiveraft.processes.ChildProcess;
 import io.github.reactiveraft.processes.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +20,7 @@ class BootFourConsumerIT {
     void runsItsTestsAndTakesItsRoleAtRunTime() throws IOException {
         ConsumerProject project = ConsumerProject.ofSpringBoot(directory, "4.2.0");
 
-        project.build(4, "spring-boot:process-aot");
+        project.build(6, "spring-boot:process-aot");
 
         assertThat(project.versionsOf("netty-")).singleElement().asString().startsWith("4.2.");
         assertThat(project.versionsOf("junit-jupiter"))
@@ -27,22 +28,39 @@ class BootFourConsumerIT {
                 .asString()
                 .startsWith("6.");
         String address = "127.0.0.1:" + FreePorts.find(1).get(0);
-        try (ChildProcess node = start(project, "--raft.node=n1", "n1=" + address, directory + "/data")) {
+        try (ChildProcess node = start(project, "shop.Shop", "--raft.node=n1", "n1=" + address, directory + "/data")) {
             assertThat(node.awaitLine("order")).endsWith("1 nodes=1 liveness=true meters=true");
-            try (ChildProcess client = start(project, "--raft.seeds=" + address, "", "")) {
+            try (ChildProcess client = start(project, "shop.Shop", "--raft.seeds=" + address, "", "")) {
                 assertThat(client.awaitLine("order")).endsWith("2 nodes=0 liveness=false meters=false");
             }
         }
     }
 
-    private static ChildProcess start(ConsumerProject project, String role, String members, String data)
+    @Test
+    @Tag("sweep")
+    void serviceWorksAheadOfTime() throws IOException {
+        ConsumerProject project = ConsumerProject.ofSpringBoot(directory, "4.2.0");
+
+        project.build(6, "spring-boot:process-aot", "-Dstart-class=stock.Stock");
+
+        String address = "127.0.0.1:" + FreePorts.find(1).get(0);
+        try (ChildProcess node =
+                start(project, "stock.Stock", "--raft.node=n1", "n1=" + address, directory + "/data")) {
+            assertThat(node.awaitLine("count")).endsWith("1 problems=true");
+            try (ChildProcess client = start(project, "stock.Stock", "--raft.seeds=" + address, "", "")) {
+                assertThat(client.awaitLine("count")).endsWith("2 problems=true");
+            }
+        }
+    }
+
+    private static ChildProcess start(ConsumerProject project, String main, String role, String members, String data)
             throws IOException {
         return project.java(
                 members.isEmpty() ? "client" : "node",
                 "-Dspring.aot.enabled=true",
                 "-cp",
                 project.path(project.jars()),
-                "shop.Shop",
+                main,
                 role,
                 "--raft.members=" + members,
                 "--raft.directory=" + data);

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import javassist.NotFoundException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +24,7 @@ class BootThreeConsumerIT {
     void runsItsTests() throws IOException, NotFoundException {
         ConsumerProject project = ConsumerProject.ofSpringBoot(directory, "3.5.16");
 
-        project.build(4);
+        project.build(6);
 
         assertThat(project.versionsOf("netty-")).singleElement().asString().startsWith("4.1.");
         assertThat(project.versionsOf("junit-jupiter"))
@@ -33,12 +34,22 @@ class BootThreeConsumerIT {
         assertThat(Links.missing(
                         project.jars(),
                         "io.netty|reactor|io.micrometer.core|io.micrometer.observation|org.junit"
-                                + "|org.springframework.(aot|beans|boot|context|core|test|util)"))
+                                + "|org.springframework.(aot|beans|boot|context|core|http|test|util|web)"))
                 .allMatch(link -> link.contains("HealthConfiguration$BootFour") || link.contains("recipes.spring"));
         assertThat(failureWithNewer(project, "reactor-netty-core"))
                 .contains("do not fit together", "netty-transport 4.1.", "reactor-netty-core 1.");
         assertThat(failureWithNewer(project, "netty-handler-4"))
                 .contains("Netty 4.1 is mixed with Netty 4.2", "netty-common 4.1.", "netty-handler 4.2.");
+    }
+
+    @Test
+    @Tag("sweep")
+    void runsItsTestsWithWebMvc() throws IOException {
+        ConsumerProject project = ConsumerProject.ofSpringBoot(directory, "3.5.16");
+
+        project.build(6, "-Pservlet");
+
+        assertThat(project.versionsOf("spring-webmvc")).hasSize(1);
     }
 
     /** Starts the application with one jar of our own build in front of its libraries. */

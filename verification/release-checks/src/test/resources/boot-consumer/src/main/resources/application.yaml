@@ -1,7 +1,7 @@
 raft:
   members: n1=127.0.0.1:${RAFT_TEST_PORT}
   directory: target/data
-# Only NodeTest needs the web server, which takes long to start and to process ahead of time.
+# Only two tests need the web server, which takes long to start and to process ahead of time.
 spring.main.web-application-type: none
 server:
   address: 127.0.0.1
