@@ -27,6 +27,8 @@ class ReadmeTest {
             MAIN.resolve("kv"),
             Path.of("../raft-recipes/src/test/java/io/github/reactiveraft/recipes"),
             Path.of("../raft-spring-boot-starter/src/test/java/io/github/reactiveraft/spring"),
+            Path.of("../raft-spring-boot-example/src/main/java/io/github/reactiveraft/spring/seats"),
+            Path.of("../raft-spring-boot-example/src/test/java/io/github/reactiveraft/spring/seats"),
             Path.of("../raft-spring-boot-example/src/main/java/io/github/reactiveraft/spring/example"),
             Path.of("../raft-spring-boot-example/src/test/java/io/github/reactiveraft/spring/example"));
     private static final Pattern SNIPPET =
