@@ -6,6 +6,7 @@ open module io.github.reactiveraft.test {
     requires transitive org.junit.jupiter.api;
     requires transitive reactor.test;
     requires org.slf4j;
+    requires tools.jackson.core;
     requires static ch.qos.logback.classic;
     requires static ch.qos.logback.core;
 

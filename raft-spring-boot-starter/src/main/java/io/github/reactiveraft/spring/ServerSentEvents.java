@@ -79,12 +79,21 @@ public final class ServerSentEvents {
      * @param request its {@code Last-Event-ID} says where to continue
      */
     public Flux<ServerSentEvent<String>> events(Class<?> type, HttpHeaders request) {
-        Flux<ServerSentEvent<String>> afterGap = messages(client.events(type))
+        Flux<ServerSentEvent<String>> afterGap = fromNow(type)
                 .startWith(GAP)
                 .onErrorComplete(ServerSentEvents::isGap)
                 .repeatWhen(gaps -> gaps.delayElements(Duration.ofSeconds(1), timers));
-        return serve(messages(client.events(type, request.getFirst(LAST_EVENT_ID)))
+        String last = request.getFirst(LAST_EVENT_ID);
+        return serve((last == null || last.isEmpty() ? fromNow(type) : messages(client.events(type, last)))
                 .onErrorResume(ServerSentEvents::isGap, gap -> afterGap));
+    }
+
+    /** It begins with an id alone, so that a browser that reconnects before the first event misses none. */
+    private Flux<ServerSentEvent<String>> fromNow(Class<?> type) {
+        return client.eventPosition(type)
+                .flatMapMany(position -> messages(client.events(type, position))
+                        .startWith(
+                                ServerSentEvent.<String>builder().id(position).build()));
     }
 
     private static boolean isGap(Throwable failure) {

@@ -85,6 +85,11 @@ public final class ServiceClient {
         return events(type, null);
     }
 
+    /** The position after the latest event of a type. A subscription from there misses none that is emitted later. */
+    public Mono<String> eventPosition(Class<?> type) {
+        return Mono.defer(() -> new EventSubscription<>(calls, type).position());
+    }
+
     /**
      * The events after an earlier one, in order and without gaps. It waits while the cluster is unavailable.
      *

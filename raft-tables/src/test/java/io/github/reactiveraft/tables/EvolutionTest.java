@@ -210,9 +210,7 @@ class EvolutionTest {
     @Test
     void formerReleaseStopsAfterTheSwitch() {
         assertRefused(
-                old.replayedBy(Second.builder().build()).upgrade(),
-                first().build(),
-                "User.email is missing here (run the newest release");
+                old.replayedBy(Second.builder().build()).upgrade(), first().build(), "User.email is missing here");
     }
 
     @Test

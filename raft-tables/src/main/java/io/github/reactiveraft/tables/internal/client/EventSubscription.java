@@ -39,6 +39,10 @@ public final class EventSubscription<E> {
         this.stream = new TopicStream(calls, Changes.eventTopic(type.name()), "");
     }
 
+    public Mono<String> position() {
+        return stream.head().map(head -> stream.positionAt(head).toString());
+    }
+
     public Flux<Event<E>> after(@Nullable String position) {
         Mono<StreamPosition> start = position == null || position.isEmpty()
                 ? stream.head().map(stream::positionAt)

@@ -40,8 +40,11 @@ public final class Binding {
                 hidden.stream().filter(schema.retired()::contains).collect(Collectors.toUnmodifiableSet()), false);
         List<String> conflicts = conflicts();
         if (!conflicts.isEmpty()) {
-            throw new IllegalStateException("This release of the service '" + definition.name()
-                    + "' cannot work with the cluster's data, which is unharmed: " + String.join("; ", conflicts));
+            throw new IllegalStateException(
+                    "This release of the service '" + definition.name()
+                            + "' cannot work with the cluster's data, which is unharmed: "
+                            + String.join("; ", conflicts)
+                            + ". Run the release that the cluster has switched to, or a later one. 'Change a service' in the manual says how to rename, retype or remove something");
         }
     }
 
@@ -61,11 +64,9 @@ public final class Binding {
                         name.endsWith(Elements.DEFAULT)
                                 ? owner
                                         + " may be missing in stored data, so it must stay optional or keep its @Default"
-                                : name
-                                        + " is missing here (run the newest release; keep a former name with @StoredAs; or see 'Remove something' in the manual)");
+                                : name + " is missing here");
             } else if (own != null && !own.equals(theirs)) {
-                conflicts.add(name + " is " + theirs + " in the cluster, but " + own
-                        + " here (add a new field or table instead, and fill it by a migration)");
+                conflicts.add(name + " is " + theirs + " in the cluster, but " + own + " here");
             }
         });
         definition.all().forEach((name, own) -> {
