@@ -21,6 +21,7 @@ import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.core.TokenStreamFactory;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.core.util.JsonRecyclerPools;
 
 /** Reads and writes JSON. Replicas compare the bytes, so every option that affects them is set here. */
 public final class Json {
@@ -43,6 +44,8 @@ public final class Json {
                     .maxNumberLength(2 * Scalars.MAX_DIGITS)
                     .maxStringLength(Integer.MAX_VALUE)
                     .build())
+            // A command uses several parsers and generators, and the default pool is shared by all threads.
+            .recyclerPool(JsonRecyclerPools.threadLocalPool())
             .disable(TokenStreamFactory.Feature.CHARSET_DETECTION)
             .disable(TokenStreamFactory.Feature.INTERN_PROPERTY_NAMES)
             // That failure depends on a random seed, so only some replicas would have it.

@@ -220,6 +220,12 @@ final class Scalars {
             if (token == null || !token.isScalarValue() || token == JsonToken.VALUE_NULL) {
                 throw Json.expected("a value of type " + name(), in);
             }
+            // The usual numbers need no string. Longer ones may be out of range, which parse() explains.
+            if (token == JsonToken.VALUE_NUMBER_INT && type == Integer.class && in.getStringLength() < 10) {
+                return in.getIntValue();
+            } else if (token == JsonToken.VALUE_NUMBER_INT && type == Long.class && in.getStringLength() < 19) {
+                return in.getLongValue();
+            }
             return parse(in.getString(), scope);
         }
 
