@@ -24,13 +24,14 @@ final class KeptKey {
         this.put = put;
     }
 
-    /** Emits the version of each write. */
+    /** Emits the version of each write. A slow subscriber skips versions, so that it cannot hold up the next write. */
     Flux<Long> keep(LeaseAcquirer sessions) {
         return sessions.forever()
                 .session()
                 .flatMapMany(session -> currentVersion().flatMapMany(version -> keepIn(session, version)))
                 .repeat()
-                .retryWhen(client.throughOutages());
+                .retryWhen(client.throughOutages())
+                .onBackpressureLatest();
     }
 
     private Mono<Long> currentVersion() {

@@ -4,8 +4,9 @@ import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.recipes.internal.LogSanitizer;
-import java.util.NavigableMap;
+import java.util.Collections;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -99,8 +100,9 @@ public final class MapCache<V> implements AutoCloseable {
     }
 
     /** The entries of this moment, in the order of their keys. The result is immutable, and costs nothing to make. */
-    public NavigableMap<String, Versioned<V>> entries() {
-        return copy.entries();
+    public SortedMap<String, Versioned<V>> entries() {
+        // The library's firstEntry and lastEntry throw if the map is empty, so it must not pass as a NavigableMap.
+        return Collections.unmodifiableSortedMap(copy.entries());
     }
 
     /**
@@ -136,7 +138,8 @@ public final class MapCache<V> implements AutoCloseable {
                 .onErrorMap(
                         Error.class, thrown -> new IllegalStateException("The codec of " + name + " failed", thrown))
                 .doOnError(this::interrupt)
-                .retryWhen(client.throughOutages().filter(this::isRetried))
+                // A complete read does not shorten the pause again: the watch may fail right after each one.
+                .retryWhen(client.throughOutages().transientErrors(false).filter(this::isRetried))
                 .subscribe(current -> {}, this::end));
     }
 

@@ -142,7 +142,7 @@ public final class ReplicatedMap<V> {
      * Writes an {@link #putEphemeral ephemeral key} now, and again after each loss of the session. It waits through
      * outages. A cancellation removes the key, unless somebody has written it since.
      *
-     * @return the version of each write; never completes
+     * @return the version of each write, or only the latest for a slow subscriber; never completes
      */
     public Flux<Long> keepEphemeral(String key, V value) {
         return UserCodeBoundary.around(Flux.defer(

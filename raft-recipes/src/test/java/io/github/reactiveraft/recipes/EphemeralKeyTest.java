@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 class EphemeralKeyTest extends RecipesFixture {
 
@@ -89,6 +90,18 @@ class EphemeralKeyTest extends RecipesFixture {
         keeping.dispose();
         settle();
         verify(other.get("k")).verifyComplete();
+    }
+
+    @Test
+    void aKeptKeyIsWrittenAgainAlsoIfItsSubscriberAsksForNoMoreVersions() {
+        inBackground(own.keepEphemeral("k", "v").concatMap(version -> Mono.never()));
+
+        for (int loss = 0; loss < 3; loss++) {
+            revokeTheSession();
+            cluster.advance(TIMEOUT.plus(SECOND));
+
+            verify(other.get("k")).expectNextCount(1).verifyComplete();
+        }
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,7 +56,8 @@ class MapCacheTest {
         run(map.put("b", 3L));
 
         assertThat(seen).containsExactly("current {a=1, b=2}", "current {b=2}", "stale {b=2}", "closed");
-        assertThat(before).containsOnlyKeys("a", "b");
+        // As a NavigableMap, the library's map would break its contract: firstEntry throws if it is empty.
+        assertThat(before).containsOnlyKeys("a", "b").isNotInstanceOf(NavigableMap.class);
         assertThat(cache.get("b").orElseThrow().value()).isEqualTo(2);
         assertThatIllegalArgumentException().isThrownBy(() -> cache.get("z"));
     }
@@ -118,6 +120,41 @@ class MapCacheTest {
     }
 
     @Test
+    void itWaitsThroughAnOutageOfManyTimeoutsBeforeAndAfterItHasLoaded() {
+        cluster.nodes().forEach(cluster::crash);
+        List<MapCache<Long>> opened = new ArrayList<>();
+        reader.recipes.map("m", Codec.int64()).cache().subscribe(opened::add);
+        restartAllAfterAWhile();
+        assertThat(opened).map(MapCacheTest::describe).containsExactly("current {a=1, b=2, z=0}");
+
+        cluster.nodes().forEach(cluster::crash);
+        restartAllAfterAWhile();
+        run(map.remove("a"));
+
+        assertThat(opened).map(MapCacheTest::describe).containsExactly("current {b=2, z=0}");
+    }
+
+    @Test
+    void whileOnlyItsWatchIsRefusedItReadsAboutOnceASecondUntilItIsClosed() {
+        List<Long> decoded = new ArrayList<>();
+        MapCache<Long> cache = cluster.drive(
+                        reader.recipes.map("m", noting(decoded)).only("a").cache())
+                .blockOptional()
+                .orElseThrow();
+        reader.mayRead = false;
+        reader.laterIds.tryEmitNext(ClusterId.of(1, 2)).orThrow();
+
+        cluster.advance(Duration.ofSeconds(10));
+        assertThat(decoded).hasSizeBetween(10, 20);
+        assertThat(cache.isCurrent()).isFalse();
+
+        cache.close();
+        decoded.clear();
+        cluster.advance(Duration.ofSeconds(10));
+        assertThat(decoded).isEmpty();
+    }
+
+    @Test
     void aValueThatCannotBeDecodedFailsANewCacheButOnlyInterruptsAnOpenOne() {
         open(reader.recipes);
 
@@ -148,15 +185,24 @@ class MapCacheTest {
     @Test
     void oneThatNobodyWaitsForAnyMoreReadsNothing() {
         List<Long> decoded = new ArrayList<>();
-        Codec<Long> noting = Codec.of(Codec.int64()::encode, bytes -> {
-            decoded.add(Codec.int64().decode(bytes));
-            return 0L;
-        });
 
-        reader.recipes.map("m", noting).cache().subscribe().dispose();
+        reader.recipes.map("m", noting(decoded)).cache().subscribe().dispose();
         run(map.put("a", 5L));
 
         assertThat(decoded).isEmpty();
+    }
+
+    private static Codec<Long> noting(List<Long> decoded) {
+        return Codec.of(Codec.int64()::encode, bytes -> {
+            decoded.add(Codec.int64().decode(bytes));
+            return 0L;
+        });
+    }
+
+    private void restartAllAfterAWhile() {
+        cluster.advance(Duration.ofMinutes(2));
+        cluster.nodes().forEach(cluster::restart);
+        cluster.advance(Duration.ofSeconds(10));
     }
 
     private MapCache<Long> open(Recipes recipes) {
