@@ -4,14 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
-import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
 import reactor.test.StepVerifier;
@@ -29,7 +25,9 @@ class EvolutionTest {
 
     static final Table<String, User> USERS = Table.of("users", String.class, User.class);
 
-    private static ServiceBuilder first() {
+    static final Table<String, String> NAMES = Table.of("names", String.class, String.class);
+
+    static ServiceBuilder first() {
         return Service.named("users")
                 .table(USERS)
                 .command(Add.class, (add, tx) -> tx.put(USERS, add.id(), new User(add.name(), Level.BASIC)));
@@ -180,7 +178,7 @@ class EvolutionTest {
                 .build();
     }
 
-    private static void assertRefused(Member member, Service release, String... parts) {
+    static void assertRefused(Member member, Service release, String... parts) {
         assertThatThrownBy(() -> member.replayedBy(release)).hasMessageContainingAll(parts);
         StepVerifier.create(release.machine().restore(Flux.from(member.machine.snapshot())))
                 .verifyErrorSatisfies(error -> assertThat(error).hasMessageContainingAll(parts));
@@ -260,72 +258,6 @@ class EvolutionTest {
                 .verifyErrorSatisfies(error -> assertThat(error).hasMessageContaining("User.name has been retired"));
     }
 
-    static final Table<String, String> NAMES = Table.of("names", String.class, String.class);
-
-    private static ServiceBuilder moving() {
-        return first().table(NAMES)
-                .migration("z-move", USERS, (row, tx) -> {
-                    tx.remove(USERS, row.key());
-                    tx.put(NAMES, row.key(), row.value().name().substring(1));
-                })
-                .migration("a-shout", NAMES, (row, tx) -> tx.put(NAMES, row.key(), row.value() + "!"));
-    }
-
-    @Test
-    void migrationsRunInTheirOrderInPortionsAndAcrossARestart() {
-        IntStream.range(0, 2_500).forEach(id -> old.submit(new Add("" + id, "ann")));
-        Member next = old.restartedAs(moving().quota(1).build());
-
-        next.apply(next.machine.upgradeCommand().orElseThrow());
-        assertThatThrownBy(() -> next.submit(new Add("x", "bob"))).isInstanceOf(RaftException.Unavailable.class);
-        assertThat(next.apply(Signature.message(new Add("x", "bob")))).isEqualTo(Outcomes.BUSY);
-        Member restarted = next.restartedAs(moving().quota(1).build());
-        restarted.advance(Duration.ofSeconds(1));
-
-        assertThat(restarted.read(new BuiltIn.GetStatus()).tables()).isEqualTo(Map.of("users", 0L, "names", 2_500L));
-        assertThat(restarted.rows(NAMES)).contains("'nn!'").doesNotContain("'nn'", "!!");
-    }
-
-    @Test
-    void tableIsRetiredOnlyAfterItsMigrationHasEmptiedIt() {
-        old.submit(new Add("1", "ann"));
-        old.submit(new Add("2", ""));
-        Service skipping = moving().retire("table users").build();
-
-        Member next = old.restartedAs(skipping).upgrade();
-        assertThat(next.rows(NAMES)).isEqualTo("[{'key':'1','value':'nn!'}]");
-        assertThat(next.rows(USERS)).contains("'key':'2'");
-        assertThat(next.read(new BuiltIn.GetStatus()).pending()).contains("retire table users");
-
-        old.submit(new Add("2", "bob"));
-        assertThat(old.restartedAs(skipping)
-                        .upgrade()
-                        .read(new BuiltIn.GetStatus())
-                        .pending())
-                .isEmpty();
-    }
-
-    @Test
-    void releaseWithoutAMigrationNeedsDataThatHasHadIt() {
-        Service without = first().table(NAMES)
-                .requireFeature("z-move")
-                .requireFeature("a-shout")
-                .build();
-
-        assertRefused(old, without, "from before the feature z-move");
-        assertThat(old.restartedAs(moving().build())
-                        .upgrade()
-                        .restartedAs(without)
-                        .machine
-                        .upgradeCommand())
-                .isEmpty();
-        assertThat(Member.of(without)
-                        .replayedBy(without)
-                        .submit(new Add("1", "ann"))
-                        .name())
-                .isEqualTo("ann");
-    }
-
     @Test
     void fieldIsRetiredAfterTheMigrationsAndIsThenAbsent() {
         old.submit(new EvolutionTest.Add("1", "ann"));
@@ -385,15 +317,6 @@ class EvolutionTest {
         former.submit(new Fail());
 
         assertThat(former.replayedBy(service.table(NAMES).build()).snapshot()).isEqualTo(former.snapshot());
-    }
-
-    @Test
-    void migrationCannotChaseItsOwnOutput() {
-        old.submit(new Add("1", "ann"));
-        Service chasing = first().migration("copy", USERS, (row, tx) -> tx.put(USERS, row.key() + "1", row.value()))
-                .build();
-
-        assertThat(old.restartedAs(chasing).upgrade().rows(USERS)).isEqualTo(old.rows(USERS));
     }
 
     @Test

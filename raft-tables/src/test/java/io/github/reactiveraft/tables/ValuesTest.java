@@ -190,6 +190,7 @@ class ValuesTest {
             {'old':'a','old':'b'}        | Loose: the field 'old' occurs twice
             {'old':'a','cuont':1}        | Loose: there is no field 'cuont', only [old, maybe, note, count, tags]
             {'old':'a'} {}               | more text follows the JSON value
+            {'old':'a'                   | invalid JSON: Unexpected end-of-input: expected close marker for Object
             []                           | Loose: expected an object, but found '['
             ``                           | Loose: expected an object, but found nothing
             """)
