@@ -88,7 +88,10 @@ final class ProblemAdvice {
         if (failure instanceof RaftException.Compacted || failure instanceof RaftException.ForeignPosition) {
             return problem(410, "position-lost", "The stream cannot continue from this position.");
         }
-        if (failure instanceof RaftException.Rejected && !(failure instanceof RaftException.NewerVersion)) {
+        if (failure instanceof RaftException.NewerVersion) {
+            return problem(503, "unavailable", "The request needs an upgrade that is not finished. Try again later.");
+        }
+        if (failure instanceof RaftException.Rejected) {
             return problem(400, "rejected", failure.getMessage());
         }
         // An outage would log this for every request. The node and the health indicators report its cause.

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -34,6 +35,9 @@ public final class Json {
 
     /** Messages wrap values in a few more levels. */
     private static final int ENVELOPE_DEPTH = 8;
+
+    /** Jackson's note on where an unclosed object began, which names only its own settings. */
+    private static final Pattern SOURCE = Pattern.compile(" \\([^(]*\\[Source: .*", Pattern.DOTALL);
 
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .streamWriteConstraints(
@@ -106,7 +110,11 @@ public final class Json {
 
     private static InvalidValueException failure(JacksonException cause) {
         return new InvalidValueException(
-                InvalidValueException.Kind.MALFORMED, "invalid JSON: " + cause.getOriginalMessage(), cause);
+                InvalidValueException.Kind.MALFORMED,
+                "invalid JSON: "
+                        + SOURCE.matcher(String.valueOf(cause.getOriginalMessage()))
+                                .replaceFirst(""),
+                cause);
     }
 
     /** Reads the name in <code>{"name": value}</code>, and moves to the value. */

@@ -199,7 +199,8 @@ final class QueryRunner {
                         schema.elements().keySet().stream()
                                 .filter(name -> !definition.wanted().containsKey(name))
                                 .map(name -> "retire " + name),
-                        state.migrating().names().stream().map(name -> "run migration " + name))
+                        state.migrating().names().stream().map(name -> "run migration " + name),
+                        Stream.of("end holdUpgrade").filter(held -> definition.isHeld()))
                 .flatMap(names -> names)
                 .toList();
         return new BuiltIn.Status(

@@ -116,7 +116,7 @@ public final class UpgradeCommandSwitch<C> {
         agreeing.forEach(missing::remove);
         if (!missing.isEmpty() && !missing.equals(awaited)) {
             LOG.info(
-                    "node={} the upgrade of the state machine waits for {}, which do not answer or run another release",
+                    "node={} the upgrade of the state machine waits for {}, which do not answer, run another release, or hold the upgrade",
                     group.self(),
                     missing);
         }
