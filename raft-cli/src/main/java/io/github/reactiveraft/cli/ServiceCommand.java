@@ -14,7 +14,7 @@ abstract class ServiceCommand extends ConnectedCommand {
 
     /** Does the work, and returns the exit code. */
     interface Work {
-        /** @param status the result of {@code raft-status} */
+        /** The status is the result of {@code raft-status}. */
         int run(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> client, JsonText status);
     }
 

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.StateMachine;
@@ -91,7 +92,7 @@ class ServiceCommandsTest {
             .voidCommand(Close.class, (close, tx) -> {
                 throw new Refusal(close.why());
             })
-            .command(Huge.class, (huge, tx) -> "x".repeat(17 << 20))
+            .command(Huge.class, (huge, tx) -> "x".repeat(5 << 20))
             .query(Numbers.class, (numbers, view) -> numbers)
             .build();
 
@@ -116,7 +117,10 @@ class ServiceCommandsTest {
         String address = "127.0.0.1:" + FreePorts.find(1).get(0);
         RaftNode<C, Q, R> node = Objects.requireNonNull(storage.apply(RaftServer.of(
                         machine,
-                        RaftSettings.of(s -> s.cluster(cluster).node("n1").members("n1"))))
+                        RaftSettings.of(s -> s.cluster(cluster)
+                                .node("n1")
+                                .members("n1")
+                                .limits(RaftLimits.defaults().withEntryBytes(4 << 20)))))
                 .transport(RSocketRaftTransport.listening(address))
                 .warmUp(false)
                 .start()

@@ -41,6 +41,7 @@ class ServiceSliceTest {
     @Test
     void eventsResumeAfterTheLeaderCrashes() {
         List<ServerSentEvent<String>> first = receive(events.events(Stock.Added.class, new HttpHeaders()));
+        assertThat(first.get(1).data()).as("the first position comes alone").isNull();
         add("tea");
         cluster.crash(cluster.leader());
         add("rice");
@@ -48,7 +49,9 @@ class ServiceSliceTest {
         var resumed = receive(events.events(
                 Stock.Added.class, after(requireNonNull(first.get(1).id()))));
 
-        assertThat(resumed).map(ServerSentEvent::data).containsExactly(null, "{\"item\":\"rice\"}");
+        assertThat(resumed)
+                .map(ServerSentEvent::data)
+                .containsExactly(null, "{\"item\":\"tea\"}", "{\"item\":\"rice\"}");
     }
 
     @Test
@@ -57,9 +60,9 @@ class ServiceSliceTest {
 
         add("tea");
 
-        assertThat(received).map(ServerSentEvent::event).containsExactly(null, "gap", null);
+        assertThat(received).map(ServerSentEvent::event).containsExactly(null, "gap", null, null);
         assertThat(received.get(1).id()).isEmpty();
-        assertThat(received.get(2).data()).contains("tea");
+        assertThat(received.get(3).data()).contains("tea");
     }
 
     @Test

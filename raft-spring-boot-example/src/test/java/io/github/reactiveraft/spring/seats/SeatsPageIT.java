@@ -178,7 +178,7 @@ class SeatsPageIT {
     }
 
     private Mono<HttpResponse<String>> post(int member, String action, int seat, String customer) {
-        String json = "{\"seat\":{\"show\":\"hamlet\",\"number\":%d},\"customer\":\"%s\"}".formatted(seat, customer);
+        String json = "{\"seat\":{\"show\":\"hamlet\",\"number\":" + seat + "},\"customer\":\"" + customer + "\"}";
         return send(HttpRequest.newBuilder(URI.create(url(member) + "/" + action))
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(json)));

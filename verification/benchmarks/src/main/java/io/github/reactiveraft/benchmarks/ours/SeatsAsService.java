@@ -38,7 +38,7 @@ public final class SeatsAsService extends Ours {
 
     @Override
     public RunningMember serve(MemberSpec member) {
-        return serve(member, SERVICE.machine(), SeatsAsService::caller, SeatsCaller::restoredBytes);
+        return serve(member, SERVICE.machine(), SeatsAsService::caller, SeatsCaller.RESTORED_BYTES);
     }
 
     @Override

@@ -19,7 +19,7 @@ public final class SeatsByHand extends Ours {
 
     @Override
     public RunningMember serve(MemberSpec member) {
-        return serve(member, new SeatsMachine(), SeatsByHand::caller, SeatsCaller::restoredBytes);
+        return serve(member, new SeatsMachine(), SeatsByHand::caller, SeatsCaller.RESTORED_BYTES);
     }
 
     @Override

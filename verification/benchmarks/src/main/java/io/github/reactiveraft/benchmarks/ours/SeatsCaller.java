@@ -5,6 +5,7 @@ import io.github.reactiveraft.benchmarks.system.Caller;
 import io.github.reactiveraft.benchmarks.system.Completion;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import reactor.core.publisher.Mono;
 
 /** Books one seat with each write, whatever its payload is. It visits all rows in a scattered order, and repeats. */
@@ -12,6 +13,12 @@ final class SeatsCaller implements Caller {
 
     /** The system property with the number of rows. */
     private static final String ROWS = "benchmark.rows";
+
+    /** For {@link io.github.reactiveraft.benchmarks.system.Operation#RESTORED_BYTES}. */
+    @SuppressWarnings("UnnecessaryLambda")
+    static final LongSupplier RESTORED_BYTES = () -> {
+        throw new UnsupportedOperationException("The systems that book seats do not count restored bytes");
+    };
 
     /** A prime above any number of rows, so that its multiples reach each row once in a round. */
     private static final long STRIDE = 2_654_435_761L;
@@ -24,11 +31,6 @@ final class SeatsCaller implements Caller {
     SeatsCaller(RaftClient<?, ?, ?> client, Function<Seats.Book, Mono<Long>> submit) {
         this.client = client;
         this.submit = submit;
-    }
-
-    /** For {@link io.github.reactiveraft.benchmarks.system.Operation#RESTORED_BYTES}. */
-    static long restoredBytes() {
-        throw new UnsupportedOperationException("The systems that book seats do not count restored bytes");
     }
 
     @Override
