@@ -61,7 +61,7 @@ class ConsumerIT {
                 "-p",
                 modules(consumer),
                 "--add-modules",
-                "io.github.reactiveraft.core",
+                "io.github.reactiveraft.core,io.github.reactiveraft.tables",
                 "-cp",
                 classPath,
                 "src/test/resources/SimulatedTally.java")) {
