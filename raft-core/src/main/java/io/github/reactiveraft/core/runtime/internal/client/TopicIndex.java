@@ -9,9 +9,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +24,7 @@ final class TopicIndex<R> {
 
     private final Function<R, String> topicOf;
     private final Deque<Entry> oldestFirst = new ArrayDeque<>();
-    private final Map<String, NavigableMap<Long, Entry>> byTopic = new LinkedHashMap<>();
+    private final Map<String, OfTopic> byTopic = new LinkedHashMap<>();
 
     /** @param failure why the topic is unknown; such a change concerns the watchers of all topics */
     record Entry(
@@ -40,6 +38,53 @@ final class TopicIndex<R> {
         }
     }
 
+    /** The entries of one topic, the oldest first. They share its string. */
+    private static final class OfTopic {
+
+        private final String topic;
+        /** Removed entries are null until they make up half of the list. */
+        private List<@Nullable Entry> slots = new ArrayList<>(1);
+
+        private int first;
+
+        OfTopic(String topic) {
+            this.topic = topic;
+        }
+
+        Entry add(long place, WatchPosition position, @Nullable String failure) {
+            Entry entry = new Entry(topic, place, position, failure);
+            slots.add(entry);
+            return entry;
+        }
+
+        void removeFirst() {
+            slots.set(first++, null);
+            if (first > slots.size() / 2) {
+                slots = new ArrayList<>(slots.subList(first, slots.size()));
+                first = 0;
+            }
+        }
+
+        boolean isEmpty() {
+            return first == slots.size();
+        }
+
+        @Nullable
+        Entry ceiling(long place) {
+            int low = first;
+            int high = slots.size();
+            while (low < high) {
+                int middle = (low + high) >>> 1;
+                if (Objects.requireNonNull(slots.get(middle)).place() < place) {
+                    low = middle + 1;
+                } else {
+                    high = middle;
+                }
+            }
+            return low < slots.size() ? slots.get(low) : null;
+        }
+    }
+
     TopicIndex(Function<R, String> topicOf) {
         this.topicOf = topicOf;
     }
@@ -48,11 +93,10 @@ final class TopicIndex<R> {
     List<Entry> add(long firstPlace, List<Change<R>> changes) {
         List<Entry> added = null;
         for (int i = 0; i < changes.size(); i++) {
-            Entry entry = entryOf(changes.get(i), firstPlace + i);
+            Entry entry = add(changes.get(i), firstPlace + i);
             if (entry != null) {
                 oldestFirst.add(entry);
-                byTopic.computeIfAbsent(entry.topic(), topic -> new TreeMap<>()).put(entry.place(), entry);
-                added = added == null ? new ArrayList<>() : added;
+                added = added == null ? new ArrayList<>(changes.size()) : added;
                 added.add(entry);
             }
         }
@@ -60,17 +104,26 @@ final class TopicIndex<R> {
     }
 
     static long bytesOf(List<Entry> entries) {
-        return entries.isEmpty() ? 0 : entries.stream().mapToLong(Entry::bytes).sum();
+        long sum = 0;
+        for (int i = 0; i < entries.size(); i++) {
+            sum += entries.get(i).bytes();
+        }
+        return sum;
     }
 
-    private @Nullable Entry entryOf(Change<R> change, long place) {
+    private @Nullable Entry add(Change<R> change, long place) {
+        String topic;
         try {
-            String topic = Objects.requireNonNull(topicOf.apply(change.value()), "it returned null");
-            boolean isWatchable = !topic.isEmpty() && topic.length() <= Codecs.MAX_TOPIC_LENGTH;
-            return isWatchable ? new Entry(topic, place, change.position(), null) : null;
+            topic = Objects.requireNonNull(topicOf.apply(change.value()), "it returned null");
         } catch (Throwable thrown) {
-            return new Entry(UNKNOWN, place, change.position(), thrown.toString());
+            return of(UNKNOWN).add(place, change.position(), thrown.toString());
         }
+        boolean isWatchable = !topic.isEmpty() && topic.length() <= Codecs.MAX_TOPIC_LENGTH;
+        return isWatchable ? of(topic).add(place, change.position(), null) : null;
+    }
+
+    private OfTopic of(String topic) {
+        return byTopic.computeIfAbsent(topic, OfTopic::new);
     }
 
     /** The first entry from a place on that has this topic, or an unknown one. */
@@ -82,9 +135,8 @@ final class TopicIndex<R> {
     }
 
     private @Nullable Entry ceiling(String topic, long place) {
-        NavigableMap<Long, Entry> entries = byTopic.get(topic);
-        Map.Entry<Long, Entry> found = entries == null ? null : entries.ceilingEntry(place);
-        return found == null ? null : found.getValue();
+        OfTopic entries = byTopic.get(topic);
+        return entries == null ? null : entries.ceiling(place);
     }
 
     /** Removes and returns the oldest entry, if it lies before a place. */
@@ -94,8 +146,8 @@ final class TopicIndex<R> {
             return null;
         }
         Entry oldest = oldestFirst.removeFirst();
-        NavigableMap<Long, Entry> entries = Objects.requireNonNull(byTopic.get(oldest.topic()));
-        entries.remove(oldest.place());
+        OfTopic entries = Objects.requireNonNull(byTopic.get(oldest.topic()));
+        entries.removeFirst();
         if (entries.isEmpty()) {
             byTopic.remove(oldest.topic());
         }
