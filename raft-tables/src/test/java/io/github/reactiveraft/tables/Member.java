@@ -2,6 +2,7 @@ package io.github.reactiveraft.tables;
 
 import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.Chunks;
+import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
@@ -11,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -22,6 +24,9 @@ final class Member {
     final StateMachine<ServiceMessage, ServiceMessage, ServiceMessage> machine;
     final List<ServiceMessage> log = new ArrayList<>();
     final List<String> changes = new ArrayList<>();
+
+    /** Of the cluster that the next commands belong to. */
+    Optional<ClusterId> clusterId = Optional.empty();
 
     private long index;
     private Instant now = Instant.parse("2030-01-01T00:00:00Z");
@@ -130,6 +135,11 @@ final class Member {
             @Override
             public long term() {
                 return 1;
+            }
+
+            @Override
+            public Optional<ClusterId> clusterId() {
+                return clusterId;
             }
 
             @Override

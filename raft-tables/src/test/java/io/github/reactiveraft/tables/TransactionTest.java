@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -44,8 +45,44 @@ class TransactionTest extends TransactionFixture {
 
         assertThat(member.machine.digest()).isEqualTo(digest);
         assertThat(member.changes).isEmpty();
-        assertThat(member.machine.nextWakeup()).isEmpty();
+        assertThat(member.machine.nextWakeup().orElseThrow().at()).isEqualTo(Instant.MAX);
         assertThat(keys(BY_CUSTOMER, Range.all())).containsExactly("a1");
+    }
+
+    @Test
+    void handlerMayReadInParallel() {
+        run(tx -> {
+            tx.put(SEATS, A1, new Seat("ann"));
+            tx.put(SEATS, A2, new Seat("bob"));
+        });
+
+        long wrongCount = this.<Long>ask(view -> IntStream.range(0, 50_000)
+                .parallel()
+                .filter(i -> !view.get(SEATS, i % 2 == 0 ? A1 : A2)
+                        .equals(Optional.of(new Seat(i % 2 == 0 ? "ann" : "bob"))))
+                .count());
+
+        assertThat(wrongCount).isZero();
+    }
+
+    @Test
+    void handlerSeesEachOfItsWritesToOneKey() {
+        run(tx -> tx.put(SEATS, A1, new Seat("ann")));
+        List<Optional<Seat>> seen = new ArrayList<>();
+
+        run(tx -> {
+            seen.add(tx.get(SEATS, A1));
+            seen.add(tx.get(SEATS, A2));
+            tx.put(SEATS, A1, new Seat("bob"));
+            seen.add(tx.get(SEATS, A1));
+            tx.remove(SEATS, A1);
+            seen.add(tx.get(SEATS, A1));
+        });
+
+        assertThat(seen)
+                .containsExactly(
+                        Optional.of(new Seat("ann")), Optional.empty(), Optional.of(new Seat("bob")), Optional.empty());
+        assertThat(keys(BY_CUSTOMER, Range.all())).isEmpty();
     }
 
     @Test
@@ -102,7 +139,7 @@ class TransactionTest extends TransactionFixture {
                 .isEqualTo(expiry);
         run(tx -> tx.put(SEATS, A1, new Seat("bob")));
 
-        assertThat(member.machine.nextWakeup()).isEmpty();
+        assertThat(member.machine.nextWakeup().orElseThrow().at()).isEqualTo(Instant.MAX);
     }
 
     @Test
@@ -145,7 +182,7 @@ class TransactionTest extends TransactionFixture {
                 .containsExactly(
                         "{'topic':'event/Rang','number':1,'value':{'name':'soon'}}",
                         "{'topic':'event/Rang','number':2,'value':{'name':'late'}}");
-        assertThat(member.machine.nextWakeup()).isEmpty();
+        assertThat(member.machine.nextWakeup().orElseThrow().at()).isEqualTo(Instant.MAX);
     }
 
     @Test
@@ -212,16 +249,6 @@ class TransactionTest extends TransactionFixture {
                 tx -> tx.put(table, "k", changed), tx -> tx.emit(changed), tx -> tx.schedule("t", MINUTE, changed));
 
         mistakes.forEach(mistake -> assertThatThrownBy(() -> run(mistake)).isInstanceOf(HandlerException.class));
-    }
-
-    @Test
-    void restoredStateAsksForOneTickToLearnItsCluster() {
-        member = member.restartedAs(builder.build());
-        assertThat(member.machine.nextWakeup()).isPresent();
-
-        member.advance(MINUTE);
-
-        assertThat(member.log).hasSize(1);
     }
 
     @Test

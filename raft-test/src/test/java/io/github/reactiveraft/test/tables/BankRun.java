@@ -81,9 +81,9 @@ final class BankRun {
 
     void run() {
         ServiceClient auditor = ServiceClusters.client(cluster, "auditor");
-        if (!fillers.isEmpty()) {
-            auditor.submit(new Bank.Fill()).block();
-        }
+        // No member may be upgraded before the first command: a new cluster takes the schema of its first leader.
+        auditor.submit(fillers.isEmpty() ? new Bank.Close(RENTED.get(0)) : new Bank.Fill())
+                .block();
         cluster.network(NetworkModel.unreliable());
         Disposable listeners = listeners().subscribe(next -> {}, failures::add);
         Flux<?> clients = Flux.range(1, 4).flatMap(number -> use("c" + number));

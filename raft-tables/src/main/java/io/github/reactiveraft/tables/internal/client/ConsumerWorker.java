@@ -126,9 +126,10 @@ public final class ConsumerWorker<E> {
                 .timeout(CALL_TIMEOUT, calls.timers);
     }
 
+    /** A cluster that is bootstrapped again repeats indexes and numbers, so the id also has the time. */
     private Mono<Void> deliver(BuiltIn.Waiting event) {
         return Mono.fromSupplier(() -> new Delivery<>(
-                        consumer.name() + "-" + event.index() + "-" + event.number(),
+                        consumer.name() + "-" + event.time() + "-" + event.index() + "-" + event.number(),
                         consumer.eventType().cast(type.decode(Json.utf8(event.json())))))
                 .flatMap(delivery -> Flux.defer(() -> Flux.<Object>from(effect.apply(delivery)))
                         .then()

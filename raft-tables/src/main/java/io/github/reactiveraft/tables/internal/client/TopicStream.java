@@ -66,8 +66,7 @@ final class TopicStream {
         Flux<Numbered> watch(BuiltIn.Head head) {
             StreamPosition newest = positionAt(head);
             if (newest.stream() != last.stream() || newest.number() < last.number() || newest.index() < last.index()) {
-                return Flux.error(new RaftException.ForeignPosition("The position " + last + " is not of " + topic
-                        + " in this cluster, which may have been restored"));
+                return Flux.error(foreign());
             }
             boolean isBehind = newest.number() > last.number();
             // A quiet topic loses nothing when the members drop the changes of others.
@@ -87,7 +86,23 @@ final class TopicStream {
                         availableFrom = 1;
                         return Flux.empty();
                     })
+                    .transform(this::confirmed)
                     .handle(this::onChange);
+        }
+
+        /**
+         * A watch stays with one cluster, but that may be another one than the head's before it. Its changes can have
+         * the expected numbers, so the first one waits for a second head.
+         */
+        private <T> Flux<T> confirmed(Flux<T> changes) {
+            Mono<Void> sameCluster = head().flatMap(
+                            head -> positionAt(head).stream() == last.stream() ? Mono.empty() : Mono.error(foreign()));
+            return changes.switchOnFirst((first, all) -> first.hasValue() ? sameCluster.thenMany(all) : all);
+        }
+
+        private RaftException foreign() {
+            return new RaftException.ForeignPosition(
+                    "The position " + last + " is not of " + topic + " in this cluster, which may have been restored");
         }
 
         private void onChange(Change<ServiceMessage> change, SynchronousSink<Numbered> sink) {

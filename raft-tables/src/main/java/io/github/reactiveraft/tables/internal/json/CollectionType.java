@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -71,6 +72,38 @@ final class CollectionType extends JsonType {
                 ? Collections.unmodifiableSet(
                         element instanceof TextualType ? new LinkedHashSet<>(elements) : new JsonSet(element, elements))
                 : Collections.unmodifiableList(elements);
+    }
+
+    @Override
+    boolean writePlain(Object value, PlainWriter out) {
+        if (isSet || !out.open('[')) {
+            return false;
+        }
+        for (Object each : (List<?>) value) {
+            out.separate();
+            if (each == null || !element.writePlain(each, out)) {
+                return false;
+            }
+        }
+        out.close(']');
+        return true;
+    }
+
+    @Override
+    @Nullable
+    Object readPlain(PlainReader in) {
+        if (isSet || !in.open('[')) {
+            return null;
+        }
+        List<Object> elements = new ArrayList<>();
+        while (!in.close(']')) {
+            Object each = in.separate() ? element.readPlain(in) : null;
+            if (each == null) {
+                return null;
+            }
+            elements.add(each);
+        }
+        return Collections.unmodifiableList(elements);
     }
 
     @Override

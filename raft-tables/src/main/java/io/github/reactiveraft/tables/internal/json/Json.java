@@ -3,7 +3,6 @@ package io.github.reactiveraft.tables.internal.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -117,6 +116,12 @@ public final class Json {
                 cause);
     }
 
+    /** The name in <code>{"name": value}</code>. Throws {@link InvalidValueException}. */
+    public static String tagOf(byte[] json) {
+        String plain = new PlainReader(json).tag();
+        return plain == null ? readStart(json, Json::openTagged) : plain;
+    }
+
     /** Reads the name in <code>{"name": value}</code>, and moves to the value. */
     public static String openTagged(JsonParser in) {
         String name = in.hasToken(JsonToken.START_OBJECT) ? in.nextName() : null;
@@ -144,11 +149,13 @@ public final class Json {
         for (byte[] part : parts) {
             length += part.length;
         }
-        ByteBuffer whole = ByteBuffer.allocate(length);
+        byte[] whole = new byte[length];
+        int end = 0;
         for (byte[] part : parts) {
-            whole.put(part);
+            System.arraycopy(part, 0, whole, end, part.length);
+            end += part.length;
         }
-        return whole.array();
+        return whole;
     }
 
     public static byte[] utf8(String text) {

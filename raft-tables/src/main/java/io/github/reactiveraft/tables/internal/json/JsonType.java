@@ -24,6 +24,17 @@ public abstract class JsonType {
     /** Starts at the first token of the value, and ends at its last one. */
     abstract Object readValue(JsonParser in, Scope scope);
 
+    /** Like {@link #writeValue} while nothing is hidden, but it may give up and return false. */
+    boolean writePlain(Object value, PlainWriter out) {
+        return false;
+    }
+
+    /** Like {@link #readValue} while nothing is hidden, but it may give up and return null. */
+    @Nullable
+    Object readPlain(PlainReader in) {
+        return null;
+    }
+
     /** Adds this type, and those in it, to a schema. */
     public void describe(Elements elements) {}
 
@@ -58,6 +69,20 @@ public abstract class JsonType {
 
     /** Throws {@link InvalidValueException}. */
     public final byte[] encode(@Nullable Object value, Scope scope) {
+        byte[] plain = value != null && scope.hidden().isEmpty() ? encodePlain(value) : null;
+        return plain == null ? encodeAny(value, scope) : plain;
+    }
+
+    final byte @Nullable [] encodePlain(Object value) {
+        PlainWriter out = new PlainWriter();
+        try {
+            return writePlain(value, out) ? out.toArray() : null;
+        } catch (InvalidValueException | ClassCastException thrownAgainWithItsPath) {
+            return null;
+        }
+    }
+
+    final byte[] encodeAny(@Nullable Object value, Scope scope) {
         try {
             return Json.write(out -> write(value, out, scope));
         } catch (InvalidValueException invalid) {
@@ -71,12 +96,44 @@ public abstract class JsonType {
     }
 
     public final Object decode(byte[] json, Scope scope) {
-        return Json.read(json, in -> readNamed(in, scope));
+        Object plain = scope.hidden().isEmpty() ? decodePlain(json, false) : null;
+        return plain == null ? Json.read(json, in -> readNamed(in, scope)) : plain;
     }
 
-    /** Reads the result of a handler, which may be null whatever its type. */
-    public final @Nullable Object readResult(JsonParser in) {
-        return in.hasToken(JsonToken.VALUE_NULL) ? absent() : readNamed(in, Scope.LENIENT);
+    /** Reads the value in <code>{"name": value}</code>. Throws {@link InvalidValueException}. */
+    public final Object decodeTagged(byte[] json, Scope scope) {
+        Object plain = scope.hidden().isEmpty() ? decodePlain(json, true) : null;
+        return plain == null ? decodeAnyTagged(json, scope) : plain;
+    }
+
+    final Object decodeAnyTagged(byte[] json, Scope scope) {
+        return Json.read(json, in -> {
+            Json.openTagged(in);
+            Object value = readNamed(in, scope);
+            Json.closeTagged(in);
+            return value;
+        });
+    }
+
+    final @Nullable Object decodePlain(byte[] json, boolean isTagged) {
+        PlainReader in = new PlainReader(json);
+        try {
+            Object value = isTagged && in.tag() == null ? null : readPlain(in);
+            return (!isTagged || in.close('}')) && in.isAtEnd() ? value : null;
+        } catch (InvalidValueException thrownAgainWithItsPath) {
+            return null;
+        }
+    }
+
+    /** Reads <code>{"result": value}</code>. The result of a handler may be null, whatever its type. */
+    public final @Nullable Object decodeResult(byte[] json) {
+        Object plain = decodePlain(json, true);
+        return plain != null
+                ? plain
+                : Json.<@Nullable Object>readStart(json, in -> {
+                    Json.openTagged(in);
+                    return in.hasToken(JsonToken.VALUE_NULL) ? absent() : readNamed(in, Scope.LENIENT);
+                });
     }
 
     /** Like {@link #read}, for the outermost value: the path in an error begins with this type. */

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.tables.internal.json;
 
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 
@@ -34,6 +35,19 @@ final class OptionalType extends JsonType {
     @Override
     Object readValue(JsonParser in, Scope scope) {
         return Optional.of(present.read(in, scope));
+    }
+
+    @Override
+    boolean writePlain(Object value, PlainWriter out) {
+        Optional<?> optional = (Optional<?>) value;
+        return optional.isPresent() && present.writePlain(optional.get(), out);
+    }
+
+    @Override
+    @Nullable
+    Object readPlain(PlainReader in) {
+        Object value = present.readPlain(in);
+        return value == null ? null : Optional.of(value);
     }
 
     @Override

@@ -8,13 +8,18 @@ import tools.jackson.core.JsonGenerator;
 /**
  * A component of a record.
  *
+ * @param label its name as a JSON string, with a colon
+ * @param position among the parameters of the constructor
  * @param element its name in the schema, such as {@code Seat.price}
  * @param isRequired whether the JSON must have it
  * @param fallback its value if the JSON does not have it
  * @param accessor takes the record, and returns an Object
  */
+@SuppressWarnings("ArrayRecordComponent") // Fields are never compared.
 record RecordField(
         String name,
+        byte[] label,
+        int position,
         String element,
         JsonType type,
         boolean isRequired,
@@ -45,7 +50,7 @@ record RecordField(
             return;
         }
         Object value = valueOf(record);
-        boolean isAbsent = value == null || value.equals(type.absent());
+        boolean isAbsent = value == null || Objects.equals(type.absent(), value);
         if (isOptionalIn(scope) && (isAbsent || Objects.deepEquals(value, fallback))) {
             return;
         }
@@ -54,6 +59,17 @@ record RecordField(
         }
         out.writeName(name);
         type.write(value, out, scope);
+    }
+
+    /** See {@link JsonType#writePlain}. */
+    boolean writePlain(Object record, PlainWriter out) {
+        Object value = valueOf(record);
+        if (value == null || (!isRequired && Objects.deepEquals(value, fallback))) {
+            return !isRequired;
+        }
+        out.separate();
+        out.put(label);
+        return type.writePlain(value, out);
     }
 
     void describe(Elements elements) {

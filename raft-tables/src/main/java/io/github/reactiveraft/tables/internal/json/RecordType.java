@@ -24,7 +24,7 @@ public final class RecordType extends JsonType {
     private final List<RecordField> fields = new ArrayList<>();
 
     private final Map<String, Integer> positions = new HashMap<>();
-    private final List<RecordField> sorted = new ArrayList<>();
+    private RecordField[] sorted = {};
 
     /** @param constructor takes an Object[], and returns an Object */
     RecordType(String name, Class<?> type, MethodHandle constructor) {
@@ -36,8 +36,7 @@ public final class RecordType extends JsonType {
     void add(RecordField field) {
         Names.putOnce(positions, field.name(), fields.size(), "fields of " + name());
         fields.add(field);
-        sorted.add(field);
-        sorted.sort(Comparator.comparing(RecordField::name));
+        sorted = fields.stream().sorted(Comparator.comparing(RecordField::name)).toArray(RecordField[]::new);
     }
 
     public Class<?> javaType() {
@@ -95,6 +94,39 @@ public final class RecordType extends JsonType {
             values[i] = values[i] == null ? missing(fields.get(i), scope) : values[i];
         }
         return construct(values);
+    }
+
+    @Override
+    boolean writePlain(Object value, PlainWriter out) {
+        Object record = type.cast(value);
+        if (!out.open('{')) {
+            return false;
+        }
+        for (RecordField field : sorted) {
+            if (!field.writePlain(record, out)) {
+                return false;
+            }
+        }
+        out.close('}');
+        return true;
+    }
+
+    @Override
+    @Nullable
+    Object readPlain(PlainReader in) {
+        if (!in.open('{')) {
+            return null;
+        }
+        @Nullable Object[] values = new Object[sorted.length];
+        for (RecordField field : sorted) {
+            boolean isPresent = in.field(field.label());
+            Object value = isPresent ? field.type().readPlain(in) : field.fallback();
+            if (value == null && (isPresent || field.isRequired())) {
+                return null;
+            }
+            values[field.position()] = value;
+        }
+        return in.close('}') ? construct(values) : null;
     }
 
     private void skipUnknown(String name, JsonParser in, Scope scope) {

@@ -220,13 +220,35 @@ final class Scalars {
             if (token == null || !token.isScalarValue() || token == JsonToken.VALUE_NULL) {
                 throw Json.expected("a value of type " + name(), in);
             }
-            // The usual numbers need no string. Longer ones may be out of range, which parse() explains.
-            if (token == JsonToken.VALUE_NUMBER_INT && type == Integer.class && in.getStringLength() < 10) {
-                return in.getIntValue();
-            } else if (token == JsonToken.VALUE_NUMBER_INT && type == Long.class && in.getStringLength() < 19) {
-                return in.getLongValue();
-            }
+
             return parse(in.getString(), scope);
+        }
+
+        @Override
+        boolean writePlain(Object value, PlainWriter out) {
+            if (literal == null) {
+                return super.writePlain(value, out);
+            } else if (type == Long.class || type == Integer.class) {
+                out.number(((Number) type.cast(value)).longValue());
+            } else {
+                out.put(Json.utf8(type == Boolean.class ? type.cast(value).toString() : format(value, Scope.LENIENT)));
+            }
+            return true;
+        }
+
+        @Override
+        @Nullable
+        Object readPlain(PlainReader in) {
+            if (literal == null) {
+                return super.readPlain(in);
+            } else if (type == Long.class) {
+                return in.number();
+            } else if (type == Integer.class) {
+                Long number = in.number();
+                return number == null || number != number.intValue() ? null : Integer.valueOf(number.intValue());
+            }
+            String text = in.literal();
+            return text == null ? null : parse(text, Scope.LENIENT);
         }
 
         @Override

@@ -33,6 +33,18 @@ abstract class TextualType extends JsonType {
     }
 
     @Override
+    boolean writePlain(Object value, PlainWriter out) {
+        return out.text(format(value, Scope.LENIENT));
+    }
+
+    @Override
+    @Nullable
+    Object readPlain(PlainReader in) {
+        String text = in.text();
+        return text == null ? null : parse(text, Scope.LENIENT);
+    }
+
+    @Override
     Object parseDefault(String text) {
         return parse(text, Scope.STRICT);
     }

@@ -166,7 +166,7 @@ public final class TypeMapper {
         }
         for (RecordComponent component : type.getRecordComponents()) {
             try {
-                record.add(field(name, component, map(component.getGenericType(), variables)));
+                record.add(field(record, component, map(component.getGenericType(), variables)));
             } catch (IllegalArgumentException unsupported) {
                 throw new IllegalArgumentException(
                         type.getSimpleName() + "." + component.getName() + ": " + unsupported.getMessage(),
@@ -176,7 +176,7 @@ public final class TypeMapper {
         return record;
     }
 
-    private static RecordField field(String owner, RecordComponent component, JsonType type) {
+    private static RecordField field(RecordType owner, RecordComponent component, JsonType type) {
         String name = Names.of(component, component.getName());
         Default declared = component.getAnnotation(Default.class);
         boolean isNullable = !component.getType().isPrimitive()
@@ -190,7 +190,9 @@ public final class TypeMapper {
         Object fallback = declared == null ? type.absent() : type.parseDefault(declared.value());
         return new RecordField(
                 name,
-                owner + "." + name,
+                Json.concat(Json.write(out -> out.writeString(name)), Json.utf8(":")),
+                owner.fields().size(),
+                owner.name() + "." + name,
                 type,
                 fallback == null && !isNullable,
                 fallback,

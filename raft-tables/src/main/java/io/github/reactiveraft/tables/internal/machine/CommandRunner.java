@@ -87,20 +87,18 @@ final class CommandRunner {
     /** It skips unknown fields, because a field may have been retired since the leader checked the command. */
     private Request read(byte[] message) {
         try {
-            return Json.readStart(message, in -> {
-                String name = Json.openTagged(in);
-                if (name.equals(SET_SCHEMA.name())) {
-                    return new Request(name, null, SET_SCHEMA.read(in, Scope.LENIENT));
-                }
-                Handler<Transaction> handler = ConsumerCommands.orUsers(name, state.definition());
-                boolean isInForce = handler != null && state.binding().schema().has(handler.element());
-                return new Request(
-                        name,
-                        handler,
-                        handler != null && isInForce
-                                ? handler.signature().read(in, state.binding().stored())
-                                : null);
-            });
+            String name = Json.tagOf(message);
+            if (name.equals(SET_SCHEMA.name())) {
+                return new Request(name, null, SET_SCHEMA.read(message, Scope.LENIENT));
+            }
+            Handler<Transaction> handler = ConsumerCommands.orUsers(name, state.definition());
+            if (handler == null || !state.binding().schema().has(handler.element())) {
+                return new Request(name, null, null);
+            }
+            return new Request(
+                    name,
+                    handler,
+                    handler.signature().read(message, state.binding().stored()));
         } catch (InvalidValueException invalid) {
             if (invalid.kind() == InvalidValueException.Kind.USER_CODE) {
                 throw new IllegalStateException(

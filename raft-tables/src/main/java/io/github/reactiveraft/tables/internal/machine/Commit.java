@@ -13,13 +13,11 @@ import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.SortedRows;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
 import io.github.reactiveraft.tables.internal.store.TableData;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.LongFunction;
 
 /** The effects of a transaction under the schema in force. The constructor may still fail; {@link #install} cannot. */
 final class Commit {
@@ -27,11 +25,6 @@ final class Commit {
     private final ServiceState state;
     private final List<PendingTransaction.Effect> effects;
     private final Map<String, TableData> tables;
-    private final List<Change> changes = new ArrayList<>();
-    private final Map<String, Long> eventNumbers = new HashMap<>(0);
-
-    /** @param message makes the change from its number */
-    private record Change(String topic, LongFunction<byte[]> message) {}
 
     Commit(PendingTransaction transaction) {
         state = transaction.state;
@@ -39,15 +32,14 @@ final class Commit {
         boolean isComplete = state.binding().isComplete();
         tables = isComplete ? transaction.touched() : new HashMap<>();
         effects = transaction.end();
+        Map<String, Long> eventCounts = new HashMap<>(0);
         for (PendingTransaction.Effect effect : effects) {
-            if (effect instanceof PendingTransaction.Write write) {
-                if (!isComplete) {
-                    TableData data = data(write.table());
-                    tables.put(write.table().name(), data.replace(data.rows().get(write.keyBytes()), write.row()));
-                }
-                announce(write);
+            if (effect instanceof PendingTransaction.Write write && !isComplete) {
+                TableData data = data(write.table());
+                tables.put(write.table().name(), data.replace(data.rows().get(write.keyBytes()), write.row()));
             } else if (effect instanceof PendingTransaction.Emission event) {
-                announce(event);
+                String topic = event.type().topic();
+                keepForConsumers(event, state.topic(topic).number() + eventCounts.merge(topic, 1L, Long::sum));
             }
         }
     }
@@ -56,28 +48,12 @@ final class Commit {
         return tables.getOrDefault(table.name(), state.data(table));
     }
 
-    private void announce(PendingTransaction.Write write) {
-        String topic = write.table().topic();
-        if (topic != null) {
-            byte[] key = write.keyJson();
-            StoredRow row = write.row();
-            changes.add(new Change(
-                    topic,
-                    number -> row == null
-                            ? Changes.removal(topic, number, key, false)
-                            : Changes.put(topic, number, key, row.value())));
-        }
-    }
-
-    private void announce(PendingTransaction.Emission event) {
-        String topic = event.type().topic();
-        changes.add(new Change(topic, number -> Changes.event(topic, number, event.json())));
-        long number = state.topic(topic).number() + eventNumbers.merge(topic, 1L, Long::sum);
+    private void keepForConsumers(PendingTransaction.Emission event, long number) {
         for (Definition.Outbox outbox : state.definition().outboxes().values()) {
             if (outbox.event().equals(event.type()) && !state.binding().scope().hides(outbox.element())) {
                 TableDefinition table = state.definition().table(outbox.table());
-                BuiltIn.Waiting waiting =
-                        new BuiltIn.Waiting(number, state.position().index(), Json.text(event.json()));
+                BuiltIn.Waiting waiting = new BuiltIn.Waiting(
+                        number, state.position().index(), state.position().time(), Json.text(event.json()));
                 tables.put(
                         table.name(),
                         data(table)
@@ -115,8 +91,22 @@ final class Commit {
 
     void install(Consumer<ServiceMessage> watchers) {
         tables.forEach(state::install);
-        for (Change change : changes) {
-            watchers.accept(new JsonMessage(change.message().apply(state.countChange(change.topic()))));
+        for (PendingTransaction.Effect effect : effects) {
+            if (effect instanceof PendingTransaction.Write write
+                    && write.table().topic() != null) {
+                watchers.accept(new JsonMessage(change(write.table().topic(), write)));
+            } else if (effect instanceof PendingTransaction.Emission event) {
+                String topic = event.type().topic();
+                watchers.accept(new JsonMessage(Changes.event(topic, state.countChange(topic), event.json())));
+            }
         }
+    }
+
+    private byte[] change(String topic, PendingTransaction.Write write) {
+        long number = state.countChange(topic);
+        StoredRow row = write.row();
+        return row == null
+                ? Changes.removal(topic, number, write.keyJson(), false)
+                : Changes.put(topic, number, write.keyJson(), row.value());
     }
 }

@@ -44,8 +44,8 @@ final class PendingTransaction extends StateView implements Transaction {
     private static final Instant LATEST = Instant.parse("9999-12-31T00:00:00Z");
 
     private final long seed;
-    private final Map<String, TableData> touched = new HashMap<>(4);
-    private final List<Effect> effects = new ArrayList<>();
+    private final Map<String, TableData> touched = new HashMap<>(2);
+    private final List<Effect> effects = new ArrayList<>(2);
     private long effectBytes;
     private @Nullable RandomGenerator random;
     private @Nullable RuntimeException mismatch;
@@ -150,10 +150,12 @@ final class PendingTransaction extends StateView implements Transaction {
         TableDefinition types = state.definition().table(table);
         boolean isKept = !state.binding().scope().hides(types.element());
         byte[] json = isKept ? encode(types.values(), value) : types.values().encode(value, Scope.LENIENT);
-        StoredRow row = types.checkedRow(types.keys().encode(key), json, expiresAt);
-        types.requireStorable(row);
         TableData data = data(types);
-        StoredRow old = data.rows().get(row.key());
+        byte[] keyBytes = types.keys().encode(key);
+        StoredRow old = row(data, keyBytes);
+        // With the old key, the garbage collector has one array less to copy.
+        StoredRow row = types.checkedRow(old == null ? keyBytes : old.key(), json, expiresAt);
+        types.requireStorable(row);
         requireUnique(types, data, old, row);
         write(types, key, row.key(), row);
         touched.put(
@@ -205,7 +207,7 @@ final class PendingTransaction extends StateView implements Transaction {
     @Override
     public <K> boolean remove(Table<K, ?> table, K key) {
         TableDefinition types = state.definition().table(table);
-        StoredRow old = data(types).rows().get(types.keys().encode(key));
+        StoredRow old = row(data(types), types.keys().encode(key));
         // A timer that is due has not run yet, so it can still be cancelled.
         if (old == null || !(isLive(old) || table.equals(Definition.TIMERS))) {
             return false;

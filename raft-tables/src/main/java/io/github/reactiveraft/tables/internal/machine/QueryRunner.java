@@ -49,8 +49,7 @@ final class QueryRunner {
 
     JsonMessage answer(byte[] message) {
         try {
-            Object query =
-                    Json.read(message, in -> signature(Json.openTagged(in)).read(in, Scope.STRICT));
+            Object query = signature(Json.tagOf(message)).read(message, Scope.STRICT);
             if (query instanceof BuiltIn.GetStatus) {
                 return result(status());
             }

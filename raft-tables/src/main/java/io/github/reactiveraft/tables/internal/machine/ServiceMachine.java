@@ -37,6 +37,12 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
     private static final Logger LOG = LoggerFactory.getLogger(ServiceMachine.class);
     private static final JsonMessage TICK = Signature.message(new BuiltIn.Tick());
 
+    /**
+     * A new leader submits its wakeup at once, whenever that is due, and answers no read before. That tick tells the
+     * state the cluster's id. After a restore or a forced recovery, all earlier commands have named the former cluster.
+     */
+    private static final Optional<Wakeup<ServiceMessage>> NOTHING_DUE = Optional.of(new Wakeup<>(Instant.MAX, TICK));
+
     /** What is due within so many milliseconds shares one entry of the log. */
     private static final long TICK_MILLIS = 10;
 
@@ -55,9 +61,6 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
     private Optional<ServiceMessage> nextSchemaMessage = Optional.empty();
 
     private long announcedRevision;
-
-    /** The snapshot may be a backup of another cluster. One tick tells the state the present id, before any read. */
-    private boolean isRestored;
 
     public ServiceMachine(Definition definition) {
         this.definition = definition;
@@ -87,16 +90,14 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
             throw new RaftException.Unavailable(Outcomes.BUSY_TEXT);
         }
         try {
-            Object command = Json.read(JsonMessage.bytesOf(message), in -> {
-                String name = Json.openTagged(in);
-                Handler<Transaction> handler = ConsumerCommands.orUsers(name, definition);
-                if (handler == null) {
-                    throw QueryRunner.unknown(
-                            "command", name, definition.commands().keySet());
-                }
-                binding.scope().require(handler.element());
-                return handler.signature().read(in, binding.scope());
-            });
+            byte[] bytes = JsonMessage.bytesOf(message);
+            String name = Json.tagOf(bytes);
+            Handler<Transaction> handler = ConsumerCommands.orUsers(name, definition);
+            if (handler == null) {
+                throw QueryRunner.unknown("command", name, definition.commands().keySet());
+            }
+            binding.scope().require(handler.element());
+            Object command = handler.signature().read(bytes, binding.scope());
             definition.validators().forEach(check -> check.accept(command));
         } catch (RuntimeException invalid) {
             if (invalid instanceof InvalidValueException value
@@ -112,7 +113,7 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
 
     @Override
     public ServiceMessage apply(ServiceMessage command, ApplyContext<ServiceMessage> context) {
-        isRestored = false;
+
         if (!clusterId.equals(context.clusterId())) {
             clusterId = context.clusterId();
             history = clusterId.map(ClusterId::toString).orElse("");
@@ -158,13 +159,13 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
         if (state.binding().schema().revision() == 0) {
             return nextSchema().map(first -> new Wakeup<>(Instant.EPOCH, first));
         }
-        if (state.isMigrating() || isRestored) {
+        if (state.isMigrating()) {
             return Optional.of(
                     new Wakeup<>(Instant.ofEpochMilli(state.position().time()), TICK));
         }
         TableDefinition first = state.firstToExpire(SortedRows.NEVER - 1);
         if (first == null) {
-            return Optional.empty();
+            return NOTHING_DUE;
         }
         long due =
                 Math.max(state.data(first).rows().nextExpiry(), state.position().time());
@@ -201,7 +202,7 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
 
     private void become(ServiceState next) {
         state = next;
-        isRestored = true;
+
         publish();
     }
 

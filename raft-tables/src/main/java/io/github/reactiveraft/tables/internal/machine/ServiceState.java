@@ -6,6 +6,7 @@ import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.Schema;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.TableData;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,8 +21,9 @@ final class ServiceState {
     private Binding binding;
     private Position position = new Position("", 0, 0);
     private Migrating migrating = Migrating.of(List.of());
-    private final SortedMap<String, Topic> topics = new TreeMap<>();
-    private final SortedMap<String, TableData> tables = new TreeMap<>();
+    // Nothing may depend on the order of these two.
+    private final Map<String, Topic> topics = new HashMap<>();
+    private final Map<String, TableData> tables = new HashMap<>();
 
     /**
      * Of the latest command.
@@ -160,16 +162,16 @@ final class ServiceState {
     /** The table whose row expires first, among equals the first by name; null if no row expires by then. */
     @Nullable
     TableDefinition firstToExpire(long upTo) {
-        String first = null;
+        TableDefinition first = null;
         long earliest = upTo + 1;
-        for (Map.Entry<String, TableData> table : tables.entrySet()) {
-            long expiry = table.getValue().rows().nextExpiry();
+        for (TableDefinition table : definition().tables()) {
+            long expiry = data(table).rows().nextExpiry();
             if (expiry < earliest) {
-                first = table.getKey();
+                first = table;
                 earliest = expiry;
             }
         }
-        return first == null ? null : definition().table(first);
+        return first;
     }
 
     /** Empty tables add nothing, so a release may have more of them. */

@@ -16,6 +16,7 @@ import io.github.reactiveraft.tables.internal.store.StoredRow;
 import io.github.reactiveraft.tables.internal.store.TableData;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the state for a handler. */
 class StateView implements View {
@@ -30,6 +32,13 @@ class StateView implements View {
     static final int PAGE_BYTES = 1 << 20;
 
     final ServiceState state;
+
+    /**
+     * Most handlers read a row and then write it. It is one immutable object, because a handler may read in parallel.
+     */
+    private @Nullable Lookup latest;
+
+    private record Lookup(TableData data, StoredRow row) {}
 
     StateView(ServiceState state) {
         this.state = state;
@@ -50,9 +59,21 @@ class StateView implements View {
         return row.expiresAt() > state.position().time();
     }
 
+    /** The row of a key, even if it has expired. */
+    @SuppressWarnings("ReferenceEquality") // It would take long to compare the rows of two tables.
+    final @Nullable StoredRow row(TableData data, byte[] key) {
+        Lookup known = latest;
+        if (known != null && known.data() == data && Arrays.equals(known.row().key(), key)) {
+            return known.row();
+        }
+        StoredRow row = data.rows().get(key);
+        latest = row == null ? null : new Lookup(data, row);
+        return row;
+    }
+
     final Optional<StoredRow> liveRow(TableDefinition table, Object key) {
-        return Optional.ofNullable(data(table).rows().get(table.keys().encode(key)))
-                .filter(this::isLive);
+        StoredRow row = row(data(table), table.keys().encode(key));
+        return row != null && isLive(row) ? Optional.of(row) : Optional.empty();
     }
 
     @Override

@@ -47,8 +47,9 @@ public final class BuiltIn {
      *
      * @param number counts the events of the topic
      * @param index of the command that emitted it
+     * @param time of that command, in milliseconds
      */
-    public record Waiting(long number, long index, String json) {}
+    public record Waiting(long number, long index, long time, String json) {}
 
     /**
      * Deletes the events up to a number, and renews or releases the lease. Answers whether the lease was still held.

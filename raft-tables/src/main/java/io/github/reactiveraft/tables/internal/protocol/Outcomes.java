@@ -63,13 +63,15 @@ public final class Outcomes {
      */
     public static @Nullable Object open(ServiceMessage outcome, @Nullable JsonType type) {
         byte[] bytes = JsonMessage.bytesOf(outcome);
-        return Json.<@Nullable Object>readStart(bytes, in -> switch (Json.openTagged(in)) {
-            case "result" -> type == null ? null : type.readResult(in);
-            case "refused" -> throw refusal(Json.openTagged(in), bytes);
-            case "rejected" -> throw new RaftException.Rejected(in.getString(), null);
-            case "failed" -> throw new HandlerException(in.getString(), null);
-            case "unavailable" -> throw new RaftException.Unavailable(in.getString());
-            default -> throw new InvalidValueException("this is not the answer of a service");
+        if (Json.tagOf(bytes).equals("result")) {
+            return type == null ? null : type.decodeResult(bytes);
+        }
+        throw Json.<RuntimeException>readStart(bytes, in -> switch (Json.openTagged(in)) {
+            case "refused" -> refusal(Json.openTagged(in), bytes);
+            case "rejected" -> new RaftException.Rejected(in.getString(), null);
+            case "failed" -> new HandlerException(in.getString(), null);
+            case "unavailable" -> new RaftException.Unavailable(in.getString());
+            default -> new InvalidValueException("this is not the answer of a service");
         });
     }
 

@@ -9,7 +9,6 @@ import io.github.reactiveraft.tables.internal.json.RecordType;
 import io.github.reactiveraft.tables.internal.json.Scope;
 import io.github.reactiveraft.tables.internal.json.TypeMapper;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonParser;
 
 /**
  * The types of a command or a query.
@@ -45,11 +44,9 @@ public record Signature(RecordType request, @Nullable JsonType result) {
         return request.name();
     }
 
-    /** Reads the rest of a message after {@link Json#openTagged}. */
-    public Object read(JsonParser in, Scope scope) {
-        Object value = request.readNamed(in, scope);
-        Json.closeTagged(in);
-        return value;
+    /** Reads a message whose name is that of this request. Throws {@link InvalidValueException}. */
+    public Object read(byte[] message, Scope scope) {
+        return request.decodeTagged(message, scope);
     }
 
     public byte[] encodeResult(@Nullable Object value, Scope scope) {

@@ -60,6 +60,7 @@ final class ChildJvm {
                 RECIPES.toString(),
                 testsOf("raft-api"),
                 testsOf("raft-core"),
+                testsOf("raft-tables"),
                 testsOf("raft-test")));
         line.addAll(command);
         return line;
