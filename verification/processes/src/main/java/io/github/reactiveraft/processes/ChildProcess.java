@@ -219,7 +219,17 @@ public final class ChildProcess implements AutoCloseable {
 
     /** The processor time of its JIT compilers; 0 if the system does not report it. */
     public Duration compilerTime() {
-        return Duration.ofNanos(LinuxMetrics.compilerNanos(process.pid()));
+        return Duration.ofNanos(threads().stream()
+                .filter(ThreadUsage::isCompiler)
+                .mapToLong(ThreadUsage::cpuNanos)
+                .sum());
+    }
+
+    /** The threads of it and its child processes; none if the system does not report them. */
+    public List<ThreadUsage> threads() {
+        return handles().stream()
+                .flatMap(each -> LinuxMetrics.threads(each.pid()).stream())
+                .toList();
     }
 
     /** The bytes that it and its child processes wrote to the disk; 0 if the system does not report it. */

@@ -26,6 +26,9 @@ public final class LinuxMetrics {
     /** Positions in the first line of {@code /proc/stat}. */
     private static final List<Integer> BUSY_TIMES = List.of(1, 2, 3, 6, 7, 8);
 
+    /** A position in a line of {@code /proc/diskstats}. */
+    private static final int FLUSHES = 18;
+
     private LinuxMetrics() {}
 
     /** Whether the process runs; false for a zombie, whose parent has not read its exit code yet. */
@@ -34,16 +37,17 @@ public final class LinuxMetrics {
         return !state.isEmpty() && !state.equals("Z") && !state.equals("X");
     }
 
-    /** The processor time of the JIT compilers in a process; 0 if it is no JVM. */
-    static long compilerNanos(long pid) {
+    /** The threads that a process has now. */
+    static List<ThreadUsage> threads(long pid) {
         try (Stream<Path> threads = Files.list(ROOT.resolve(pid + "/task"))) {
-            return threads.filter(thread -> text(thread.resolve("comm")).contains("CompilerThre"))
-                    .map(thread -> statFields(ROOT.relativize(thread).toString()))
-                    .filter(fields -> fields.length > SYSTEM_TIME)
-                    .mapToLong(LinuxMetrics::cpuNanos)
-                    .sum();
-        } catch (IOException ended) {
-            return 0;
+            return threads.map(thread -> new ThreadUsage(
+                            Long.parseLong(thread.getFileName().toString()),
+                            text(thread.resolve("comm")).strip(),
+                            number(text(thread.resolve("schedstat")), ""),
+                            number(text(thread.resolve("status")), "voluntary_ctxt_switches:")))
+                    .toList();
+        } catch (IOException | UncheckedIOException ended) {
+            return List.of();
         }
     }
 
@@ -92,6 +96,16 @@ public final class LinuxMetrics {
     /** The bytes sent over the loopback interface by all processes. */
     public static long loopbackBytes() {
         return number(text(ROOT.resolve(Path.of("net", "dev"))), "lo:");
+    }
+
+    /** How often all disks were told to flush their caches. One flush can serve several syncs, or none be needed. */
+    public static long diskFlushCount() {
+        return text(ROOT.resolve("diskstats"))
+                .lines()
+                .map(line -> line.strip().split(" +", -1))
+                .filter(fields -> fields.length > FLUSHES)
+                .mapToLong(fields -> Long.parseLong(fields[FLUSHES]))
+                .sum();
     }
 
     /** The number after a label, 0 if there is none. */

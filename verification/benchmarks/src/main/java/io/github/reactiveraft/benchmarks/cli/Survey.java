@@ -7,6 +7,7 @@ import io.github.reactiveraft.benchmarks.cluster.Reading;
 import io.github.reactiveraft.benchmarks.probe.LoadResult;
 import io.github.reactiveraft.benchmarks.probe.LoadSpec;
 import io.github.reactiveraft.benchmarks.results.Sample;
+import io.github.reactiveraft.benchmarks.results.ThreadCosts;
 import io.github.reactiveraft.processes.Pause;
 import java.time.Duration;
 import java.util.List;
@@ -145,6 +146,8 @@ final class Survey implements AutoCloseable {
                 cost.forceCount() < 0 ? null : cost.forceCount(),
                 cost.writtenBytes() / count,
                 cost.loopbackBytes() / count,
+                cost.flushCount(),
+                ThreadCosts.of(cost.serverThreads(), cost.clientThreads(), count),
                 cost.foreignShare(),
                 forceMicros,
                 false);

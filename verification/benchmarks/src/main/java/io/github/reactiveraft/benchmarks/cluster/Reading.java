@@ -2,8 +2,11 @@ package io.github.reactiveraft.benchmarks.cluster;
 
 import io.github.reactiveraft.processes.ChildProcess;
 import io.github.reactiveraft.processes.LinuxMetrics;
+import io.github.reactiveraft.processes.ThreadUsage;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +20,9 @@ import java.util.stream.Stream;
  * @param loopbackBytes bytes sent over the loopback interface
  * @param forceCount how often the members forced files to disk; negative if unknown
  * @param allocatedBytes bytes that the members allocated on their heaps; negative if unknown
+ * @param flushCount how often the machine's disks flushed their caches
+ * @param serverThreads of the members; between two times, those that have ended are missing
+ * @param clientThreads likewise of the client
  */
 public record Reading(
         long nanos,
@@ -26,7 +32,10 @@ public record Reading(
         long writtenBytes,
         long loopbackBytes,
         long forceCount,
-        long allocatedBytes) {
+        long allocatedBytes,
+        long flushCount,
+        List<ThreadUsage> serverThreads,
+        List<ThreadUsage> clientThreads) {
 
     static Reading now(List<ChildProcess> servers, ChildProcess client, long forceCount, long allocatedBytes) {
         long nanos = System.nanoTime();
@@ -49,7 +58,10 @@ public record Reading(
                 servers.stream().mapToLong(ChildProcess::writtenBytes).sum(),
                 LinuxMetrics.loopbackBytes(),
                 forceCount,
-                allocatedBytes);
+                allocatedBytes,
+                LinuxMetrics.diskFlushCount(),
+                servers.stream().flatMap(each -> each.threads().stream()).toList(),
+                client.threads());
     }
 
     /** The resources used since an earlier reading. */
@@ -62,7 +74,27 @@ public record Reading(
                 writtenBytes - before.writtenBytes,
                 loopbackBytes - before.loopbackBytes,
                 forceCount < 0 ? -1 : forceCount - before.forceCount,
-                allocatedBytes < 0 ? -1 : allocatedBytes - before.allocatedBytes);
+                allocatedBytes < 0 ? -1 : allocatedBytes - before.allocatedBytes,
+                flushCount - before.flushCount,
+                since(before.serverThreads, serverThreads),
+                since(before.clientThreads, clientThreads));
+    }
+
+    private static List<ThreadUsage> since(List<ThreadUsage> before, List<ThreadUsage> after) {
+        Map<Long, ThreadUsage> byId = before.stream().collect(Collectors.toMap(ThreadUsage::id, thread -> thread));
+        return after.stream()
+                .map(now -> {
+                    ThreadUsage then = byId.get(now.id());
+                    // A thread that ended while it was read has zeros.
+                    return then == null
+                            ? now
+                            : new ThreadUsage(
+                                    now.id(),
+                                    now.name(),
+                                    Math.max(0, now.cpuNanos() - then.cpuNanos()),
+                                    Math.max(0, now.sleepCount() - then.sleepCount()));
+                })
+                .toList();
     }
 
     /** The share of one processor that other processes used. */

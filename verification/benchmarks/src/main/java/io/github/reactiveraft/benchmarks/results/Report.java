@@ -6,8 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,6 +30,10 @@ public final class Report {
     private static final List<String> BARE = List.of("limit", "limit-batched", "jgroups-pipe");
 
     private static final String CHARTED = "256 B ×64";
+    /** The places that show the fixed costs of a round, and the costs of one more command. */
+    private static final List<String> ITEMIZED = List.of("256 B ×1", "256 B ×1024");
+
+    private static final int BUSIEST_THREADS = 3;
     private static final String NOTHING = "–";
     private static final double THOUSAND = 1_000;
 
@@ -63,8 +69,10 @@ public final class Report {
                 "\n",
                 "Thousands of operations per second (p50 / p99 of latency in ms). `*`: calls failed, stalled or were lost, or the machine had other work.\n",
                 table(),
-                "Processor time of all members for one operation, in µs:\n",
+                "Processor time of the members and the client for one operation, without the JIT compilers, in µs:\n",
                 processorTime(),
+                "The costs of one command in all processes, with processor times in µs:\n",
+                costs(),
                 chart(),
                 measured());
     }
@@ -136,12 +144,51 @@ public final class Report {
                         .toList());
         for (String system : summary.systems()) {
             Stream<String> cells = summary.places().stream()
-                    .map(place -> summary.median(system, place, Sample::serverCpuMicros)
-                            .map(Report::number)
-                            .orElse(NOTHING));
+                    .map(place ->
+                            median(system, place, sample -> sample.threads().workCpuMicros()));
             table.row(Stream.concat(Stream.of(system), cells).toList());
         }
         return table.toString();
+    }
+
+    private String costs() {
+        Table table = new Table(List.of(
+                "", "", "allocated bytes", "thread sleeps", "disk flushes", "JIT compilers", "busiest threads"));
+        for (Place place : summary.places()) {
+            for (String system : summary.systems()) {
+                if (ITEMIZED.contains(place.label())
+                        && summary.throughput(system, place).isPresent()) {
+                    table.row(List.of(
+                            place.label(),
+                            system,
+                            median(system, place, Report::allocatedBytes),
+                            median(system, place, sample -> sample.threads().sleeps()),
+                            median(
+                                    system,
+                                    place,
+                                    sample -> sample.diskFlushes() / (sample.opsPerSecond() * sample.seconds())),
+                            median(system, place, sample -> sample.threads().compilerCpuMicros()),
+                            summary.threadCpuMicros(system, place).stream()
+                                    .limit(BUSIEST_THREADS)
+                                    .map(thread -> thread.getKey() + " " + number(thread.getValue()))
+                                    .collect(Collectors.joining(", "))));
+                }
+            }
+        }
+        return table.toString();
+    }
+
+    /** Not a number if the members do not report it. */
+    private static double allocatedBytes(Sample sample) {
+        return Objects.requireNonNullElse(sample.serverAllocatedBytes(), Double.NaN)
+                + Objects.requireNonNullElse(sample.clientAllocatedBytes(), 0.0);
+    }
+
+    private String median(String system, Place place, ToDoubleFunction<Sample> figure) {
+        return summary.median(system, place, figure)
+                .filter(Double::isFinite)
+                .map(Report::number)
+                .orElse(NOTHING);
     }
 
     /** A bar for each system at the usual size of commands, in Mermaid's syntax. */

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param forces how often members forced files to disk during the whole measurement, if known
  * @param writtenBytes bytes that all members together wrote to disk
  * @param loopbackBytes bytes sent over the loopback interface, by all processes
+ * @param diskFlushes how often the machine's disks flushed their caches during the whole measurement
+ * @param threads the costs by thread
  * @param foreignCpu the share of one processor that unmeasured processes used
  * @param forceMicros the time to force a few bytes to the idle disk, before or after the measurement, whichever was
  *     longer; null if not measured
@@ -55,6 +57,8 @@ public record Sample(
         @Nullable Long forces,
         double writtenBytes,
         double loopbackBytes,
+        long diskFlushes,
+        ThreadCosts threads,
         double foreignCpu,
         @Nullable Double forceMicros,
         boolean disturbed) {
@@ -106,6 +110,8 @@ public record Sample(
                 forces,
                 writtenBytes,
                 loopbackBytes,
+                diskFlushes,
+                threads,
                 foreignCpu,
                 forceMicros,
                 isDisturbed);

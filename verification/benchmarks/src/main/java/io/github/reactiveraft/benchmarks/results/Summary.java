@@ -81,6 +81,24 @@ final class Summary {
                 .map(each -> Statistics.median(each.stream().mapToDouble(of).toArray()));
     }
 
+    /** The median processor time of each kind of thread, the largest first. */
+    public List<Map.Entry<String, Double>> threadCpuMicros(String system, Place place) {
+        return samples.getOrDefault(new Cell(system, place), List.of()).stream()
+                .flatMap(sample -> sample.threads().threadCpuMicros().keySet().stream())
+                .distinct()
+                .map(kind -> Map.entry(
+                        kind,
+                        median(
+                                        system,
+                                        place,
+                                        sample -> sample.threads()
+                                                .threadCpuMicros()
+                                                .getOrDefault(kind, 0.0))
+                                .orElseThrow()))
+                .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+                .toList();
+    }
+
     /** Whether a sample there was disturbed or had failed, lost or stalled calls. */
     public boolean isDoubtful(String system, Place place) {
         return Optional.ofNullable(samples.get(new Cell(system, place))).stream()

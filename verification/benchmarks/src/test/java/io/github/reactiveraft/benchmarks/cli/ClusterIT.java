@@ -51,6 +51,9 @@ class ClusterIT {
                     assertThat(sample.failures()).isZero();
                     assertThat(sample.serverCpuMicros()).isPositive();
                     assertThat(sample.forces()).isNotNull();
+                    assertThat(sample.threads().sleeps()).isPositive();
+                    assertThat(sample.threads().threadCpuMicros().keySet())
+                            .anyMatch(kind -> kind.startsWith("member raft-"));
                 });
         assertThat(data).isEmptyDirectory();
     }

@@ -120,6 +120,16 @@ class ResultsTest {
     }
 
     @Test
+    void costsAreAddedUpByTheKindOfThread() {
+        String text = new Report(List.of(SamplesOf.durable("ours", 256, 1024, 1_000)), List.of()).text();
+
+        assertThat(text)
+                .contains("| ours | 10.0 |")
+                .contains(
+                        "| 256 B ×1024 | ours | – | 0.75 | 0.30 | 0.50 | member loop 8.00, client loop 2.00, member JIT compilers 0.50 |");
+    }
+
+    @Test
     void aSoakAddsUpItsMinutes() {
         Soak soak = Soak.of(
                 "ours",

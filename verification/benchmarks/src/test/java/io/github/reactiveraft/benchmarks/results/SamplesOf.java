@@ -1,5 +1,8 @@
 package io.github.reactiveraft.benchmarks.results;
 
+import io.github.reactiveraft.processes.ThreadUsage;
+import java.util.List;
+
 /** Samples of which only some numbers matter. */
 final class SamplesOf {
 
@@ -29,6 +32,15 @@ final class SamplesOf {
                 null,
                 100,
                 900,
+                2_400,
+                ThreadCosts.of(
+                        List.of(
+                                new ThreadUsage(1, "loop-1", 3_000_000, 400),
+                                new ThreadUsage(2, "loop-2", 5_000_000, 100),
+                                new ThreadUsage(3, "C2 CompilerThre", 500_000, 0),
+                                new ThreadUsage(4, "idle", 1_000, 0)),
+                        List.of(new ThreadUsage(5, "loop-1", 2_000_000, 250)),
+                        1_000),
                 0.01,
                 150.0,
                 false);
