@@ -15,6 +15,7 @@
     <description>Other replicated systems for comparisons. Built only with -Privals, and never published.</description>
 
     <modules>
+        <module>aeron</module>
         <module>common</module>
         <module>contract</module>
         <module>etcd</module>

@@ -3,6 +3,7 @@ package io.github.reactiveraft.benchmarks.cli;
 import io.github.reactiveraft.benchmarks.cluster.ClusterSpec;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
@@ -36,13 +37,15 @@ final class ClusterOptions {
     private List<String> javaOptions = List.of();
 
     ClusterSpec spec(String system, boolean isDurable, int inFlight, Duration electionTimeout) {
+        List<String> options = new ArrayList<>(system.startsWith("aeron") ? AeronOptions.prepare() : List.of());
+        options.addAll(javaOptions);
         return new ClusterSpec(
                 system,
                 memberCount,
                 isDurable,
                 inFlight,
                 heap,
-                javaOptions,
+                options,
                 electionTimeout,
                 0,
                 0,

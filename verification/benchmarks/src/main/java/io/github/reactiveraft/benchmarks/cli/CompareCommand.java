@@ -37,7 +37,7 @@ final class CompareCommand implements Callable<Integer> {
     @Option(
             names = "--systems",
             split = ",",
-            defaultValue = "ours,limit,ratis,jraft,jgroups,etcd",
+            defaultValue = "ours,limit,aeron,aeron-one-thread,ratis,jraft,jgroups,etcd",
             paramLabel = "NAME",
             description = "Which (default: ${DEFAULT-VALUE}; there are also ours-metrics, ours-tls, released,"
                     + " limit-batched and jgroups-pipe); those that were not built are left out.")

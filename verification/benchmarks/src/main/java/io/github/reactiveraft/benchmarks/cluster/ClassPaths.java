@@ -22,7 +22,8 @@ public final class ClassPaths {
     /** The attribute in a jar's manifest that has the system's version. */
     private static final String VERSION = "Implementation-Version";
 
-    private static final String PIPE = "-pipe";
+    /** The ends of the names of variants. */
+    private static final String VARIANT = "-(pipe|one-thread)$";
 
     private static final String UNKNOWN = "unknown";
 
@@ -41,9 +42,9 @@ public final class ClassPaths {
         return isOwn(system) || (Files.isRegularFile(rival(system)) && Files.isRegularFile(probe()));
     }
 
-    /** The jar of a rival, which may not exist. Variants with other clients share a jar. */
+    /** The jar of a rival, which may not exist. Variants with other clients or threads share a jar. */
     public static Path rival(String name) {
-        String system = name.endsWith(PIPE) ? name.substring(0, name.length() - PIPE.length()) : name;
+        String system = name.replaceFirst(VARIANT, "");
         return module().resolve(Path.of("rivals", system, "target", "rival-" + system + ".jar"));
     }
 

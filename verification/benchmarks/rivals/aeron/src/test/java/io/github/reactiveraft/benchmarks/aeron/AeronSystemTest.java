@@ -1,0 +1,22 @@
+package io.github.reactiveraft.benchmarks.aeron;
+
+import io.github.reactiveraft.benchmarks.contract.MeasuredSystemContract;
+import io.github.reactiveraft.benchmarks.system.MeasuredSystem;
+
+class AeronSystemTest implements MeasuredSystemContract {
+
+    @Override
+    public MeasuredSystem system() {
+        return new AeronSystem();
+    }
+
+    @Override
+    public boolean readsFromFollowers() {
+        return false;
+    }
+
+    @Override
+    public boolean isEmbeddable() {
+        return false;
+    }
+}
