@@ -16,7 +16,9 @@ final class Idling implements IdleStrategy {
     static final Duration TICK = Duration.ofMillis(250);
 
     private static final int QUIET_TICKS = 4;
-    private static final long SLEEP_MILLIS = 10;
+
+    /** With 10 ms, two idle clusters use so much processor time that samples count as disturbed. */
+    private static final long SLEEP_MILLIS = 100;
 
     private final IdleStrategy sleeping = new SleepingMillisIdleStrategy(SLEEP_MILLIS);
     private final AtomicInteger quietTicks = new AtomicInteger();
