@@ -13,6 +13,7 @@ import reactor.core.publisher.Flux;
 import reactor.test.StepVerifier;
 
 /** Releases of one service, side by side and one after the other. */
+@SuppressWarnings("SameNameButDifferent") // Each release has its own records with the same names.
 class EvolutionTest {
 
     enum Level {

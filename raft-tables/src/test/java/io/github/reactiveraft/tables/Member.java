@@ -118,7 +118,8 @@ final class Member {
                 .replace('"', '\'');
     }
 
-    @SuppressWarnings({"unchecked", "NullAway"}) // A command without a result gives null.
+    // The request names the type, and a command without a result gives null.
+    @SuppressWarnings({"unchecked", "NullAway", "TypeParameterUnusedInFormals"})
     private static <R> R open(ServiceMessage outcome, Object request) {
         return (R) Outcomes.open(outcome, Signature.of(request.getClass()).result());
     }
