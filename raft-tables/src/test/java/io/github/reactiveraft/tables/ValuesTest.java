@@ -121,7 +121,7 @@ class ValuesTest {
                 3,
                 Long.MIN_VALUE,
                 0.1f,
-                2.0E-3 + 2E23,
+                2.0E-3 + Double.parseDouble("2E23"),
                 new BigDecimal("1.50"),
                 BigInteger.TEN.pow(30),
                 new UUID(1, 2),

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The examples of the manual's page on changing a service. */
+@SuppressWarnings("SameNameButDifferent") // Each release has its own records with the same names.
 class UpgradesTest {
 
     interface First {

@@ -11,7 +11,6 @@ import io.github.reactiveraft.test.tables.Bank.Entry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -123,9 +122,10 @@ final class BankFollower {
     }
 
     private static void expire(Stamps table, Map<Integer, Instant> expiries, Instant upTo, List<Long> states) {
-        List<Integer> due = expiries.keySet().stream()
-                .filter(id -> !expiries.get(id).isAfter(upTo))
-                .sorted(Comparator.comparing(expiries::get))
+        List<Integer> due = expiries.entrySet().stream()
+                .filter(each -> !each.getValue().isAfter(upTo))
+                .sorted(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
                 .toList();
         for (int id : due) {
             expiries.remove(id);

@@ -97,7 +97,8 @@ final class BankRun {
                 .expand(page -> page.next().isEmpty() ? Mono.empty() : auditor.read(new Bank.Journal(page.next())))
                 .flatMapIterable(page -> page.rows())
                 .collectList()
-                .block();
+                .blockOptional()
+                .orElseThrow();
         for (int second = 0; second < 60 && mailedUpTo < journal.size(); second++) {
             cluster.advance(Duration.ofSeconds(1));
         }

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -214,7 +215,7 @@ class HandlerMistakesTest {
                 row("a controller and an audit log", new Controller()::act),
                 row("a logger with a duration", (act, tx) -> {
                     long start = System.nanoTime();
-                    tx.put(NUMBERS, "a", PRICES.get("a"));
+                    tx.put(NUMBERS, "a", Objects.requireNonNull(PRICES.get("a")));
                     LOG.debug("took {}", System.nanoTime() - start);
                 }),
                 row(

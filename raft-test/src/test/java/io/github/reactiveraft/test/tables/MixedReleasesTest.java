@@ -42,8 +42,10 @@ class MixedReleasesTest {
         cluster.awaitConverged().block();
 
         ServiceMessage count = ServiceMessage.of("{\"Count\":{}}");
-        assertThat(cluster.node(1).read(count).block().json()).isEqualTo("{\"result\":1}");
-        assertThat(cluster.node(2).read(count).block().json()).contains("rejected");
+        assertThat(cluster.node(1).read(count).map(ServiceMessage::json).block())
+                .isEqualTo("{\"result\":1}");
+        assertThat(cluster.node(2).read(count).map(ServiceMessage::json).block())
+                .contains("rejected");
         assertThat(shop.read(new Get("pen")).block()).isEqualTo(new Item(10));
 
         ServiceClusters.deploy(cluster.node(2), second);

@@ -56,6 +56,6 @@ class ServiceRulesTest {
                         .reduce(new TreeMap<Integer, Bank.Account>(), (rows, update) -> update.applyTo(rows)))
                 .block();
 
-        assertThat(copy.keySet()).hasSize(Bank.FILLERS.size() + 2).contains(0, 2_200);
+        assertThat(copy).hasSize(Bank.FILLERS.size() + 2).containsKeys(0, 2_200);
     }
 }

@@ -45,6 +45,7 @@ class ServiceTesterTest {
     }
 
     @Test
+    @SuppressWarnings("NullAway") // A null field must be refused.
     void eachKindOfFailureHasItsExceptionAndChangesNothing() {
         assertThatThrownBy(() -> shop.submit(new Share("ink", 1)))
                 .isInstanceOfSatisfying(
