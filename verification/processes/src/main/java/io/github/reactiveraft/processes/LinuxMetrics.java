@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Figures from Linux's {@code /proc} for a process or the whole machine. They are 0 for a process that has ended. */
@@ -21,10 +24,10 @@ public final class LinuxMetrics {
     private static final int PARENT = 1;
 
     private static final int USER_TIME = 11;
-    private static final int SYSTEM_TIME = 12;
+    private static final int CHILDREN_SYSTEM_TIME = 14;
 
-    /** Positions in the first line of {@code /proc/stat}. */
-    private static final List<Integer> BUSY_TIMES = List.of(1, 2, 3, 6, 7, 8);
+    /** The position in the first line of {@code /proc/stat}. */
+    private static final int STOLEN_TIME = 8;
 
     /** A position in a line of {@code /proc/diskstats}. */
     private static final int FLUSHES = 18;
@@ -51,38 +54,33 @@ public final class LinuxMetrics {
         }
     }
 
-    private static long cpuNanos(String[] fields) {
-        return (Long.parseLong(fields[USER_TIME]) + Long.parseLong(fields[SYSTEM_TIME])) * TICK_NANOS;
-    }
-
     private static String[] statFields(String pid) {
         String line = text(ROOT.resolve(pid).resolve("stat"));
         return line.substring(line.lastIndexOf(')') + 1).strip().split(" ");
     }
 
-    /** The busy time of all processors together. */
-    public static long busyNanos() {
-        String[] fields =
+    /**
+     * The processor time that is lost to this program and its descendants: that of all other programs, with their
+     * children that have ended, and what the host has taken from this virtual machine. The kernel's threads and
+     * interrupts do not count, because the measured programs cause them.
+     */
+    public static long foreignNanos() {
+        Set<Long> own = Stream.concat(
+                        Stream.of(ProcessHandle.current()),
+                        ProcessHandle.current().descendants())
+                .map(ProcessHandle::pid)
+                .collect(Collectors.toSet());
+        long ticks = ProcessHandle.allProcesses()
+                .filter(process -> !own.contains(process.pid()))
+                .map(process -> statFields(Long.toString(process.pid())))
+                .filter(fields -> fields.length > CHILDREN_SYSTEM_TIME)
+                .filter(fields -> Long.parseLong(fields[PARENT]) != KERNEL_THREAD_PARENT)
+                .flatMap(fields -> Arrays.stream(fields, USER_TIME, CHILDREN_SYSTEM_TIME + 1))
+                .mapToLong(Long::parseLong)
+                .sum();
+        String[] machine =
                 text(ROOT.resolve("stat")).lines().findFirst().orElse("").split(" +", -1);
-        return BUSY_TIMES.stream()
-                        .mapToLong(field -> Long.parseLong(fields[field]))
-                        .sum()
-                * TICK_NANOS;
-    }
-
-    /** The processor time of the kernel's own threads, which work when files are forced to disk. */
-    public static long kernelNanos() {
-        try (Stream<Path> all = Files.list(ROOT)) {
-            return all.map(path -> path.getFileName().toString())
-                    .filter(name -> Character.isDigit(name.charAt(0)))
-                    .map(LinuxMetrics::statFields)
-                    .filter(fields ->
-                            fields.length > SYSTEM_TIME && Long.parseLong(fields[PARENT]) == KERNEL_THREAD_PARENT)
-                    .mapToLong(LinuxMetrics::cpuNanos)
-                    .sum();
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+        return (ticks + Long.parseLong(machine[STOLEN_TIME])) * TICK_NANOS;
     }
 
     static long writtenBytes(long pid) {

@@ -16,6 +16,7 @@ import picocli.CommandLine.ScopeType;
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             ClusterCommand.class,
+            ColdStartCommand.class,
             CompareCommand.class,
             FailoverCommand.class,
             GrowthCommand.class,

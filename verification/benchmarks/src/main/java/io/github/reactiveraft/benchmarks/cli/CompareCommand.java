@@ -11,11 +11,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -39,16 +40,16 @@ final class CompareCommand implements Callable<Integer> {
             split = ",",
             defaultValue = "ours,limit,aeron,aeron-one-thread,ratis,jraft,jgroups,etcd",
             paramLabel = "NAME",
-            description = "Which (default: ${DEFAULT-VALUE}; there are also ours-metrics, ours-tls, released,"
+            description = "Which (default: ${DEFAULT-VALUE}; there are also ours-metrics, ours-tls,"
                     + " limit-batched and jgroups-pipe); those that were not built are left out.")
     private List<String> systems = List.of();
 
     @Option(
             names = "--release",
-            paramLabel = "JAR",
-            description = "The benchmarks.jar of an earlier release; adds the system 'released'."
+            paramLabel = "NAME=JAR",
+            description = "The benchmarks.jar of an earlier release; adds the system release-NAME. May be repeated."
                     + " A copy stays beside this jar, for the other commands too.")
-    private @Nullable Path release;
+    private Map<String, Path> releases = new LinkedHashMap<>();
 
     @Option(
             names = "--key",
@@ -86,16 +87,20 @@ final class CompareCommand implements Callable<Integer> {
         measuring.check(spec);
         Progress progress = new Progress(spec.commandLine().getErr());
         Files.createDirectories(state);
-        if (release != null) {
-            Output.require(spec, Files.isRegularFile(release), "--release takes a jar, but there is no " + release);
-            Files.copy(release, ClassPaths.released(), StandardCopyOption.REPLACE_EXISTING);
-            systems = Stream.concat(systems.stream(), Stream.of(ClassPaths.RELEASED))
-                    .distinct()
-                    .toList();
+        for (Map.Entry<String, Path> release : releases.entrySet()) {
+            addRelease(release.getKey(), release.getValue());
         }
         boolean isAllMeasured = isReportOnly || compare(progress);
         report(progress);
         return isAllMeasured ? 0 : Output.FAILED;
+    }
+
+    private void addRelease(String name, Path jar) throws IOException {
+        Output.require(spec, name.matches("[\\w.]+"), "--release takes a name such as 0.2, but it is '" + name + "'");
+        Output.require(spec, Files.isRegularFile(jar), "--release takes a jar, but there is no " + jar);
+        String system = ClassPaths.RELEASE + name;
+        Files.copy(jar, ClassPaths.released(system), StandardCopyOption.REPLACE_EXISTING);
+        systems = Stream.concat(systems.stream(), Stream.of(system)).distinct().toList();
     }
 
     private boolean compare(Progress progress) throws IOException {
@@ -112,13 +117,11 @@ final class CompareCommand implements Callable<Integer> {
                 due.add(system);
             }
         }
-        List<String> working = due;
-        for (List<Point> points : grid.clusters()) {
-            try (Alternation all = new Alternation(
-                    working, system -> cluster.spec(system, true, Grid.MOST_IN_FLIGHT, Duration.ZERO), progress)) {
-                all.measure(points, measuring, sample -> JsonLines.append(samplesOf(sample.system()), sample));
-                working = all.systems();
-            }
+        List<String> working;
+        try (Alternation all = new Alternation(
+                due, system -> cluster.spec(system, true, Grid.MOST_IN_FLIGHT, Duration.ZERO), progress)) {
+            all.measure(grid.points(), measuring, sample -> JsonLines.append(samplesOf(sample.system()), sample));
+            working = all.systems();
         }
         working.forEach(system -> JsonLines.append(originOf(system), Machine.origin(system)));
         return working.equals(due);

@@ -21,21 +21,15 @@ record Grid(boolean isKeyOnly) {
     private static final int MIDDLE = 256;
     private static final int LARGE = 4096;
 
-    /** The points of each cluster: one for commands, one for reads. */
-    List<List<Point>> clusters() {
-        List<Integer> usual = isKeyOnly ? KEY : ALL;
-        return List.of(
-                Stream.of(
-                                points(Point.DURABLE, SMALL, usual),
-                                points(Point.DURABLE, MIDDLE, isKeyOnly ? KEY_OF_MIDDLE : usual),
-                                points(Point.DURABLE, LARGE, isKeyOnly ? FEW : ALL))
-                        .flatMap(List::stream)
-                        .toList(),
-                points(Point.READ, SMALL, isKeyOnly ? MANY : ALL));
-    }
-
     List<Point> points() {
-        return clusters().stream().flatMap(List::stream).toList();
+        List<Integer> usual = isKeyOnly ? KEY : ALL;
+        return Stream.of(
+                        points(Point.DURABLE, SMALL, usual),
+                        points(Point.DURABLE, MIDDLE, isKeyOnly ? KEY_OF_MIDDLE : usual),
+                        points(Point.DURABLE, LARGE, isKeyOnly ? FEW : ALL),
+                        points(Point.READ, SMALL, isKeyOnly ? MANY : ALL))
+                .flatMap(List::stream)
+                .toList();
     }
 
     private static List<Point> points(String mode, int payload, List<Integer> concurrencies) {

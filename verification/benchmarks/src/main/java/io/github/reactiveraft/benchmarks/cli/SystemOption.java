@@ -10,7 +10,7 @@ import picocli.CommandLine.ParameterException;
 final class SystemOption {
 
     /** Systems without elections and recovery, whose members cannot be restarted. */
-    static final String CHOICES = "ours, ours-tls, ours-metrics, released; service or by-hand, which book seats;"
+    static final String CHOICES = "ours, ours-tls, ours-metrics, release-NAME; service or by-hand, which book seats;"
             + " limit or limit-batched, which are only"
             + " the network and the disk without a protocol; or a rival that was built (default: ${DEFAULT-VALUE}).";
 
@@ -46,8 +46,8 @@ final class SystemOption {
 
     /** Why a system cannot be measured. */
     static String missing(String system) {
-        if (system.equals(ClassPaths.RELEASED)) {
-            return "There is no earlier release here: name its benchmarks.jar with compare --release";
+        if (ClassPaths.isRelease(system)) {
+            return "There is no " + system + " here: name its benchmarks.jar with compare --release";
         }
         return "There is no " + system + " here: " + ClassPaths.rival(system) + " was not built";
     }

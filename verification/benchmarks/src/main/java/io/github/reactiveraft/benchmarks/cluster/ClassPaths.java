@@ -12,12 +12,12 @@ import java.util.jar.Manifest;
 /** Finds the classes of the measured systems. A rival runs without our classes, except for the probe. */
 public final class ClassPaths {
 
-    /** The name for the system "ours" of an earlier release. */
-    public static final String RELEASED = "released";
+    /** An earlier release is a system with this prefix, followed by the name that it was given. */
+    public static final String RELEASE = "release-";
 
     /** The systems in this module, now or then. */
-    private static final Set<String> OWN = Set.of(
-            "ours", "ours-tls", "ours-metrics", "service", "by-hand", RELEASED, "recipes", "limit", "limit-batched");
+    private static final Set<String> OWN =
+            Set.of("ours", "ours-tls", "ours-metrics", "service", "by-hand", "recipes", "limit", "limit-batched");
 
     /** The attribute in a jar's manifest that has the system's version. */
     private static final String VERSION = "Implementation-Version";
@@ -31,13 +31,18 @@ public final class ClassPaths {
 
     /** Whether a system is ours or one of the limits for it. */
     public static boolean isOwn(String system) {
-        return OWN.contains(system);
+        return OWN.contains(system) || isRelease(system);
+    }
+
+    /** Whether a system is an earlier release of this library. */
+    public static boolean isRelease(String system) {
+        return system.startsWith(RELEASE);
     }
 
     /** Whether a system was built. */
     public static boolean isThere(String system) {
-        if (system.equals(RELEASED)) {
-            return Files.isRegularFile(released());
+        if (isRelease(system)) {
+            return Files.isRegularFile(released(system));
         }
         return isOwn(system) || (Files.isRegularFile(rival(system)) && Files.isRegularFile(probe()));
     }
@@ -50,6 +55,9 @@ public final class ClassPaths {
 
     /** The version of a system, from its jar. */
     public static String version(String system) {
+        if (isRelease(system)) {
+            return system.substring(RELEASE.length());
+        }
         Path jar = isOwn(system) ? own(system) : rival(system);
         if (!Files.isRegularFile(jar)) {
             return UNKNOWN;
@@ -74,17 +82,17 @@ public final class ClassPaths {
     }
 
     /** The benchmarks.jar of an earlier release, which may not exist. It runs with its own probe. */
-    public static Path released() {
-        return here().resolveSibling("released.jar");
+    public static Path released(String system) {
+        return here().resolveSibling(system + ".jar");
     }
 
     /** The name that a system has on its class path. */
     static String nameWithin(String system) {
-        return system.equals(RELEASED) ? "ours" : system;
+        return isRelease(system) ? "ours" : system;
     }
 
     private static Path own(String system) {
-        return system.equals(RELEASED) ? released() : here();
+        return isRelease(system) ? released(system) : here();
     }
 
     private static Path probe() {

@@ -3,11 +3,9 @@ package io.github.reactiveraft.benchmarks.cluster;
 import io.github.reactiveraft.processes.ChildProcess;
 import io.github.reactiveraft.processes.LinuxMetrics;
 import io.github.reactiveraft.processes.ThreadUsage;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The resources used so far, or between two times; processor times in nanoseconds.
@@ -39,22 +37,15 @@ public record Reading(
 
     static Reading now(List<ChildProcess> servers, ChildProcess client, long forceCount, long allocatedBytes) {
         long nanos = System.nanoTime();
-        long busy = LinuxMetrics.busyNanos();
+
         long server =
                 servers.stream().mapToLong(each -> each.cpuTime().toNanos()).sum();
         long clients = client.cpuTime().toNanos();
-        // With the clusters that wait for their turn.
-        long own = Stream.concat(
-                        Stream.of(ProcessHandle.current()),
-                        ProcessHandle.current().descendants())
-                .mapToLong(each ->
-                        each.info().totalCpuDuration().orElse(Duration.ZERO).toNanos())
-                .sum();
         return new Reading(
                 nanos,
                 server,
                 clients,
-                busy - own - LinuxMetrics.kernelNanos(),
+                LinuxMetrics.foreignNanos(),
                 servers.stream().mapToLong(ChildProcess::writtenBytes).sum(),
                 LinuxMetrics.loopbackBytes(),
                 forceCount,

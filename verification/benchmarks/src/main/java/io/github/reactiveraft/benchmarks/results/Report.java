@@ -1,5 +1,6 @@
 package io.github.reactiveraft.benchmarks.results;
 
+import io.github.reactiveraft.benchmarks.cluster.ClassPaths;
 import io.github.reactiveraft.benchmarks.results.Summary.Place;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,7 +24,7 @@ public final class Report {
     static final String END = "<!-- end of results -->";
 
     private static final String OURS = "ours";
-    private static final String RELEASED = "released";
+
     /** Ours with a feature that has a price. */
     private static final List<String> VARIANTS = List.of("ours-metrics", "ours-tls");
     /** Systems without a protocol, or without a real client. */
@@ -50,7 +51,7 @@ public final class Report {
         this.origins = List.copyOf(origins);
         this.rivals = summary.systems().stream()
                 .filter(system -> !system.equals(OURS) && !BARE.contains(system))
-                .filter(system -> !system.equals(RELEASED) && !VARIANTS.contains(system))
+                .filter(system -> !ClassPaths.isRelease(system) && !VARIANTS.contains(system))
                 .toList();
     }
 
@@ -122,9 +123,7 @@ public final class Report {
         }
         table.row(toBest);
         BARE.stream().filter(summary.systems()::contains).forEach(bare -> table.row(ratios(OURS, bare)));
-        if (summary.systems().contains(RELEASED)) {
-            table.row(ratios(OURS, RELEASED));
-        }
+        summary.systems().stream().filter(ClassPaths::isRelease).forEach(old -> table.row(ratios(OURS, old)));
         VARIANTS.stream().filter(summary.systems()::contains).forEach(variant -> table.row(ratios(variant, OURS)));
         return table.toString();
     }

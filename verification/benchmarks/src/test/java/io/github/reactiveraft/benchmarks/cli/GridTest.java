@@ -15,7 +15,6 @@ class GridTest {
         assertThat(new Grid(false).points())
                 .containsAll(new Grid(true).points())
                 .hasSize(20);
-        assertThat(new Grid(true).clusters()).hasSize(2);
     }
 
     @Test

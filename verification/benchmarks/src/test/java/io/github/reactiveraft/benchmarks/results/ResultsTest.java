@@ -90,7 +90,7 @@ class ResultsTest {
                         SamplesOf.durable("ours", 256, 64, 60_000),
                         SamplesOf.durable("limit", 256, 64, 80_000),
                         SamplesOf.durable("slow", 256, 64, 10_000),
-                        SamplesOf.durable("released", 256, 64, 50_000),
+                        SamplesOf.durable("release-0.2", 256, 64, 50_000),
                         SamplesOf.durable("ours-metrics", 256, 64, 57_000),
                         SamplesOf.durable("ours-tls", 256, 64, 48_000),
                         SamplesOf.durable("fast", 256, 64, 30_000),
@@ -110,7 +110,8 @@ class ResultsTest {
                 .contains("| **ours** | 60.0 (1.50 / 4.00) | – |")
                 .contains("| ours / best of the others | 2.00 (fast) | – |")
                 .contains("| ours / limit | 0.75 | – |")
-                .contains("| ours / released | 1.20 |", "| ours-metrics / ours | 0.95 |", "| ours-tls / ours | 0.80 |")
+                .contains(
+                        "| ours / release-0.2 | 1.20 |", "| ours-metrics / ours | 0.95 |", "| ours-tls / ours | 0.80 |")
                 .contains("x-axis [\"ours\", \"limit\", \"slow\",", "bar [60.0, 80.0, 10.0,")
                 .contains(
                         "\nMeasured on two cores; 17: ours 1.0, fast 2.1.\n",
