@@ -43,9 +43,25 @@ public final class Admission {
                 + " bytes are waiting on " + place + " already: send less at a time");
     }
 
+    /** Counts several requests if all of them fit, and otherwise none. */
+    public boolean admitAll(int requestCount, long size) {
+        int nowCount = count.addAndGet(requestCount);
+        long nowBytes = bytes.addAndGet(size);
+        if (nowCount <= maxCount && nowBytes <= maxBytes) {
+            return true;
+        }
+        releaseAll(requestCount, size);
+        return false;
+    }
+
     /** A counted request was answered. */
     public void release(int size) {
-        count.decrementAndGet();
+        releaseAll(1, size);
+    }
+
+    /** Several counted requests were answered. */
+    public void releaseAll(int requestCount, long size) {
+        count.addAndGet(-requestCount);
         bytes.addAndGet(-size);
     }
 }

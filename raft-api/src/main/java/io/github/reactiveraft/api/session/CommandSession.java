@@ -77,16 +77,39 @@ public final class CommandSession {
 
     /** @param mayBeginAnew whether a session that had ended before is followed by another one */
     private <R> Mono<R> inSession(Attempt<R> attempt, Supplier<Duration> left, boolean mayBeginAnew) {
-        OpenSession session = latest;
-        return session == null || session.isOver()
+        OpenSession session = current();
+        return session == null
                 ? opened.flatMap(fresh -> send(fresh, attempt, left, mayBeginAnew))
                 : send(session, attempt, left, mayBeginAnew);
     }
 
     private <R> Mono<R> send(OpenSession session, Attempt<R> attempt, Supplier<Duration> left, boolean mayBeginAnew) {
         Ticket ticket = session.next();
+        return follow(tried(attempt, ticket), session, ticket, attempt, left, mayBeginAnew);
+    }
+
+    /** The session that is open, if any. Who takes a ticket from it must call {@code answered} or {@link #after}. */
+    @Nullable
+    OpenSession current() {
+        OpenSession session = latest;
+        return session == null || session.isOver() ? null : session;
+    }
+
+    /** Continues a command whose first attempt has failed, as {@link #send} would, and answers its ticket. */
+    <R> Mono<R> after(
+            Throwable failure, OpenSession session, Ticket ticket, Attempt<R> attempt, Supplier<Duration> left) {
+        return follow(Mono.error(failure), session, ticket, attempt, left, true);
+    }
+
+    private <R> Mono<R> follow(
+            Mono<R> first,
+            OpenSession session,
+            Ticket ticket,
+            Attempt<R> attempt,
+            Supplier<Duration> left,
+            boolean mayBeginAnew) {
         return new ResumeOnceMono<>(
-                tried(attempt, ticket),
+                first,
                 failure -> {
                     RaftException known = known(failure);
                     if (known instanceof SessionExpired) {
@@ -174,7 +197,7 @@ public final class CommandSession {
     /**
      * A session as its client knows it: which commands are under way. For any thread; nobody waits in here for long.
      */
-    private static final class OpenSession {
+    static final class OpenSession {
 
         private static final int WORDS = (Ticket.MAX_LAG + 1) / Long.SIZE;
 

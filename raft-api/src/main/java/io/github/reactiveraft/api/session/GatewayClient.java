@@ -2,7 +2,6 @@ package io.github.reactiveraft.api.session;
 
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.ClusterId;
-import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.RaftAdmin;
@@ -11,12 +10,10 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
-import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -42,16 +39,11 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
 
     private static final Duration LAST_PAUSE = Duration.ofSeconds(1);
 
-    // Fields, so that a command does not create them anew.
-    private final Supplier<Codec<C>> commandCodec;
-    private final Supplier<Codec<Q>> queryCodec;
-    private final Supplier<Codec<R>> resultCodec;
     private final Codecs<C, Q, R> codecs;
     private final ClusterBinding binding;
     private final Function<ClusterPin, ClientGateway> gateways;
     private final Retries retries;
-    private final Admission admission;
-    private final PayloadCodec payloads;
+    private final RemoteCalls<C, Q, R> calls;
     private final Duration timeout;
     private final Scheduler timers;
     private final Sinks.Empty<Void> closing = Sinks.empty();
@@ -92,17 +84,13 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
             Scheduler timers,
             Mono<Void> ways) {
         this.codecs = codecs;
-        this.commandCodec = codecs::commandCodec;
-        this.queryCodec = codecs::queryCodec;
-        this.resultCodec = codecs::resultCodec;
         this.binding = binding;
         this.gateways = gateways;
         this.timeout = bounds.patience();
         this.timers = timers;
         this.retries = new Retries(
                 () -> pauses(FIRST_PAUSE), timeout, () -> timers.now(TimeUnit.NANOSECONDS), GatewayClient::mayPass);
-        this.payloads = new PayloadCodec(bounds.entryBytes());
-        this.admission = new Admission("this client", bounds.maxCount(), bounds.maxBytes());
+        this.calls = new RemoteCalls<>(codecs, this::attachment, binding, retries, bounds);
         this.admin = new GatewayAdmin(this::attachment, retries, closed);
         this.close = Mono.defer(() -> closeAll(ways)).cache();
     }
@@ -161,57 +149,12 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
 
     @Override
     public Mono<R> submit(C command) {
-        Attachment<C> first = attachment();
-        return first.versions().before(command, submission(command, first));
-    }
-
-    /** A command that was definitely not executed may go to the next cluster, if its version is in force there. */
-    private Mono<R> submission(C command, Attachment<C> first) {
-        return Submission.once(submission -> {
-            Bytes payload = payloads.encode(commandCodec, command);
-            admit(payload);
-            return retries.work(
-                    left -> Mono.defer(() -> {
-                        Attachment<C> now = attachment();
-                        Mono<R> sent = now.session().send(ticket -> attempt(now, submission, ticket, payload), left);
-                        return now.pin() == first.pin() ? sent : now.versions().before(command, sent);
-                    }),
-                    submission::refused,
-                    () -> admission.release(payload.length()));
-        });
-    }
-
-    private Mono<R> attempt(Attachment<C> to, Submission<R> submission, Ticket ticket, Bytes payload) {
-        ClusterPin.End end = to.pin().end();
-        if (end != null) {
-            return Mono.error(new RaftException.Unavailable(end.message()));
-        }
-        if (!submission.taken()) {
-            return Mono.empty();
-        }
-        Mono<Bytes> result = to.gateway().submit(ticket, payload);
-        return (binding.isGatewayPinned() || to.pin().id() == null
-                        ? result
-                        : to.pin().untilEnded(result))
-                .map(bytes -> payloads.decodeDone(resultCodec, bytes));
-    }
-
-    private void admit(Bytes payload) {
-        RaftException overloaded = admission.admit(payload.length());
-        if (overloaded != null) {
-            throw overloaded;
-        }
+        return calls.submit(command);
     }
 
     @Override
     public Mono<R> read(Q query, ReadMode mode) {
-        return UserCodeGuard.around(Mono.defer(() -> {
-            Bytes payload = payloads.encode(queryCodec, query);
-            admit(payload);
-            Mono<R> once = Mono.defer(() -> gateway().read(payload, mode))
-                    .map(answer -> payloads.decodeResult(resultCodec, answer));
-            return retries.work(left -> once, () -> {}, () -> admission.release(payload.length()));
-        }));
+        return calls.read(query, mode);
     }
 
     /** Fails when the watched member is lost or cut off, because it may have applied changes that were never sent. */
@@ -247,8 +190,7 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
             return now.pin().within(watch.apply(new ResumingWatches(now.gateway(), retries)), this::endOfWatch);
         });
         return UserCodeGuard.around(untilClosed(changes)
-                .map(change -> new Change<>(
-                        change.index(), payloads.decodeResult(resultCodec, change.value()), change.position())));
+                .map(change -> new Change<>(change.index(), calls.decode(change.value()), change.position())));
     }
 
     private Mono<RaftException> endOfWatch(ClusterPin.End end) {

@@ -47,17 +47,24 @@ public final class Retries {
      * @param end called once, at the end
      */
     public <T> Mono<T> work(Function<Supplier<Duration>, Mono<T>> work, Runnable pausing, Runnable end) {
-        long begunAt = nanos.getAsLong();
+        long begunAt = now();
         Supplier<Duration> left = () -> left(begunAt);
         Mono<T> attempt = work.apply(left);
-        return new ResumeOnceMono<>(
-                attempt,
-                failure -> mayPass.test(failure) ? again(attempt, failure, left, pausing) : Mono.error(failure),
-                end);
+        return new ResumeOnceMono<>(attempt, failure -> after(failure, attempt, left, pausing), end);
+    }
+
+    /** Continues a request whose first attempt has failed. */
+    <T> Mono<T> after(Throwable failure, Mono<T> attempt, Supplier<Duration> left, Runnable pausing) {
+        return mayPass.test(failure) ? again(attempt, failure, left, pausing) : Mono.error(failure);
+    }
+
+    /** The time at which a request begins, for {@link #left}. */
+    long now() {
+        return nanos.getAsLong();
     }
 
     /** The time left for a request; zero when its timeout is over. */
-    private Duration left(long begunAt) {
+    Duration left(long begunAt) {
         Duration left = timeout.minusNanos(nanos.getAsLong() - begunAt);
         return left.isNegative() ? Duration.ZERO : left;
     }

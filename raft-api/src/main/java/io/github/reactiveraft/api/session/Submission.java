@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscription;
@@ -46,6 +47,11 @@ public final class Submission<R> {
      * @param attempt tries once, and calls {@link #taken} right before it sends the command
      */
     public static <R> Mono<R> once(Function<Submission<R>, Mono<R>> attempt) {
+        return of((submission, outcome) -> attempt.apply(submission).subscribe(outcome));
+    }
+
+    /** Like {@link #once}, for an attempt that signals a subscriber by itself, or throws before it has done that. */
+    static <R> Mono<R> of(BiConsumer<Submission<R>, CoreSubscriber<R>> attempt) {
         return UserCodeGuard.around(new Command<>(attempt));
     }
 
@@ -84,6 +90,9 @@ public final class Submission<R> {
     private void ended(@Nullable R value, @Nullable Throwable cause) {
         List<Waiter<R>> told;
         synchronized (this) {
+            if (isOver) {
+                return;
+            }
             isOver = true;
             result = value;
             failure = cause;
@@ -100,10 +109,10 @@ public final class Submission<R> {
 
     private static final class Command<R> extends Mono<R> {
 
-        private final Function<Submission<R>, Mono<R>> attempt;
+        private final BiConsumer<Submission<R>, CoreSubscriber<R>> attempt;
         private final AtomicReference<@Nullable Submission<R>> latest = new AtomicReference<>();
 
-        private Command(Function<Submission<R>, Mono<R>> attempt) {
+        private Command(BiConsumer<Submission<R>, CoreSubscriber<R>> attempt) {
             this.attempt = attempt;
         }
 
@@ -128,14 +137,11 @@ public final class Submission<R> {
         }
 
         private void begin(Submission<R> submission, Context context) {
-            Mono<R> answer;
             try {
-                answer = attempt.apply(submission);
+                attempt.accept(submission, new AttemptSubscriber<>(submission, context));
             } catch (RuntimeException | Error cause) {
                 submission.ended(null, cause);
-                return;
             }
-            answer.subscribe(new AttemptSubscriber<>(submission, context));
         }
     }
 

@@ -38,6 +38,15 @@ public final class VersionGate<C> {
                 count -> waiting.decrementAndGet());
     }
 
+    /** Whether the version of a command is known to be in force; otherwise {@link #before} has to decide. */
+    public boolean isKnownInForce(C command) {
+        try {
+            return codecs.commandVersionOf(command) <= inForce.get();
+        } catch (Throwable reportedByBefore) {
+            return false;
+        }
+    }
+
     /** Subscribes to the submission of a command if its version is in force. */
     public <T> Mono<T> before(C command, Mono<T> submission) {
         int version;

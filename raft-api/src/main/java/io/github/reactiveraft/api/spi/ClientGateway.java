@@ -49,6 +49,23 @@ public interface ClientGateway {
     /** Answers a query; advances the mode's token, if any, to the index of the state that was read. */
     Mono<Bytes> read(Bytes query, ReadMode mode);
 
+    /**
+     * Sends each of several commands once, and answers several linearizable reads. The items run concurrently, and each
+     * has its own outcome. A node handles them as one request where it can, which costs less than a call for each.
+     *
+     * @return the outcomes in the order of the items, when all are known
+     */
+    default Mono<List<BatchOutcome>> batch(List<BatchItem> items) {
+        return Flux.fromIterable(items)
+                .flatMapSequential(
+                        item -> BatchOutcome.of(Mono.defer(() -> item.ticket() == null
+                                ? read(item.payload(), ReadMode.LINEARIZABLE)
+                                : submit(item.ticket(), item.payload()))),
+                        Math.max(1, items.size()),
+                        1)
+                .collectList();
+    }
+
     /** The changes after the subscription. */
     Flux<Change<Bytes>> watch();
 

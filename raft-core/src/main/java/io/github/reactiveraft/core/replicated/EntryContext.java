@@ -31,7 +31,7 @@ final class EntryContext<R> implements ApplyContext<R> {
     private final long index;
     private final int commandVersion;
     private final @Nullable ClusterIdentity cluster;
-    private final List<R> emitted = new ArrayList<>(1);
+    private List<R> emitted = List.of();
     private @Nullable RandomGenerator random;
 
     EntryContext(EntryBatch batch, long index, int commandVersion, @Nullable ClusterIdentity cluster) {
@@ -78,10 +78,16 @@ final class EntryContext<R> implements ApplyContext<R> {
 
     @Override
     public void emit(R change) {
+        if (emitted.isEmpty()) {
+            emitted = new ArrayList<>(1);
+        }
         emitted.add(change);
     }
 
     List<Change<R>> changes() {
+        if (emitted.isEmpty()) {
+            return List.of();
+        }
         List<Change<R>> changes = new ArrayList<>(emitted.size());
         for (R change : emitted) {
             changes.add(new Change<>(

@@ -21,6 +21,8 @@ import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.ClientBounds;
 import io.github.reactiveraft.api.session.ClusterPin;
 import io.github.reactiveraft.api.session.GatewayClient;
+import io.github.reactiveraft.api.spi.BatchItem;
+import io.github.reactiveraft.api.spi.BatchOutcome;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.TopicEvent;
 import io.github.reactiveraft.test.sim.ClientCall.Question;
@@ -50,6 +52,7 @@ final class SimGateway implements ClientGateway {
     private final SimClientLinks links;
     private final ClusterPin pin;
     private final Scheduler world;
+    private int readCount;
 
     private SimGateway(SimClientLinks links, ClusterPin pin, Scheduler world) {
         this.links = links;
@@ -74,14 +77,30 @@ final class SimGateway implements ClientGateway {
     @Override
     public Mono<Bytes> submit(@Nullable Ticket ticket, Bytes command) {
         String what = "submit " + ticket + " " + Fingerprint.of(command.buffer());
-        return ask(what, gateway -> gateway.submit(ticket, command));
+        boolean isBatched = ticket != null && ticket.sequence() % 2 == 0;
+        return ask(
+                what,
+                gateway ->
+                        isBatched ? inBatch(gateway, new BatchItem(ticket, command)) : gateway.submit(ticket, command));
+    }
+
+    /** A node takes batches on a path of their own, so every other request goes that way. */
+    private static Mono<Bytes> inBatch(ClientGateway gateway, BatchItem item) {
+        return gateway.batch(List.of(item))
+                .flatMap(outcomes -> outcomes.get(0) instanceof BatchOutcome.Done done
+                        ? Mono.just(done.result())
+                        : Mono.error(((BatchOutcome.Failed) outcomes.get(0)).cause()));
     }
 
     @Override
     public Mono<Bytes> read(Bytes query, ReadMode mode) {
         Mono<Bytes> answer = mode instanceof ReadMode.Local local
                 ? localRead(query, local.token())
-                : ask("read", gateway -> gateway.read(query, mode));
+                : ask(
+                        "read",
+                        gateway -> ++readCount % 2 == 0
+                                ? inBatch(gateway, new BatchItem(null, query))
+                                : gateway.read(query, mode));
         return answer.onErrorMap(RaftException.class, SimGateway::ofQuestion);
     }
 

@@ -21,11 +21,14 @@ import io.github.reactiveraft.api.session.PayloadCodec;
 import io.github.reactiveraft.api.session.Retries;
 import io.github.reactiveraft.api.session.Submission;
 import io.github.reactiveraft.api.session.VersionGate;
+import io.github.reactiveraft.api.spi.BatchItem;
+import io.github.reactiveraft.api.spi.BatchOutcome;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
@@ -71,6 +74,7 @@ public final class ClientFrontend<C, Q, R> {
     private final CommandSession session;
     private final Retries retries;
     private final VersionGate<C> versions;
+    private final CommandBatches<C, R> batches;
     private final ClientReads<Q, R> reads;
     private final WakeupTimer<C> wakeups;
     private final RequestObserver observer;
@@ -100,6 +104,13 @@ public final class ClientFrontend<C, Q, R> {
         int reserveCount = settings.limits().pendingCount() / 4;
         this.reserve = new Admission(settings.node().value(), reserveCount, Long.MAX_VALUE);
         this.proposals = new ProposalQueue<>(loop, settings.node(), settings.limits(), logTime);
+        this.batches = new CommandBatches<>(
+                settings.limits().batchEntryCount(),
+                admission,
+                this::requireFitsAndValid,
+                versions,
+                result -> payloads.encodeDone(resultCodec, result),
+                proposals);
         this.forwarding = new LeaderForwarding(group, transport, publisher);
         this.opening = Proposal.openSession(settings.sessions().timeout());
         Duration timeout = settings.sessions().patience();
@@ -233,6 +244,11 @@ public final class ClientFrontend<C, Q, R> {
         return command;
     }
 
+    private C requireFitsAndValid(Bytes payload) {
+        payloads.checkSize(payload);
+        return requireValid(payload);
+    }
+
     private static Proposal proposal(@Nullable Ticket ticket, Bytes payload) {
         return ticket == null ? Proposal.command(payload) : Proposal.command(ticket, payload);
     }
@@ -260,6 +276,13 @@ public final class ClientFrontend<C, Q, R> {
         Mono<R> submission = proposals.submit(proposal, admissionOf(ticket, payload));
         return versions.before(requireValid(payload), observer.proposal(submission))
                 .map(result -> limited.encodeDone(resultCodec, result));
+    }
+
+    /** Submits commands of a client in another process together. Empty if they have to go one by one instead. */
+    public Mono<List<BatchOutcome>> submitBatch(List<BatchItem> commands) {
+        RaftStatus known = publisher.status();
+        boolean leads = loop.view().role() == Role.LEADER;
+        return leads && !known.hasEnded() && known.storage().isWritable() ? batches.propose(commands) : Mono.empty();
     }
 
     /** Opens a session for a client in another process. */

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.client;
 
+import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
@@ -9,9 +10,15 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.session.Admission;
 import io.github.reactiveraft.api.session.PayloadCodec;
 import io.github.reactiveraft.api.session.Retries;
+import io.github.reactiveraft.api.spi.BatchItem;
+import io.github.reactiveraft.api.spi.BatchOutcome;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +35,12 @@ public final class ClientReads<Q, R> {
 
     private final GroupContext group;
     private final RaftLoop loop;
-    private final StateMachine<?, Q, R> machine;
+
+    // Fields, so that a read does not create them anew.
+    private final Function<Q, R> state;
+    private final Supplier<Codec<Q>> queryCodec;
+    private final Supplier<Codec<R>> resultCodec;
+
     private final PayloadCodec payloads;
     private final LeaderForwarding forwarding;
     private final Retries retries;
@@ -52,7 +64,9 @@ public final class ClientReads<Q, R> {
             UnaryOperator<RaftException> refusal) {
         this.group = group;
         this.loop = loop;
-        this.machine = machine;
+        this.state = machine::query;
+        this.queryCodec = machine::queryCodec;
+        this.resultCodec = machine::resultCodec;
         this.payloads = new PayloadCodec(group.limits().entryBytes());
         this.forwarding = forwarding;
         this.retries = retries;
@@ -97,21 +111,61 @@ public final class ClientReads<Q, R> {
         return read(query, mode, release);
     }
 
+    /**
+     * Linearizable reads of a client in another process, which wait for their index as one. Empty if there is no room
+     * for all of them, and they have to go one by one.
+     */
+    public Mono<List<BatchOutcome>> readBatch(List<BatchItem> queries) {
+        int count = queries.size();
+        return Mono.<List<BatchOutcome>>create(sink -> {
+                    if (admission.admitAll(count, 0)) {
+                        Runnable end = () -> admission.releaseAll(count, 0);
+                        requests.ask(new PendingRead.Query<>(this::answerAll, queries, null, this::askAll, sink, end));
+                    } else {
+                        sink.success();
+                    }
+                })
+                .onErrorResume(failure -> Mono.just(Collections.nCopies(count, new BatchOutcome.Failed(failure))));
+    }
+
+    private List<BatchOutcome> answerAll(List<BatchItem> queries) {
+        List<BatchOutcome> outcomes = new ArrayList<>(queries.size());
+        for (BatchItem query : queries) {
+            try {
+                R answer = PendingRead.query(state, payloads.decode(queryCodec, query.payload()));
+                outcomes.add(new BatchOutcome.Done(payloads.encode(resultCodec, answer)));
+            } catch (RaftException refused) {
+                outcomes.add(new BatchOutcome.Failed(refused));
+            }
+        }
+        return outcomes;
+    }
+
+    private Mono<List<BatchOutcome>> askAll(NodeId node, List<BatchItem> queries) {
+        return Flux.fromIterable(queries)
+                .flatMapSequential(
+                        query -> BatchOutcome.of(Mono.defer(() -> forwarding.read(node, query.payload()))
+                                .doOnNext(payloads::checkSize)),
+                        queries.size(),
+                        1)
+                .collectList();
+    }
+
     private Mono<R> read(Q query, ReadMode mode, Runnable whenDone) {
         if (mode instanceof ReadMode.Local local) {
             ReadToken token = local.token();
             return Mono.create(sink -> {
                 long index = token.index();
-                PendingRead read = new PendingRead.Query<>(machine, query, token, null, sink, whenDone);
+                PendingRead read = new PendingRead.Query<>(state, query, token, null, sink, whenDone);
                 loop.execute(() -> waiters.await(index, read));
             });
         }
-        return Mono.create(sink -> requests.ask(new PendingRead.Query<>(machine, query, null, leader, sink, whenDone)));
+        return Mono.create(sink -> requests.ask(new PendingRead.Query<>(state, query, null, leader, sink, whenDone)));
     }
 
     private Mono<R> readFromLeader(NodeId node, Q query) {
-        return Mono.defer(() -> forwarding.read(node, payloads.encode(machine::queryCodec, query)))
-                .map(answer -> payloads.decodeResult(machine::resultCodec, answer));
+        return Mono.defer(() -> forwarding.read(node, payloads.encode(queryCodec, query)))
+                .map(answer -> payloads.decodeResult(resultCodec, answer));
     }
 
     /** Completes once the state has everything that was acknowledged before; waits for a leader if necessary. */
@@ -145,10 +199,10 @@ public final class ClientReads<Q, R> {
 
     /** Answers another member's query from this node's state. Admitted at once, so subscribe once. */
     Mono<Bytes> answer(Bytes payload) {
-        Q query = payloads.decode(machine::queryCodec, payload);
+        Q query = payloads.decode(queryCodec, payload);
         admit();
-        return Mono.<R>create(sink -> requests.ask(new PendingRead.Query<>(machine, query, null, null, sink, release)))
-                .map(answer -> PayloadCodec.OF_MEMBERS.encode(machine::resultCodec, answer));
+        return Mono.<R>create(sink -> requests.ask(new PendingRead.Query<>(state, query, null, null, sink, release)))
+                .map(answer -> PayloadCodec.OF_MEMBERS.encode(resultCodec, answer));
     }
 
     /** Fails all reads, now and from now on. */

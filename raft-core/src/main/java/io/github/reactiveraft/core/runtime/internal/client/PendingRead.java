@@ -3,9 +3,9 @@ package io.github.reactiveraft.core.runtime.internal.client;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadToken;
-import io.github.reactiveraft.api.StateMachine;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
@@ -44,6 +44,15 @@ sealed interface PendingRead {
         sink().error(cause);
     }
 
+    /** Runs a query, or throws {@link RaftException.Rejected}. */
+    static <Q, R> R query(Function<Q, R> state, Q query) {
+        try {
+            return Objects.requireNonNull(state.apply(query), "it answered null");
+        } catch (Throwable thrown) {
+            throw new RaftException.Rejected("The query failed: " + thrown, thrown);
+        }
+    }
+
     /**
      * Queries this node's state.
      *
@@ -51,7 +60,7 @@ sealed interface PendingRead {
      * @param remote asks the leader instead; null if only this node's state will do
      */
     record Query<Q, R>(
-            StateMachine<?, Q, R> machine,
+            Function<Q, R> state,
             Q query,
             @Nullable ReadToken token,
             @Nullable BiFunction<NodeId, Q, Mono<R>> remote,
@@ -64,9 +73,9 @@ sealed interface PendingRead {
             end.run();
             R answer;
             try {
-                answer = Objects.requireNonNull(machine.query(query), "it answered null");
-            } catch (Throwable thrown) {
-                sink.error(new RaftException.Rejected("The query failed: " + thrown, thrown));
+                answer = PendingRead.query(state, query);
+            } catch (RaftException.Rejected failed) {
+                sink.error(failed);
                 return;
             }
             if (token != null) {

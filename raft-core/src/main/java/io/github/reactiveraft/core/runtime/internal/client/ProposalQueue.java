@@ -19,7 +19,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
 import reactor.util.concurrent.Queues;
@@ -35,12 +34,12 @@ public final class ProposalQueue<R> {
     private final RaftLimits limits;
     private final LongSupplier logTime;
     /** Bounded by the admission of requests, which counts each one until its {@code end} is called. */
-    private final Queue<Pending<R, ?>> queue =
-            Queues.<Pending<R, ?>>unboundedMultiproducer().get();
+    private final Queue<PendingEntries<R>> queue =
+            Queues.<PendingEntries<R>>unboundedMultiproducer().get();
 
     private final AtomicBoolean isScheduled = new AtomicBoolean();
-    private final Deque<Pending<R, ?>> placed = new ArrayDeque<>();
-    private List<Pending<R, ?>> offered = List.of();
+    private final Deque<PendingEntries<R>> placed = new ArrayDeque<>();
+    private List<PendingEntries<R>> offered = List.of();
     private @Nullable RaftException closed;
 
     /** @param logTime supplies the log's time, if this node leads */
@@ -80,7 +79,8 @@ public final class ProposalQueue<R> {
                 sink -> enqueue(new Pending<>(entry, () -> true, (index, applied) -> applied.session(), sink, end)));
     }
 
-    private void enqueue(Pending<R, ?> pending) {
+    /** Queues a request; from any thread. */
+    void enqueue(PendingEntries<R> pending) {
         queue.add(pending);
         if (isScheduled.compareAndSet(false, true)) {
             loop.execute(this::offerAll);
@@ -89,31 +89,33 @@ public final class ProposalQueue<R> {
 
     private void offerAll() {
         isScheduled.set(false);
-        for (List<Pending<R, ?>> batch = take(); !batch.isEmpty(); batch = take()) {
+        for (List<PendingEntries<R>> batch = take(); !batch.isEmpty(); batch = take()) {
             if (closed != null) {
                 fail(batch, StatusPublisher.ended(closed));
             } else {
                 offered = batch;
                 List<Proposal> proposals = new ArrayList<>(batch.size());
-                for (Pending<R, ?> pending : batch) {
-                    proposals.add(pending.proposal);
+                for (PendingEntries<R> pending : batch) {
+                    pending.addTo(proposals);
                 }
                 loop.step(new Proposed(proposals, logTime.getAsLong()));
             }
         }
     }
 
-    private List<Pending<R, ?>> take() {
-        List<Pending<R, ?>> batch = new ArrayList<>();
+    private List<PendingEntries<R>> take() {
+        List<PendingEntries<R>> batch = new ArrayList<>();
+        int count = 0;
         int bytes = 0;
-        while (batch.size() < limits.batchEntryCount() && bytes < limits.batchBytes()) {
-            Pending<R, ?> next = queue.poll();
-            if (next == null) {
+        for (PendingEntries<R> next = queue.peek(); next != null; next = queue.peek()) {
+            if (count > 0 && (count + next.count() > limits.batchEntryCount() || bytes >= limits.batchBytes())) {
                 break;
             }
+            queue.poll();
             if (next.taken()) {
                 batch.add(next);
-                bytes += next.proposal.entryBytes();
+                count += next.count();
+                bytes += next.byteCount();
             }
         }
         return batch;
@@ -122,8 +124,10 @@ public final class ProposalQueue<R> {
     /** The core took the batch: now each request waits for its index. */
     public void accepted(Accepted effect) {
         long index = effect.firstIndex();
-        for (Pending<R, ?> pending : offered) {
-            pending.index = index++;
+        for (PendingEntries<R> pending : offered) {
+            pending.nextIndex = index;
+            index += pending.count();
+            pending.lastIndex = index - 1;
             placed.add(pending);
         }
         offered = List.of();
@@ -137,16 +141,18 @@ public final class ProposalQueue<R> {
 
     /** Answers the request that waits for this entry, if there is one. */
     public void applied(long index, Applied<R> applied) {
-        Pending<R, ?> head = placed.peek();
-        if (head != null && head.index == index) {
-            placed.remove();
-            head.applied(applied);
+        PendingEntries<R> head = placed.peek();
+        if (head != null && head.nextIndex == index) {
+            if (head.nextIndex++ == head.lastIndex) {
+                placed.remove();
+            }
+            head.applied(index, applied);
         }
     }
 
     /** Only the next leader will learn what became of the placed requests. */
     public void leadershipLost() {
-        List<Pending<R, ?>> lost = List.copyOf(placed);
+        List<PendingEntries<R>> lost = List.copyOf(placed);
         placed.clear();
         fail(
                 lost,
@@ -163,7 +169,7 @@ public final class ProposalQueue<R> {
         offerAll();
     }
 
-    private void fail(List<Pending<R, ?>> batch, RaftException cause) {
+    private void fail(List<PendingEntries<R>> batch, RaftException cause) {
         batch.forEach(pending -> pending.failed(cause));
     }
 
@@ -194,16 +200,14 @@ public final class ProposalQueue<R> {
         T of(long index, Applied<R> applied);
     }
 
-    /** Answered once: by {@link #taken} if withdrawn, else by {@link #applied} or {@link #failed}. */
-    static final class Pending<R, T> implements Disposable {
+    /** A request for one entry. */
+    private static final class Pending<R, T> extends PendingEntries<R> {
 
         private final Proposal proposal;
         private final BooleanSupplier claim;
         private final Answer<R, T> answer;
         private final MonoSink<T> sink;
         private final Runnable end;
-        private volatile boolean isCancelled;
-        private long index;
 
         Pending(Proposal proposal, BooleanSupplier claim, Answer<R, T> answer, MonoSink<T> sink, Runnable end) {
             this.proposal = proposal;
@@ -215,13 +219,23 @@ public final class ProposalQueue<R> {
         }
 
         @Override
-        public void dispose() {
-            isCancelled = true;
+        int count() {
+            return 1;
         }
 
-        /** Called right before it is proposed; false if it is withdrawn. */
+        @Override
+        int byteCount() {
+            return proposal.entryBytes();
+        }
+
+        @Override
+        void addTo(List<Proposal> proposals) {
+            proposals.add(proposal);
+        }
+
+        @Override
         boolean taken() {
-            boolean isTaken = !isCancelled && claim.getAsBoolean();
+            boolean isTaken = !isDisposed() && claim.getAsBoolean();
             if (!isTaken) {
                 end.run();
                 sink.success();
@@ -229,7 +243,8 @@ public final class ProposalQueue<R> {
             return isTaken;
         }
 
-        public void applied(Applied<R> applied) {
+        @Override
+        void applied(long index, Applied<R> applied) {
             T value;
             try {
                 value = answer.of(index, applied);
@@ -241,10 +256,10 @@ public final class ProposalQueue<R> {
             sink.success(value);
         }
 
-        /** Its entry has no outcome, or none that this node will see. */
+        @Override
         void failed(RaftException cause) {
             end.run();
-            if (!isCancelled) {
+            if (!isDisposed()) {
                 sink.error(cause);
             }
         }

@@ -20,6 +20,8 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.PayloadCodec;
 import io.github.reactiveraft.api.session.UserCodeGuard;
+import io.github.reactiveraft.api.spi.BatchItem;
+import io.github.reactiveraft.api.spi.BatchOutcome;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.TopicEvent;
 import io.github.reactiveraft.core.protocol.RaftView;
@@ -94,6 +96,24 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
         return UserCodeGuard.around(meters.read(Mono.defer(
                         () -> frontend.reads().readOnce(payloads.decode(machine::queryCodec, query), mode)))
                 .map(answer -> payloads.encode(machine::resultCodec, answer)));
+    }
+
+    @Override
+    public Mono<List<BatchOutcome>> batch(List<BatchItem> items) {
+        Mono<List<BatchOutcome>> oneByOne = Mono.defer(() -> ClientGateway.super.batch(items));
+        return UserCodeGuard.around(Mono.defer(() -> asOne(items)).switchIfEmpty(oneByOne));
+    }
+
+    /** Empty if the items cannot be handled as one request. */
+    private Mono<List<BatchOutcome>> asOne(List<BatchItem> items) {
+        int readCount = 0;
+        for (BatchItem item : items) {
+            readCount += item.ticket() == null ? 1 : 0;
+        }
+        if (readCount == 0) {
+            return frontend.submitBatch(items);
+        }
+        return readCount == items.size() ? meters.read(frontend.reads().readBatch(items)) : Mono.empty();
     }
 
     @Override

@@ -13,11 +13,13 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftException.Denied;
 import io.github.reactiveraft.api.RaftException.Denied.Reason;
 import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.api.TraceContext;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.TakeUntil;
+import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.PeerException;
 import io.github.reactiveraft.api.spi.TopicEvent;
@@ -84,39 +86,36 @@ public final class ClientCalls implements ClientGateway {
     /** Without an answer, the outcome is unknown. */
     @Override
     public Mono<Bytes> submit(@Nullable Ticket ticket, Bytes command) {
-        ClientRequest request = new ClientRequest(Operation.SUBMIT, ticket, -1, command);
+        BatchItem item = new BatchItem(ticket, command);
         return links.serving(Mono.deferContextual(context ->
-                Batch.isBatchable(request) && !context.hasKey(TraceContext.class)
-                        ? commands.send(request)
+                ticket != null && Batch.isBatchable(item) && !context.hasKey(TraceContext.class)
+                        ? commands.send(item)
                         : ask(
                                 leaderRoute,
-                                () -> requests.payload(request, TraceMetadata.encode(context)),
+                                () -> requests.payload(
+                                        new ClientRequest(Operation.SUBMIT, ticket, -1, command),
+                                        TraceMetadata.encode(context)),
                                 (target, payload) -> answer(payload).data())));
     }
 
-    /** Without an answer, the read was not done: it can be repeated. */
     @Override
     public Mono<Bytes> read(Bytes query, ReadMode mode) {
-        Mono<Bytes> answer;
-        if (mode instanceof ReadMode.Local local) {
-            answer = Mono.defer(() -> ask(new ClientRequest(
-                            Operation.READ, null, local.token().index(), query)))
-                    .map(read -> {
-                        local.token().advance(read.index());
-                        return read.data();
-                    });
-        } else {
-            answer = linearizable(new ClientRequest(Operation.READ, null, -1, query));
-        }
-        return links.serving(answer)
-                .onErrorMap(
-                        RaftException.OutcomeUnknown.class,
-                        unknown -> new RaftException.Unavailable(String.valueOf(unknown.getMessage())));
+        return links.serving(
+                mode instanceof ReadMode.Local local
+                        ? local(query, local.token())
+                        : linearizable(new BatchItem(null, query)));
     }
 
-    private Mono<Bytes> linearizable(ClientRequest request) {
+    private Mono<Bytes> local(Bytes query, ReadToken token) {
+        return Mono.defer(() -> ask(new ClientRequest(Operation.READ, null, token.index(), query)))
+                .doOnNext(read -> token.advance(read.index()))
+                .map(Answer::data)
+                .onErrorMap(ClientErrors::ofRead);
+    }
+
+    private Mono<Bytes> linearizable(BatchItem request) {
         if (!Batch.isBatchable(request)) {
-            return ask(request).map(Answer::data);
+            return ask(ClientRequest.of(request)).map(Answer::data).onErrorMap(ClientErrors::ofRead);
         }
         Mono<Bytes> byLeader = reads.send(request);
         return balancer == null
@@ -309,8 +308,7 @@ public final class ClientCalls implements ClientGateway {
         if (items.size() == 1) {
             return sendAlone(route, items.get(0));
         }
-        List<ClientRequest> batch =
-                items.stream().map(RequestBatcher.Item::request).toList();
+        List<BatchItem> batch = items.stream().map(RequestBatcher.Item::request).toList();
         return ask(route, () -> requests.batch(batch), (target, payload) -> batchAnswer(items.size(), target, payload))
                 .map(answer -> complete(route, batcher, items, answer))
                 .doOnError(failure -> batcher.deferSends(() -> items.forEach(item -> item.fail(failure))))
@@ -321,7 +319,7 @@ public final class ClientCalls implements ClientGateway {
     }
 
     private Mono<Void> sendAlone(CallRouter route, RequestBatcher.Item item) {
-        return ask(route, item.request())
+        return ask(route, ClientRequest.of(item.request()))
                 .doOnNext(answer -> item.succeed(answer.data()))
                 .doOnError(item::fail)
                 .onErrorComplete()
@@ -332,7 +330,7 @@ public final class ClientCalls implements ClientGateway {
 
     private static BatchAnswer batchAnswer(int count, Endpoint target, Payload payload) {
         try {
-            List<Batch.Answer> answers = Batch.decodeAnswers(payload.sliceData(), count);
+            List<Batch.Answer> answers = Batch.decodeAnswers(WireFormat.copyOf(payload.sliceData()), count);
             if (answers == null) {
                 throw new RaftException.OutcomeUnknown(target + " sent an unreadable answer", null);
             }

@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.session.ClusterBinding;
 import io.github.reactiveraft.api.session.ClusterPin;
+import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
@@ -48,7 +49,7 @@ public final class PinnedRequests {
         return pinned(start -> request.payload(start, trace));
     }
 
-    Payload batch(List<ClientRequest> items) {
+    Payload batch(List<BatchItem> items) {
         return pinned(start -> ClientRequest.batch(items, start));
     }
 

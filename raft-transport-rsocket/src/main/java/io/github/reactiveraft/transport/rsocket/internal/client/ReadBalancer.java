@@ -2,8 +2,8 @@ package io.github.reactiveraft.transport.rsocket.internal.client;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
-import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -57,7 +57,7 @@ final class ReadBalancer {
     }
 
     /** Fails with {@link RaftException.Unavailable} at once if all members have failed recently. */
-    Mono<Bytes> send(ClientRequest request) {
+    Mono<Bytes> send(BatchItem request) {
         return Mono.using(this::reserve, member -> member.reads.send(request), Member::release);
     }
 

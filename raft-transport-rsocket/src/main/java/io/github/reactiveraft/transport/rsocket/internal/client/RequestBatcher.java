@@ -1,22 +1,23 @@
 package io.github.reactiveraft.transport.rsocket.internal.client;
 
 import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.transport.rsocket.internal.wire.Batch;
-import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
+import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Mono;
-import reactor.core.publisher.MonoSink;
-import reactor.util.concurrent.Queues;
+import reactor.core.publisher.Operators;
 
 /**
  * Combines requests into batches. While fewer than {@link #MAX_IN_FLIGHT} requests are in flight, each one is sent at
- * once. Later ones wait until one of those is answered, or until they fill a batch, and go out together. For any
- * thread. The queue is bounded by the client's admission.
+ * once. Later ones join a batch, which waits until one of those is answered, or until it is full. For any thread. The
+ * queue is bounded by the client's admission.
  */
 final class RequestBatcher {
 
@@ -28,111 +29,132 @@ final class RequestBatcher {
     private static final int MAX_IN_FLIGHT_IF_FULL = 8;
 
     private final BiFunction<RequestBatcher, List<Item>, Mono<Void>> sender;
-    private final Queue<Item> queue = Queues.<Item>unboundedMultiproducer().get();
-    private final AtomicInteger queuedCount = new AtomicInteger();
-    private final AtomicLong queuedBytes = new AtomicLong();
-    private final AtomicInteger inFlight = new AtomicInteger();
-    private final AtomicInteger wip = new AtomicInteger();
+
+    // All guarded by this.
+    private final Deque<List<Item>> full = new ArrayDeque<>();
+    private List<Item> filling = new ArrayList<>();
+    private int fillingBytes;
+    private int inFlight;
+
+    /** Whether a thread sends, or will when its callbacks are done. Only one does, so that batches keep their order. */
+    private boolean hasSender;
 
     /** @param sender sends a batch, completes its items, and then itself, never with an error */
     RequestBatcher(BiFunction<RequestBatcher, List<Item>, Mono<Void>> sender) {
         this.sender = sender;
     }
 
-    static final class Item {
+    /** A request with its subscriber. */
+    static final class Item extends Operators.MonoSubscriber<Bytes, Bytes> {
 
-        private final ClientRequest request;
-        private final MonoSink<Bytes> sink;
-        private volatile boolean isCancelled;
+        private final BatchItem request;
 
-        private Item(ClientRequest request, MonoSink<Bytes> sink) {
+        private Item(BatchItem request, CoreSubscriber<? super Bytes> actual) {
+            super(actual);
             this.request = request;
-            this.sink = sink;
         }
 
-        ClientRequest request() {
+        BatchItem request() {
             return request;
         }
 
         void succeed(Bytes result) {
-            sink.success(result);
+            complete(result);
         }
 
         void fail(Throwable failure) {
-            sink.error(failure);
+            if (!isCancelled()) {
+                onError(request.ticket() == null ? ClientErrors.ofRead(failure) : failure);
+            }
         }
     }
 
-    /** Sends a request once for each subscriber; cancelling withdraws it if it was not sent yet. */
-    Mono<Bytes> send(ClientRequest request) {
-        return Mono.create(sink -> {
-            Item item = new Item(request, sink);
-            sink.onCancel(() -> item.isCancelled = true);
-            queuedCount.incrementAndGet();
-            queuedBytes.addAndGet(Batch.encodedBytes(request));
-            queue.add(item);
-            drain();
-        });
+    /**
+     * Sends a request once for each subscriber; cancelling withdraws it if it was not sent yet. Not
+     * {@code Mono.create}, which would take three more objects for every request.
+     */
+    Mono<Bytes> send(BatchItem request) {
+        return new Mono<>() {
+            @Override
+            public void subscribe(CoreSubscriber<? super Bytes> actual) {
+                Item item = new Item(request, actual);
+                actual.onSubscribe(item);
+                if (add(item)) {
+                    sendAll();
+                }
+            }
+        };
+    }
+
+    /** Returns whether the caller has to send. */
+    private synchronized boolean add(Item item) {
+        int bytes = Batch.encodedBytes(item.request);
+        if (fillingBytes + bytes > Batch.MAX_BYTES) {
+            full.add(takeFilling());
+        }
+        filling.add(item);
+        fillingBytes += bytes;
+        if (filling.size() == Batch.MAX_COUNT) {
+            full.add(takeFilling());
+        }
+        return canSend() && becomeSender();
+    }
+
+    private List<Item> takeFilling() {
+        List<Item> items = filling;
+        filling = new ArrayList<>();
+        fillingBytes = 0;
+        return items;
+    }
+
+    private boolean canSend() {
+        return full.isEmpty() ? !filling.isEmpty() && inFlight < MAX_IN_FLIGHT : inFlight < MAX_IN_FLIGHT_IF_FULL;
+    }
+
+    private synchronized boolean becomeSender() {
+        boolean isFirst = !hasSender;
+        hasSender = true;
+        return isFirst;
     }
 
     /** Runs callbacks that complete many items. Requests that are made meanwhile go out together afterwards. */
     void deferSends(Runnable callbacks) {
-        boolean isOwner = wip.getAndIncrement() == 0;
+        boolean isSender = becomeSender();
         try {
             callbacks.run();
         } finally {
-            if (isOwner) {
+            if (isSender) {
                 sendAll();
             }
         }
     }
 
-    private void drain() {
-        if (wip.getAndIncrement() == 0) {
-            sendAll();
+    private void sendAll() {
+        for (List<Item> items = next(); items != null; items = next()) {
+            items.removeIf(Item::isCancelled);
+            Mono<Void> sent = items.isEmpty() ? Mono.empty() : sender.apply(this, items);
+            sent.subscribe(ignored -> {}, failure -> answered(), this::answered);
         }
     }
 
-    private void sendAll() {
-        int missed = 1;
-        do {
-            while (canSend()) {
-                List<Item> items = nextBatch();
-                if (items.isEmpty()) {
-                    break;
-                }
-                inFlight.incrementAndGet();
-                sender.apply(this, items).subscribe(ignored -> {}, failure -> answered(), this::answered);
-            }
-            missed = wip.addAndGet(-missed);
-        } while (missed != 0);
+    /** The next batch, which then counts as in flight; or null, and then the caller is the sender no more. */
+    private synchronized @Nullable List<Item> next() {
+        if (!canSend()) {
+            hasSender = false;
+            return null;
+        }
+        inFlight++;
+        return full.isEmpty() ? takeFilling() : full.remove();
     }
 
     private void answered() {
-        inFlight.decrementAndGet();
-        drain();
-    }
-
-    private boolean canSend() {
-        boolean isFull = queuedCount.get() >= Batch.MAX_COUNT || queuedBytes.get() >= Batch.MAX_BYTES;
-        return inFlight.get() < (isFull ? MAX_IN_FLIGHT_IF_FULL : MAX_IN_FLIGHT);
-    }
-
-    private List<Item> nextBatch() {
-        List<Item> items = new ArrayList<>();
-        int bytes = 0;
-        while (items.size() < Batch.MAX_COUNT && bytes <= Batch.MAX_BYTES * 3 / 4) {
-            Item next = queue.poll();
-            if (next == null) {
-                break;
-            }
-            queuedCount.decrementAndGet();
-            queuedBytes.addAndGet(-Batch.encodedBytes(next.request));
-            if (!next.isCancelled) {
-                bytes += Batch.encodedBytes(next.request);
-                items.add(next);
-            }
+        boolean isSender;
+        synchronized (this) {
+            inFlight--;
+            isSender = becomeSender();
         }
-        return items;
+        if (isSender) {
+            sendAll();
+        }
     }
 }

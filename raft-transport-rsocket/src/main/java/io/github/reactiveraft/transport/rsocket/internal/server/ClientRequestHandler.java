@@ -11,6 +11,7 @@ import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.session.NodeReport;
+import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.TopicEvent;
@@ -240,24 +241,18 @@ final class ClientRequestHandler implements RSocket {
     }
 
     private Mono<Reply> batch(ClientRequest request) {
-        List<ClientRequest> items =
-                Batch.decode(Unpooled.wrappedBuffer(request.data().buffer()));
-        return BatchedAnswers.of(items, this::item, failure -> ClientErrors.text(asRaftException(failure)))
-                .map(answers -> () -> ByteBufPayload.create(Batch.encodeAnswers(answers)));
+        return CheckedBatch.execute(gateway, Batch.decode(request.data()), this::refusalOf)
+                .map(outcomes -> () -> ByteBufPayload.create(
+                        Batch.encodeAnswers(outcomes, failure -> ClientErrors.text(asRaftException(failure)))));
     }
 
-    private Mono<Bytes> item(ClientRequest item) {
-        Denied denied = permissions.refusalOf(Objects.requireNonNull(item.claim(false)));
-        if (denied != null) {
-            return Mono.error(denied);
-        }
-        if (item.data().length() > maxBytes) {
-            return Mono.error(new RaftException.Rejected(
-                    "Item of " + item.data().length() + " bytes, at most " + maxBytes, null));
-        }
-        return item.ticket() == null
-                ? gateway.read(item.data(), ReadMode.LINEARIZABLE)
-                : gateway.submit(item.ticket(), item.data());
+    private @Nullable RaftException refusalOf(BatchItem item) {
+        Denied denied = permissions.refusalOf(
+                Objects.requireNonNull(ClientRequest.of(item).claim(false)));
+        int length = item.payload().length();
+        return denied == null && length > maxBytes
+                ? new RaftException.Rejected("Item of " + length + " bytes, at most " + maxBytes, null)
+                : denied;
     }
 
     private Flux<Reply> stream(ClientRequest request) {

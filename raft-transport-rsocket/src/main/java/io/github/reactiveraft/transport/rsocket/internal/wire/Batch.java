@@ -3,11 +3,15 @@ package io.github.reactiveraft.transport.rsocket.internal.wire;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
-import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest.Operation;
+import io.github.reactiveraft.api.spi.BatchItem;
+import io.github.reactiveraft.api.spi.BatchOutcome;
 import io.netty.buffer.ByteBuf;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,12 +29,12 @@ public final class Batch {
     /** Bytes of one answer's data, unless its first item alone takes more. */
     static final int MAX_ANSWER_BYTES = 1024 * 1024;
 
-    private static final int SUBMIT = 1;
-    private static final int READ = 2;
+    private static final byte SUBMIT = 1;
+    private static final byte READ = 2;
 
-    private static final int DONE = 0;
-    private static final int FAILED = 1;
-    private static final int TOO_LARGE = 2;
+    private static final byte DONE = 0;
+    private static final byte FAILED = 1;
+    private static final byte TOO_LARGE = 2;
 
     private static final int ITEM_HEADER_BYTES = 1 + Integer.BYTES;
 
@@ -48,47 +52,50 @@ public final class Batch {
         record TooLarge() implements Answer {}
     }
 
-    public static int encodedBytes(ClientRequest item) {
+    public static int encodedBytes(BatchItem item) {
         return ITEM_HEADER_BYTES
                 + (item.ticket() == null ? 0 : 2 * Long.BYTES)
-                + item.data().length();
+                + item.payload().length();
+    }
+
+    /** Whether an item is small enough to share a request with others. */
+    public static boolean isBatchable(BatchItem item) {
+        return encodedBytes(item) <= MAX_BYTES / 4;
     }
 
     /** Encodes items that are {@link #isBatchable batchable}. */
-    public static ByteBuf encode(List<ClientRequest> items) {
-        int length = items.stream().mapToInt(Batch::encodedBytes).sum();
-        ByteBuf out = WireFormat.BUFFERS.buffer(length);
-        for (ClientRequest item : items) {
+    public static ByteBuf encode(List<BatchItem> items) {
+        int length = 0;
+        for (BatchItem item : items) {
+            length += encodedBytes(item);
+        }
+        ByteBuf encoded = WireFormat.BUFFERS.buffer(length).writerIndex(length);
+        ByteBuffer out = encoded.nioBuffer();
+        for (BatchItem item : items) {
             Ticket ticket = item.ticket();
             if (ticket == null) {
-                out.writeByte(READ);
+                out.put(READ);
             } else {
-                out.writeByte(SUBMIT).writeLong(ticket.session()).writeLong(ticket.packed());
+                out.put(SUBMIT).putLong(ticket.session()).putLong(ticket.packed());
             }
-            out.writeInt(item.data().length()).writeBytes(item.data().buffer());
+            item.payload().copyTo(out.putInt(item.payload().length()));
         }
-        return out;
-    }
-
-    /** Whether this is a small command with a ticket, or a small linearizable read. */
-    public static boolean isBatchable(ClientRequest item) {
-        boolean isCommand = item.operation() == Operation.SUBMIT && item.ticket() != null;
-        boolean isRead = item.operation() == Operation.READ && item.index() < 0;
-        return (isCommand || isRead) && encodedBytes(item) <= MAX_BYTES / 4;
+        return encoded;
     }
 
     /**
-     * Decodes untrusted items.
+     * Decodes untrusted items, which share the bytes of the request.
      *
      * @throws RaftException.Rejected if there are none or too many, or one is malformed; then none is executed
      */
-    public static List<ClientRequest> decode(ByteBuf in) {
-        List<ClientRequest> items = new ArrayList<>();
-        while (in.isReadable()) {
+    public static List<BatchItem> decode(Bytes data) {
+        List<BatchItem> items = new ArrayList<>();
+        ByteBuffer in = data.buffer();
+        while (in.hasRemaining()) {
             if (items.size() == MAX_COUNT) {
                 throw new RaftException.Rejected("A batch takes at most " + MAX_COUNT + " items", null);
             }
-            items.add(item(in));
+            items.add(item(data, in));
         }
         if (items.isEmpty()) {
             throw new RaftException.Rejected("A batch has at least one item", null);
@@ -96,63 +103,74 @@ public final class Batch {
         return items;
     }
 
-    private static ClientRequest item(ByteBuf in) {
+    private static BatchItem item(Bytes data, ByteBuffer in) {
         try {
-            int kind = in.readByte();
+            byte kind = in.get();
             Ticket ticket = switch (kind) {
-                case SUBMIT -> Ticket.of(in.readLong(), in.readLong());
+                case SUBMIT -> Ticket.of(in.getLong(), in.getLong());
                 case READ -> null;
                 default -> throw new IllegalArgumentException("unknown item type " + kind);
             };
-            Operation operation = ticket == null ? Operation.READ : Operation.SUBMIT;
-            return new ClientRequest(operation, ticket, -1, bytes(in));
-        } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
+            return new BatchItem(ticket, bytes(data, in));
+        } catch (IllegalArgumentException malformed) {
             throw new RaftException.Rejected("Malformed batch: " + malformed.getMessage(), malformed);
+        } catch (BufferUnderflowException cutOff) {
+            throw new RaftException.Rejected("Malformed batch: it ends within the header of an item", cutOff);
         }
     }
 
-    /** Checks the length before memory is allocated for it. */
-    private static Bytes bytes(ByteBuf in) {
-        int length = in.readInt();
-        if (length < 0 || length > in.readableBytes()) {
-            throw new IllegalArgumentException(length + " bytes announced, but only " + in.readableBytes() + " left");
+    /** Reads a length and that many bytes from a view of the data. */
+    private static Bytes bytes(Bytes data, ByteBuffer in) {
+        int length = in.getInt();
+        if (length < 0 || length > in.remaining()) {
+            throw new IllegalArgumentException(length + " bytes announced, but only " + in.remaining() + " left");
         }
-        byte[] bytes = new byte[length];
-        in.readBytes(bytes);
-        return Bytes.of(bytes);
-    }
-
-    /** Encodes the outcomes, in the order of the items. */
-    public static ByteBuf encodeAnswers(Answer[] answers) {
-        ByteBuf out = WireFormat.BUFFERS.buffer();
-        for (Answer answer : answers) {
-            boolean isFirst = out.writerIndex() == 0;
-            if (answer instanceof Answer.Done done
-                    && (isFirst || out.writerIndex() + done.result().length() <= MAX_ANSWER_BYTES)) {
-                out.writeByte(DONE)
-                        .writeInt(done.result().length())
-                        .writeBytes(done.result().buffer());
-            } else if (answer instanceof Answer.Failed failed) {
-                byte[] text = failed.text().getBytes(StandardCharsets.UTF_8);
-                out.writeByte(FAILED).writeInt(text.length).writeBytes(text);
-            } else {
-                out.writeByte(TOO_LARGE).writeInt(0);
-            }
-        }
-        return out;
+        int from = in.position();
+        in.position(from + length);
+        return data.slice(from, length);
     }
 
     /**
-     * Decodes untrusted outcomes.
+     * Encodes the outcomes, in the order of the items.
+     *
+     * @param text describes a failure to the client
+     */
+    public static ByteBuf encodeAnswers(List<BatchOutcome> outcomes, Function<Throwable, String> text) {
+        byte[] kinds = new byte[outcomes.size()];
+        Bytes[] contents = new Bytes[kinds.length];
+        int length = 0;
+        for (int i = 0; i < kinds.length; i++) {
+            if (outcomes.get(i) instanceof BatchOutcome.Done done) {
+                boolean fits = i == 0 || length + done.result().length() <= MAX_ANSWER_BYTES;
+                kinds[i] = fits ? DONE : TOO_LARGE;
+                contents[i] = fits ? done.result() : Bytes.empty();
+            } else {
+                Throwable cause = ((BatchOutcome.Failed) outcomes.get(i)).cause();
+                kinds[i] = FAILED;
+                contents[i] = Bytes.of(text.apply(cause).getBytes(StandardCharsets.UTF_8));
+            }
+            length += ITEM_HEADER_BYTES + contents[i].length();
+        }
+        ByteBuf encoded = WireFormat.BUFFERS.buffer(length).writerIndex(length);
+        ByteBuffer out = encoded.nioBuffer();
+        for (int i = 0; i < kinds.length; i++) {
+            contents[i].copyTo(out.put(kinds[i]).putInt(contents[i].length()));
+        }
+        return encoded;
+    }
+
+    /**
+     * Decodes untrusted outcomes, whose results share the bytes of the answer.
      *
      * @return null if they are malformed, or not as many as {@code count}
      */
-    public static @Nullable List<Answer> decodeAnswers(ByteBuf in, int count) {
+    public static @Nullable List<Answer> decodeAnswers(Bytes data, int count) {
         List<Answer> answers = new ArrayList<>(count);
+        ByteBuffer in = data.buffer();
         try {
             for (int i = 0; i < count; i++) {
-                int kind = in.readByte();
-                Bytes bytes = bytes(in);
+                byte kind = in.get();
+                Bytes bytes = bytes(data, in);
                 answers.add(
                         switch (kind) {
                             case DONE -> new Answer.Done(bytes);
@@ -164,9 +182,9 @@ public final class Batch {
                             default -> throw new IllegalArgumentException("unknown answer type " + kind);
                         });
             }
-        } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
+        } catch (IllegalArgumentException | BufferUnderflowException malformed) {
             return null;
         }
-        return in.isReadable() ? null : answers;
+        return in.hasRemaining() ? null : answers;
     }
 }

@@ -149,4 +149,11 @@ public final class ClientErrors {
             default -> new RaftException.OutcomeUnknown(message, error);
         };
     }
+
+    /** Without an answer, a read was not done: it can be repeated. */
+    public static Throwable ofRead(Throwable failure) {
+        return failure instanceof RaftException.OutcomeUnknown
+                ? new RaftException.Unavailable(String.valueOf(failure.getMessage()))
+                : failure;
+    }
 }

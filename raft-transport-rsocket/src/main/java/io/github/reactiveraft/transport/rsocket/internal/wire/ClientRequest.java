@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.Topics;
+import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.transport.rsocket.Authorizer;
 import io.github.reactiveraft.transport.rsocket.Authorizer.Access;
 import io.netty.buffer.ByteBuf;
@@ -117,6 +118,12 @@ public record ClientRequest(
         return new ClientRequest(Operation.LEADERS, null, -1, null, true, Bytes.empty());
     }
 
+    /** An item of a batch as a request of its own. */
+    public static ClientRequest of(BatchItem item) {
+        return new ClientRequest(
+                item.ticket() == null ? Operation.READ : Operation.SUBMIT, item.ticket(), -1, item.payload());
+    }
+
     public static ClientRequest of(Operation operation, Bytes data) {
         return new ClientRequest(operation, null, -1, data);
     }
@@ -178,7 +185,7 @@ public record ClientRequest(
         return "raft/v1/" + NodeId.of(cluster) + "/" + NodeId.of(group) + "/";
     }
 
-    public static Payload batch(List<ClientRequest> items, String prefix) {
+    public static Payload batch(List<BatchItem> items, String prefix) {
         return ByteBufPayload.create(Batch.encode(items), route(prefix, Operation.BATCH));
     }
 

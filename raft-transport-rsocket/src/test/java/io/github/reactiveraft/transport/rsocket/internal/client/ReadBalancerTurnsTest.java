@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.RaftException.Unavailable;
 import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.transport.rsocket.internal.client.RequestBatcher.Item;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
-import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
-import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest.Operation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -57,10 +56,7 @@ class ReadBalancerTurnsTest {
     private int read(int count) {
         List<Object> ends = new ArrayList<>();
         Flux.range(0, count)
-                .flatMap(
-                        i -> reads.send(new ClientRequest(Operation.READ, null, -1, Bytes.empty()))
-                                .materialize(),
-                        6)
+                .flatMap(i -> reads.send(new BatchItem(null, Bytes.empty())).materialize(), 6)
                 .filter(signal -> !signal.isOnComplete())
                 .subscribe(ends::add);
         timers.advanceTimeBy(Duration.ofMillis(500));
@@ -82,7 +78,7 @@ class ReadBalancerTurnsTest {
                     return Mono.empty();
                 }),
                 timers);
-        Mono<Bytes> read = two.send(new ClientRequest(Operation.READ, null, -1, Bytes.empty()));
+        Mono<Bytes> read = two.send(new BatchItem(null, Bytes.empty()));
 
         read.doOnNext(answer -> {
                     read.subscribe();

@@ -3,11 +3,10 @@ package io.github.reactiveraft.transport.rsocket.internal.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.transport.rsocket.Peers;
 import io.github.reactiveraft.transport.rsocket.internal.client.RequestBatcher.Item;
 import io.github.reactiveraft.transport.rsocket.internal.wire.Batch;
-import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
-import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -34,7 +33,7 @@ class RequestBatcherTest {
     });
 
     private Mono<Bytes> request(int length) {
-        return batcher.send(new ClientRequest(Operation.READ, null, -1, Bytes.of(new byte[length])));
+        return batcher.send(new BatchItem(null, Bytes.of(new byte[length])));
     }
 
     private void ask(int count, int length) {
@@ -75,6 +74,26 @@ class RequestBatcherTest {
     }
 
     @Test
+    void batchIsFilledUpToItsBytes() {
+        int length = Batch.MAX_BYTES / 32 - Batch.encodedBytes(new BatchItem(null, Bytes.empty()));
+
+        ask(2 + 32 + 1, length);
+
+        assertThat(sizes()).containsExactly(1, 1, 32);
+    }
+
+    @Test
+    void batchOfCancelledRequestsTakesNoPlaceInFlight() {
+        ask(2, 10);
+        request(10).subscribe().dispose();
+
+        sent.get(0).answer(batcher);
+        ask(1, 10);
+
+        assertThat(sizes()).containsExactly(1, 1, 1);
+    }
+
+    @Test
     void requestsThatFollowABatchAreBatched() {
         ask(2, 10);
         IntStream.range(0, 5)
@@ -102,11 +121,11 @@ class RequestBatcherTest {
     @Test
     void concurrentRequestsAreAllAnswered() throws InterruptedException {
         RequestBatcher direct = new RequestBatcher((self, items) -> Mono.fromRunnable(() -> self.deferSends(
-                () -> items.forEach(item -> item.succeed(item.request().data())))));
+                () -> items.forEach(item -> item.succeed(item.request().payload())))));
         List<Thread> threads = IntStream.range(0, 4)
                 .mapToObj(i -> new Thread(() -> {
                     for (int n = 0; n < 2_000; n++) {
-                        assertThat(direct.send(new ClientRequest(Operation.READ, null, -1, Bytes.of(new byte[n % 7])))
+                        assertThat(direct.send(new BatchItem(null, Bytes.of(new byte[n % 7])))
                                         .block(Peers.SOON))
                                 .isNotNull();
                     }

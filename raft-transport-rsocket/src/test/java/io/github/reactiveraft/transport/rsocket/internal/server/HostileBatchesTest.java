@@ -6,9 +6,9 @@ import io.github.reactiveraft.api.RaftException.Rejected;
 import io.github.reactiveraft.api.fuzz.HostileInputs;
 import io.github.reactiveraft.api.fuzz.Mutator;
 import io.github.reactiveraft.api.fuzz.Trials;
+import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.transport.rsocket.internal.wire.Batch;
 import io.github.reactiveraft.transport.rsocket.internal.wire.BatchTest;
-import io.netty.buffer.Unpooled;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -18,17 +18,17 @@ class HostileBatchesTest {
     @Test
     void hostileItemsAndAnswersAreReadOrRefused() {
         byte[] items = BatchTest.bytes(Batch.encode(BatchTest.ITEMS));
-        byte[] answers = BatchTest.bytes(Batch.encodeAnswers(BatchTest.answers()));
+        byte[] answers = BatchTest.answers();
 
         Trials.ofInputs(HostileBatchesTest.class, HostileInputs.COUNT).run(seed -> {
             Mutator mutator = new Mutator(new SplittableRandom(seed));
             try {
-                assertThat(Batch.decode(Unpooled.wrappedBuffer(mutator.mutated(items, answers))))
+                assertThat(Batch.decode(Bytes.of(mutator.mutated(items, answers))))
                         .isNotEmpty();
             } catch (Rejected refused) {
                 assertThat(refused).hasMessageNotContaining("null");
             }
-            Batch.decodeAnswers(Unpooled.wrappedBuffer(mutator.mutated(answers, items)), BatchTest.answers().length);
+            Batch.decodeAnswers(Bytes.of(mutator.mutated(answers, items)), BatchTest.OUTCOMES.size());
         });
     }
 }

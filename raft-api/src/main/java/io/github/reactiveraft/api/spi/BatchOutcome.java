@@ -1,0 +1,31 @@
+package io.github.reactiveraft.api.spi;
+
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.model.Bytes;
+import reactor.core.publisher.Mono;
+
+/** What became of a {@link BatchItem}. */
+public sealed interface BatchOutcome {
+
+    /** The outcome of a call that emits one result. */
+    static Mono<BatchOutcome> of(Mono<Bytes> call) {
+        return call.<BatchOutcome>map(Done::new)
+                // A command must not look as if it was not executed.
+                .switchIfEmpty(Mono.error(() -> new RaftException.OutcomeUnknown("The node gave no answer", null)))
+                .onErrorResume(failure -> Mono.just(new Failed(failure)));
+    }
+
+    /**
+     * The command was executed, or the query was answered.
+     *
+     * @param result encoded
+     */
+    record Done(Bytes result) implements BatchOutcome {}
+
+    /**
+     * There is no result.
+     *
+     * @param cause the error that the item would have had by itself
+     */
+    record Failed(Throwable cause) implements BatchOutcome {}
+}

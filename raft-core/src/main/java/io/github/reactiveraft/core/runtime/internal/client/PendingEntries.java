@@ -1,0 +1,47 @@
+package io.github.reactiveraft.core.runtime.internal.client;
+
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.model.Proposal;
+import io.github.reactiveraft.core.replicated.Applied;
+import java.util.List;
+import reactor.core.Disposable;
+
+/**
+ * A request in the {@link ProposalQueue}, which becomes one or more consecutive entries. It is answered once: by
+ * {@link #taken} if it is withdrawn, else by {@link #applied} for its last entry, or by {@link #failed}.
+ */
+abstract class PendingEntries<R> implements Disposable {
+
+    private volatile boolean isCancelled;
+
+    /** The index of its next entry to be applied, and of its last one; set when the core has accepted them. */
+    long nextIndex;
+
+    long lastIndex;
+
+    abstract int count();
+
+    abstract int byteCount();
+
+    abstract void addTo(List<Proposal> proposals);
+
+    /** Called right before it is proposed; false if it is withdrawn. */
+    abstract boolean taken();
+
+    /** Called for each of its entries, in order. */
+    abstract void applied(long index, Applied<R> applied);
+
+    /** Its remaining entries have no outcome, or none that this node will see. */
+    abstract void failed(RaftException cause);
+
+    /** Its subscriber has cancelled. */
+    @Override
+    public final void dispose() {
+        isCancelled = true;
+    }
+
+    @Override
+    public final boolean isDisposed() {
+        return isCancelled;
+    }
+}

@@ -1,0 +1,149 @@
+package io.github.reactiveraft.core.runtime.internal.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.RaftException.OutcomeUnknown;
+import io.github.reactiveraft.api.RaftException.Rejected;
+import io.github.reactiveraft.api.RaftException.Unavailable;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.Ticket;
+import io.github.reactiveraft.api.spi.BatchItem;
+import io.github.reactiveraft.api.spi.BatchOutcome;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Mono;
+import reactor.test.StepVerifier;
+
+/** Commands and reads that a client in another process sends as one batch. */
+class ClientBatchesTest extends FrontendFixture {
+
+    private static final Bytes UNDECODABLE = Bytes.of(new byte[3]);
+
+    private static Bytes encoded(long value) {
+        return Bytes.of(Codec.int64().encode(value));
+    }
+
+    private static BatchItem command(long value) {
+        return new BatchItem(new Ticket(7, value, 0), encoded(value));
+    }
+
+    private static List<BatchItem> commands(int count) {
+        return LongStream.rangeClosed(1, count)
+                .mapToObj(ClientBatchesTest::command)
+                .toList();
+    }
+
+    /** A result as its number, and a failure as its class. */
+    private static List<Object> summary(List<BatchOutcome> outcomes) {
+        return outcomes.stream()
+                .<Object>map(outcome -> outcome instanceof BatchOutcome.Done done
+                        ? (Object) done.result().buffer().getLong()
+                        : ((BatchOutcome.Failed) outcome).cause().getClass())
+                .toList();
+    }
+
+    private static Mono<List<Object>> submit(ClientFrontend<Long, Long, Long> frontend, List<BatchItem> items) {
+        return frontend.submitBatch(items).map(ClientBatchesTest::summary);
+    }
+
+    @Test
+    void eachCommandGetsItsOwnResultWhenTheLastOneIsApplied() {
+        ClientFrontend<Long, Long, Long> frontend = leading();
+        hear(frontend.submit(null, encoded(9)).map(result -> result.buffer().getLong()));
+        hear(submit(frontend, commands(3)));
+
+        lab.commit(4);
+        assertThat(heard).containsExactly(90L);
+        lab.commitAll();
+
+        assertThat(heard).containsExactly(90L, List.of(10L, 20L, 30L));
+    }
+
+    @Test
+    void refusedCommandsLeaveTheOthersTheirResults() {
+        BatchItem bad = new BatchItem(new Ticket(7, 9, 0), UNDECODABLE);
+
+        StepVerifier.create(submit(leading(), List.of(bad, command(1), bad, bad, command(2), bad)))
+                .then(lab::commitAll)
+                .expectNext(List.of(Rejected.class, 10L, Rejected.class, Rejected.class, 20L, Rejected.class))
+                .expectComplete()
+                .verify(Duration.ofSeconds(10));
+        assertThat(lab.logged()).hasSize(3);
+    }
+
+    @Test
+    void lossOfTheLeadershipWithinABatchLeavesOnlyTheRestUnknown() {
+        hear(submit(leading(), commands(3)));
+
+        lab.commit(2);
+        lab.follow();
+
+        assertThat(heard).containsExactly(List.of(10L, OutcomeUnknown.class, OutcomeUnknown.class));
+    }
+
+    @Test
+    void cancelledBatchIsNotProposed() {
+        submit(leading(), commands(3)).subscribe().dispose();
+
+        lab.commitAll();
+
+        assertThat(lab.logged()).containsExactly("noop");
+    }
+
+    @Test
+    void followerLeavesTheCommandsToBeForwardedOneByOne() {
+        StepVerifier.create(submit(following(), commands(2))).expectComplete().verify(Duration.ofSeconds(10));
+    }
+
+    @Test
+    void batchCountsAgainstTheLimitUntilItEndsInAnyWay() {
+        ClientFrontend<Long, Long, Long> frontend = leading();
+        int batchCount = bench.group().limits().pendingCount() / 1_024;
+        List<BatchItem> refused = Collections.nCopies(1_024, new BatchItem(new Ticket(7, 1, 0), UNDECODABLE));
+        submit(frontend, refused).subscribe();
+        submit(frontend, commands(1_024)).subscribe().dispose();
+        submit(frontend, commands(1_024)).subscribe();
+        lab.commitAll();
+
+        for (int i = 0; i <= batchCount; i++) {
+            hear(submit(frontend, commands(1_024)).hasElement());
+        }
+        assertThat(heard).containsExactly(false);
+        lab.commitAll();
+
+        assertThat(heard).hasSize(batchCount + 1).containsOnlyOnce(false);
+    }
+
+    @Test
+    void readsWaitForOneRoundAndFailOneByOne() {
+        ClientFrontend<Long, Long, Long> frontend = leading();
+        lab.commitAll();
+        BatchItem query = new BatchItem(null, encoded(5));
+        hear(frontend.reads()
+                .readBatch(List.of(query, new BatchItem(null, UNDECODABLE), query))
+                .map(ClientBatchesTest::summary));
+        lab.scheduler.runAll();
+        assertThat(heard).isEmpty();
+
+        lab.hear(lab.rounds.get(0).round());
+
+        assertThat(heard).containsExactly(List.of(machine.query(5L), Rejected.class, machine.query(5L)));
+    }
+
+    @Test
+    void readsOfADeposedLeaderAreNotAnswered() {
+        ClientFrontend<Long, Long, Long> frontend = leading();
+        lab.commitAll();
+        BatchItem query = new BatchItem(null, encoded(5));
+        hear(frontend.reads().readBatch(List.of(query, query)).map(ClientBatchesTest::summary));
+        lab.scheduler.runAll();
+
+        lab.follow();
+
+        assertThat(heard).containsExactly(List.of(Unavailable.class, Unavailable.class));
+    }
+}
