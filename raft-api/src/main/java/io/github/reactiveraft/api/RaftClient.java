@@ -44,7 +44,8 @@ public interface RaftClient<C, Q, R> {
 
     /**
      * Executes the commands of a stream, each once, and emits their results in the same order. At most
-     * {@link #STREAM_WINDOW} commands are under way; more are requested as the subscriber takes results.
+     * {@link #STREAM_WINDOW} commands are under way; more are requested as the subscriber takes results. Those that are
+     * under way together may be executed in any order.
      *
      * <p>Each subscription executes the commands anew. The first command that fails ends the stream with its error. The
      * number of results before it tells which one it was; the message of {@link OutcomeUnknown} says it, too. Commands

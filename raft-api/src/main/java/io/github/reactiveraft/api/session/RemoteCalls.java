@@ -165,7 +165,8 @@ final class RemoteCalls<C, Q, R> {
 
         @Override
         Mono<Bytes> firstAttempt() {
-            OpenSession session = attachment.get().pin() == first.pin() ? first.session().current() : null;
+            OpenSession session =
+                    attachment.get().pin() == first.pin() ? first.session().current() : null;
             if (session == null) {
                 return inSession();
             }

@@ -24,6 +24,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.MonoSink;
 import reactor.util.retry.Retry;
 
 /**
@@ -112,15 +113,14 @@ public final class ClientReads<Q, R> {
     }
 
     /**
-     * Linearizable reads of a client in another process, which wait for their index as one. Empty if there is no room
-     * for all of them, and they have to go one by one.
+     * Linearizable reads of a client in another process, which wait for their index as one. Empty if they have to go
+     * one by one: there is no room for all of them, or one cannot be decoded.
      */
     public Mono<List<BatchOutcome>> readBatch(List<BatchItem> queries) {
         int count = queries.size();
         return Mono.<List<BatchOutcome>>create(sink -> {
                     if (admission.admitAll(count, 0)) {
-                        Runnable end = () -> admission.releaseAll(count, 0);
-                        requests.ask(new PendingRead.Query<>(this::answerAll, queries, null, this::askAll, sink, end));
+                        ask(queries, sink, () -> admission.releaseAll(count, 0));
                     } else {
                         sink.success();
                     }
@@ -128,24 +128,35 @@ public final class ClientReads<Q, R> {
                 .onErrorResume(failure -> Mono.just(Collections.nCopies(count, new BatchOutcome.Failed(failure))));
     }
 
-    private List<BatchOutcome> answerAll(List<BatchItem> queries) {
+    private void ask(List<BatchItem> items, MonoSink<List<BatchOutcome>> sink, Runnable end) {
+        List<Q> queries = new ArrayList<>(items.size());
+        try {
+            items.forEach(item -> queries.add(payloads.decode(queryCodec, item.payload())));
+        } catch (Throwable reportedByTheSingleRead) {
+            end.run();
+            sink.success();
+            return;
+        }
+        requests.ask(new PendingRead.Query<>(this::answerAll, queries, null, this::askAll, sink, end));
+    }
+
+    private List<BatchOutcome> answerAll(List<Q> queries) {
         List<BatchOutcome> outcomes = new ArrayList<>(queries.size());
-        for (BatchItem query : queries) {
+        for (Q query : queries) {
             try {
-                R answer = PendingRead.query(state, payloads.decode(queryCodec, query.payload()));
-                outcomes.add(new BatchOutcome.Done(payloads.encode(resultCodec, answer)));
-            } catch (RaftException refused) {
+                outcomes.add(new BatchOutcome.Done(payloads.encode(resultCodec, PendingRead.query(state, query))));
+            } catch (Throwable refused) {
                 outcomes.add(new BatchOutcome.Failed(refused));
             }
         }
         return outcomes;
     }
 
-    private Mono<List<BatchOutcome>> askAll(NodeId node, List<BatchItem> queries) {
+    private Mono<List<BatchOutcome>> askAll(NodeId node, List<Q> queries) {
         return Flux.fromIterable(queries)
                 .flatMapSequential(
-                        query -> BatchOutcome.of(Mono.defer(() -> forwarding.read(node, query.payload()))
-                                .doOnNext(payloads::checkSize)),
+                        query -> BatchOutcome.of(
+                                readFromLeader(node, query).map(answer -> payloads.encode(resultCodec, answer))),
                         queries.size(),
                         1)
                 .collectList();

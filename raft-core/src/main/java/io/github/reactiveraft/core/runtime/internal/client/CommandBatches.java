@@ -1,6 +1,5 @@
 package io.github.reactiveraft.core.runtime.internal.client;
 
-import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Proposal;
@@ -31,7 +30,7 @@ final class CommandBatches<C, R> {
 
     /**
      * @param maxCount the most entries that the core is given at a time
-     * @param validator decodes a command, or refuses it with a {@link RaftException}
+     * @param validator decodes a command, or throws the reason why it is refused
      */
     CommandBatches(
             int maxCount,
@@ -80,7 +79,7 @@ final class CommandBatches<C, R> {
                     return;
                 }
                 proposals.add(Proposal.command(Objects.requireNonNull(command.ticket()), command.payload()));
-            } catch (RaftException refused) {
+            } catch (Throwable refused) {
                 outcomes[i] = new BatchOutcome.Failed(refused);
             }
         }

@@ -201,7 +201,7 @@ public final class ProposalQueue<R> {
     }
 
     /** A request for one entry. */
-    private static final class Pending<R, T> extends PendingEntries<R> {
+    static final class Pending<R, T> extends PendingEntries<R> {
 
         private final Proposal proposal;
         private final BooleanSupplier claim;

@@ -97,7 +97,7 @@ class AppliedIndexWaitersTest extends ReadsFixture {
         Mono.<Long>create(sink -> await(
                         5,
                         new PendingRead.Query<>(
-                                machine,
+                                machine::query,
                                 7L,
                                 null,
                                 (node, query) -> {
@@ -130,7 +130,12 @@ class AppliedIndexWaitersTest extends ReadsFixture {
         Mono.<Long>create(sink -> await(
                         5,
                         new PendingRead.Query<>(
-                                machine, 7L, null, (node, query) -> Mono.never(), sink, endCount::incrementAndGet)))
+                                machine::query,
+                                7L,
+                                null,
+                                (node, query) -> Mono.never(),
+                                sink,
+                                endCount::incrementAndGet)))
                 .subscribe(heard::add, failure -> heard.add(failure.getClass()));
         lab.scheduler.runAll();
         bench.passMillis(1_000);

@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.api.spi.BatchOutcome;
+import io.github.reactiveraft.core.runtime.Adder;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -119,19 +120,41 @@ class ClientBatchesTest extends FrontendFixture {
     }
 
     @Test
+    void commandThatBreaksItsOwnRefusalFailsAlone() {
+        machine = new Picky();
+        ClientFrontend<Long, Long, Long> frontend = leading();
+        frontend.applied(lab.view().term());
+        hear(submit(frontend, commands(3)));
+
+        lab.commitAll();
+
+        assertThat(heard).containsExactly(List.of(10L, IllegalStateException.class, 30L));
+    }
+
+    @Test
+    void undecodableQueryLeavesTheReadsToGoOneByOneAtOnce() {
+        List<BatchItem> queries = List.of(new BatchItem(null, encoded(5)), new BatchItem(null, UNDECODABLE));
+
+        hear(leading().reads().readBatch(queries).hasElement());
+
+        assertThat(heard).containsExactly(false);
+    }
+
+    @Test
     void readsWaitForOneRoundAndFailOneByOne() {
+        machine = new Picky();
         ClientFrontend<Long, Long, Long> frontend = leading();
         lab.commitAll();
         BatchItem query = new BatchItem(null, encoded(5));
         hear(frontend.reads()
-                .readBatch(List.of(query, new BatchItem(null, UNDECODABLE), query))
+                .readBatch(List.of(query, new BatchItem(null, encoded(2)), new BatchItem(null, encoded(3)), query))
                 .map(ClientBatchesTest::summary));
         lab.scheduler.runAll();
         assertThat(heard).isEmpty();
 
         lab.hear(lab.rounds.get(0).round());
 
-        assertThat(heard).containsExactly(List.of(machine.query(5L), Rejected.class, machine.query(5L)));
+        assertThat(heard).containsExactly(List.of(50L, IllegalStateException.class, Rejected.class, 50L));
     }
 
     @Test
@@ -145,5 +168,35 @@ class ClientBatchesTest extends FrontendFixture {
         lab.follow();
 
         assertThat(heard).containsExactly(List.of(Unavailable.class, Unavailable.class));
+    }
+
+    /** Refuses the number 2 with an exception that cannot be printed, and the query 3 with an ordinary one. */
+    private static final class Picky extends Adder {
+
+        @Override
+        public void validate(Long command) {
+            if (command == 2) {
+                throw new Unprintable();
+            }
+        }
+
+        @Override
+        public Long query(Long query) {
+            validate(query);
+            if (query == 3) {
+                throw new IllegalArgumentException("Not 3");
+            }
+            return query * 10;
+        }
+    }
+
+    private static final class Unprintable extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        public String getMessage() {
+            throw new IllegalStateException("There is no message");
+        }
     }
 }

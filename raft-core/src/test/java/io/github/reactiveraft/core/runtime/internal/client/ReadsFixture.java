@@ -61,7 +61,7 @@ class ReadsFixture {
     }
 
     PendingRead query(long query, @Nullable ReadToken token, MonoSink<Long> sink) {
-        return new PendingRead.Query<>(machine, query, token, null, sink, endCount::incrementAndGet);
+        return new PendingRead.Query<>(machine::query, query, token, null, sink, endCount::incrementAndGet);
     }
 
     void await(long index, PendingRead read) {

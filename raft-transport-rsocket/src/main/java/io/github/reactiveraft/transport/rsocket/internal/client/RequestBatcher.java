@@ -71,7 +71,7 @@ final class RequestBatcher {
 
     /**
      * Sends a request once for each subscriber; cancelling withdraws it if it was not sent yet. Not
-     * {@code Mono.create}, which would take three more objects for every request.
+     * {@code Mono.create}, which would take more objects for every request.
      */
     Mono<Bytes> send(BatchItem request) {
         return new Mono<>() {

@@ -5,13 +5,13 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Incarnation;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.model.Ticket;
+import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.transport.rsocket.internal.connection.FrameConnection;
 import io.github.reactiveraft.transport.rsocket.internal.tls.Permissions;
 import io.github.reactiveraft.transport.rsocket.internal.wire.Batch;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
-import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest.Operation;
 import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.rsocket.Payload;
@@ -60,11 +60,11 @@ public final class RequestWarmUp {
         RSocket handler =
                 new ClientRequestHandler(local, ClientGateway.NONE, node -> "", connection, Permissions.all());
         String prefix = ClientRequest.prefix(NAME, NAME);
-        ClientRequest submit = new ClientRequest(Operation.SUBMIT, new Ticket(1, 1, 0), -1, Bytes.of(new byte[1]));
+        BatchItem submit = new BatchItem(new Ticket(1, 1, 0), Bytes.of(new byte[1]));
         return Flux.just(
                         handler.requestStream(ClientRequest.leadersAndMembers().payload(prefix))
                                 .next(),
-                        handler.requestResponse(submit.payload(prefix)),
+                        handler.requestResponse(ClientRequest.of(submit).payload(prefix)),
                         handler.requestResponse(ClientRequest.batch(List.of(submit, submit), prefix)))
                 .concatMap(answer -> answer.map(Payload::release).onErrorReturn(ApplicationErrorException.class, false))
                 .count();
