@@ -12,6 +12,8 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.model.Ticket;
+import io.github.reactiveraft.api.spi.BatchItem;
+import io.github.reactiveraft.api.spi.BatchOutcome;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.StorageIdentity;
 import io.github.reactiveraft.core.runtime.NodeParts;
@@ -25,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -121,13 +124,24 @@ public final class FailOverWarmUp {
         return NODES.get((NODES.indexOf(change.leader().orElseThrow()) + 1) % NODES.size());
     }
 
-    /** A session, a command and a read. */
-    private Mono<Bytes> serve(NodeId node) {
+    /** A session, a command and a read, and then both in batches. */
+    private Mono<Void> serve(NodeId node) {
         ClientGateway gateway = network.clients(node);
         return Mono.delay(CALM, scheduler)
                 .flatMap(calm -> gateway.openSession())
-                .flatMap(session -> gateway.submit(new Ticket(session, 1, 0), Bytes.empty()))
-                .flatMap(result -> gateway.read(result, ReadMode.LINEARIZABLE));
+                .flatMap(session -> Flux.concat(
+                                gateway.submit(new Ticket(session, 1, 0), Bytes.empty()),
+                                gateway.read(Bytes.empty(), ReadMode.LINEARIZABLE),
+                                inBatch(gateway, new Ticket(session, 2, 0)),
+                                inBatch(gateway, null))
+                        .then());
+    }
+
+    private static Mono<Bytes> inBatch(ClientGateway gateway, @Nullable Ticket ticket) {
+        return gateway.batch(List.of(new BatchItem(ticket, Bytes.empty())))
+                .flatMap(outcomes -> outcomes.get(0) instanceof BatchOutcome.Failed failed
+                        ? Mono.error(failed.cause())
+                        : Mono.empty());
     }
 
     private static final class Echo implements StateMachine<byte[], byte[], byte[]> {
