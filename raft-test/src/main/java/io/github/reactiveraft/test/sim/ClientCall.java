@@ -51,7 +51,8 @@ final class ClientCall<T> extends SimCall {
         return question.asking()
                 .apply(server)
                 .map(answer -> {
-                    isDone = true;
+                    isDone = !(answer instanceof SimBatch.Answer batch)
+                            || batch.failures().stream().noneMatch(RaftException::isDefinitelyNotDone);
                     return reply(answer, () -> sink.success(answer));
                 })
                 .onErrorResume(RaftException.class, refusal -> {
@@ -69,7 +70,7 @@ final class ClientCall<T> extends SimCall {
     }
 
     /** One member does not lead or is going: another one may do better, so it is worth another try. */
-    private static RaftException seenFromOutside(RaftException failure) {
+    static RaftException seenFromOutside(RaftException failure) {
         boolean isOfThatMember = failure instanceof RaftException.NotLeader
                 || failure instanceof RaftException.Closed
                 || failure instanceof RaftException.Fatal;

@@ -22,7 +22,6 @@ import io.github.reactiveraft.api.session.ClientBounds;
 import io.github.reactiveraft.api.session.ClusterPin;
 import io.github.reactiveraft.api.session.GatewayClient;
 import io.github.reactiveraft.api.spi.BatchItem;
-import io.github.reactiveraft.api.spi.BatchOutcome;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.TopicEvent;
 import io.github.reactiveraft.test.sim.ClientCall.Question;
@@ -53,6 +52,8 @@ final class SimGateway implements ClientGateway {
     private final ClusterPin pin;
     private final Scheduler world;
     private int readCount;
+    private @Nullable SimBatch commands;
+    private @Nullable SimBatch reads;
 
     private SimGateway(SimClientLinks links, ClusterPin pin, Scheduler world) {
         this.links = links;
@@ -77,31 +78,42 @@ final class SimGateway implements ClientGateway {
     @Override
     public Mono<Bytes> submit(@Nullable Ticket ticket, Bytes command) {
         String what = "submit " + ticket + " " + Fingerprint.of(command.buffer());
-        boolean isBatched = ticket != null && ticket.sequence() % 2 == 0;
-        return ask(
-                what,
-                gateway ->
-                        isBatched ? inBatch(gateway, new BatchItem(ticket, command)) : gateway.submit(ticket, command));
-    }
-
-    /** A node takes batches on a path of their own, so every other request goes that way. */
-    private static Mono<Bytes> inBatch(ClientGateway gateway, BatchItem item) {
-        return gateway.batch(List.of(item))
-                .flatMap(outcomes -> outcomes.get(0) instanceof BatchOutcome.Done done
-                        ? Mono.just(done.result())
-                        : Mono.error(((BatchOutcome.Failed) outcomes.get(0)).cause()));
+        return Mono.defer(() -> {
+            SimBatch batch = ticket == null ? null : batchFor(commands, ticket.sequence(), what);
+            if (batch == null) {
+                return ask(what, gateway -> gateway.submit(ticket, command));
+            }
+            commands = batch;
+            return batch.add(new BatchItem(ticket, command));
+        });
     }
 
     @Override
     public Mono<Bytes> read(Bytes query, ReadMode mode) {
         Mono<Bytes> answer = mode instanceof ReadMode.Local local
                 ? localRead(query, local.token())
-                : ask(
-                        "read",
-                        gateway -> ++readCount % 2 == 0
-                                ? inBatch(gateway, new BatchItem(null, query))
-                                : gateway.read(query, mode));
+                : Mono.defer(() -> linearizableRead(query));
         return answer.onErrorMap(RaftException.class, SimGateway::ofQuestion);
+    }
+
+    private Mono<Bytes> linearizableRead(Bytes query) {
+        SimBatch batch = batchFor(reads, ++readCount, "read");
+        if (batch == null) {
+            return ask("read", gateway -> gateway.read(query, ReadMode.LINEARIZABLE));
+        }
+        reads = batch;
+        return batch.add(new BatchItem(null, query));
+    }
+
+    /**
+     * A node takes batches on a path of their own. So a request joins a batch that is on its way, and otherwise every
+     * other request starts one. Null if it goes alone.
+     */
+    private @Nullable SimBatch batchFor(@Nullable SimBatch last, long number, String what) {
+        if (last != null && last.isOpen()) {
+            return last;
+        }
+        return number % 2 == 0 ? new SimBatch(asking -> ask(what, asking)) : null;
     }
 
     /** The token travels as a number, and comes back as another. */
@@ -232,6 +244,11 @@ final class SimGateway implements ClientGateway {
                 .onErrorMap(
                         TimeoutException.class,
                         silence -> new RaftException.OutcomeUnknown(chosen + " did not answer", null))
+                .doOnNext(answer -> {
+                    if (answer instanceof SimBatch.Answer batch) {
+                        batch.failures().forEach(failure -> links.passOver(chosen, failure));
+                    }
+                })
                 .doOnError(failure -> links.passOver(chosen, failure));
     }
 
