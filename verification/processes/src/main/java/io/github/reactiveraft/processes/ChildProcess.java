@@ -246,7 +246,7 @@ public final class ChildProcess implements AutoCloseable {
                 .sum();
     }
 
-    private List<ProcessHandle> handles() {
+    List<ProcessHandle> handles() {
         List<ProcessHandle> all = new ArrayList<>(List.of(process.toHandle()));
         process.descendants().forEach(all::add);
         return all;

@@ -49,18 +49,24 @@ final class ColdStartCommand implements Callable<Integer> {
      *
      * @param steadyOpsPerSecond the mean of the last 20 s
      * @param secondsToNinetyPercent the end of the first step that has 90 % of that
+     * @param compilerSeconds the processor time of the JIT compilers in all processes, during the load
      * @param opsPerSecond of each step of 5 s
      */
-    record ColdStart(String system, long steadyOpsPerSecond, long secondsToNinetyPercent, List<Long> opsPerSecond) {
+    record ColdStart(
+            String system,
+            long steadyOpsPerSecond,
+            long secondsToNinetyPercent,
+            long compilerSeconds,
+            List<Long> opsPerSecond) {
 
-        static ColdStart of(String system, List<Long> steps) {
+        static ColdStart of(String system, List<Long> steps, Duration compiling) {
             long steady = steps.subList(steps.size() - STEADY_STEPS, steps.size()).stream()
                             .mapToLong(Long::longValue)
                             .sum()
                     / STEADY_STEPS;
             long slowCount =
                     steps.stream().takeWhile(ops -> ops < SHARE * steady).count();
-            return new ColdStart(system, steady, (slowCount + 1) * STEP.toSeconds(), steps);
+            return new ColdStart(system, steady, (slowCount + 1) * STEP.toSeconds(), compiling.toSeconds(), steps);
         }
     }
 
@@ -70,17 +76,18 @@ final class ColdStartCommand implements Callable<Integer> {
         systems.forEach(system -> SystemOption.available(spec, system));
         Progress progress = new Progress(spec.commandLine().getErr());
         for (String system : systems) {
-            ColdStart result = ColdStart.of(system, measure(system, progress));
+            ColdStart result = measure(system, progress);
             progress.clear();
             Output.print(spec, result);
         }
         return 0;
     }
 
-    private List<Long> measure(String system, Progress progress) {
+    private ColdStart measure(String system, Progress progress) {
         progress.now(system + ": starting");
         List<Long> steps = new ArrayList<>();
         try (Cluster started = Cluster.start(cluster.spec(system, true, LOAD.concurrency(), Duration.ZERO))) {
+            Duration compiledBefore = started.compilerTime();
             for (long end = STEP.toSeconds(); end <= seconds; end += STEP.toSeconds()) {
                 LoadResult step = started.load(LOAD.load(Duration.ZERO, STEP)).result();
                 if (step.failedCount() > 0) {
@@ -91,7 +98,7 @@ final class ColdStartCommand implements Callable<Integer> {
                 progress.now("%s: after %d s: %,d/s".formatted(system, end, ops));
                 steps.add(ops);
             }
+            return ColdStart.of(system, steps, started.compilerTime().minus(compiledBefore));
         }
-        return steps;
     }
 }

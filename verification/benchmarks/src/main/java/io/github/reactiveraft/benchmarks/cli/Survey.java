@@ -9,8 +9,12 @@ import io.github.reactiveraft.benchmarks.probe.LoadSpec;
 import io.github.reactiveraft.benchmarks.results.Sample;
 import io.github.reactiveraft.benchmarks.results.ThreadCosts;
 import io.github.reactiveraft.processes.Pause;
+import io.github.reactiveraft.processes.SystemCalls;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /** Starts a cluster and measures it at several points. */
 final class Survey implements AutoCloseable {
@@ -28,6 +32,7 @@ final class Survey implements AutoCloseable {
     private static final int ATTEMPTS = 4;
     private static final Duration WARM_UP_ROUND = Duration.ofSeconds(10);
     private static final Duration MAX_SETTLING = Duration.ofSeconds(2);
+    private static final Duration COUNTING = Duration.ofMillis(250);
     private static final double MICRO = 1_000;
     private static final double SECOND = 1e9;
     private static final long MIB = 1024L * 1024;
@@ -70,28 +75,22 @@ final class Survey implements AutoCloseable {
     Sample measure(Point point, Duration time) {
         Duration settling = time.compareTo(MAX_SETTLING) < 0 ? time : MAX_SETTLING;
         Sample sample = measure(point, settling, time);
-        for (int i = 1; i < ATTEMPTS && isDisturbed(sample); i++) {
+        for (int i = 1; i < ATTEMPTS && sample.disturbed(); i++) {
             progress.now("%s: %s: others had %.0f %% of a processor, and the disk took %.0f us; again"
-                    .formatted(system, point, 100 * sample.foreignCpu(), forceMicros(sample)));
+                    .formatted(system, point, 100 * sample.foreignCpu(), sample.forceMicros()));
             sample = measure(point, settling, time);
         }
-        return sample.withDisturbed(isDisturbed(sample));
+        return sample;
     }
 
     /** Measures a point once, from its first call on, even if other processes disturb it. */
     Sample measureAtOnce(Point point, Duration time) {
-        Sample sample = measure(point, Duration.ZERO, time);
-        return sample.withDisturbed(isDisturbed(sample));
+        return measure(point, Duration.ZERO, time);
     }
 
-    private boolean isDisturbed(Sample sample) {
-        return sample.foreignCpu() > MAX_FOREIGN_CPU
-                || forceMicros(sample) > SLOW_DISK_FACTOR * Math.max(MIN_FORCE_MICROS, fastestForce);
-    }
-
-    private static double forceMicros(Sample sample) {
-        Double known = sample.forceMicros();
-        return known == null ? 0 : known;
+    private boolean isDisturbed(Reading cost, double forceMicros) {
+        return cost.foreignShare() > MAX_FOREIGN_CPU
+                || forceMicros > SLOW_DISK_FACTOR * Math.max(MIN_FORCE_MICROS, fastestForce);
     }
 
     /** Measures the disk after the members have finished their writes. */
@@ -107,7 +106,9 @@ final class Survey implements AutoCloseable {
         double before = forceMicros();
         Measured measured = load(point, point.load(settling, time));
         double force = Math.max(before, forceMicros());
-        Sample sample = sample(point, measured.result(), measured.cost(), force);
+        // A sample without settling is part of a series, which must not get any other load.
+        Double systemCalls = settling.isZero() ? null : systemCalls(point);
+        Sample sample = sample(point, measured.result(), measured.cost(), force, systemCalls);
         if (sample.failures() > 0) {
             progress.note(system + ": " + point + ": " + sample.failures() + " calls failed, the first one with "
                     + measured.result().failure());
@@ -121,7 +122,19 @@ final class Survey implements AutoCloseable {
         return point.isEmbedded() ? cluster.loadEmbedded(cluster.leader(), load) : cluster.load(load);
     }
 
-    private Sample sample(Point point, LoadResult result, Reading cost, double forceMicros) {
+    /** Counted in a load of their own, so that the counting does not slow down the sample. */
+    private @Nullable Double systemCalls(Point point) {
+        AtomicLong doneCount = new AtomicLong();
+        OptionalLong calls = SystemCalls.during(
+                cluster.processes(),
+                () -> doneCount.set(load(point, point.load(Duration.ZERO, COUNTING))
+                        .result()
+                        .doneCount()));
+        return calls.isEmpty() || doneCount.get() == 0 ? null : (double) calls.getAsLong() / doneCount.get();
+    }
+
+    private Sample sample(
+            Point point, LoadResult result, Reading cost, double forceMicros, @Nullable Double systemCalls) {
         double count = Math.max(1, result.doneCount());
         return new Sample(
                 system,
@@ -147,10 +160,11 @@ final class Survey implements AutoCloseable {
                 cost.writtenBytes() / count,
                 cost.loopbackBytes() / count,
                 cost.flushCount(),
+                systemCalls,
                 ThreadCosts.of(cost.serverThreads(), cost.clientThreads(), count),
                 cost.foreignShare(),
                 forceMicros,
-                false);
+                isDisturbed(cost, forceMicros));
     }
 
     @Override

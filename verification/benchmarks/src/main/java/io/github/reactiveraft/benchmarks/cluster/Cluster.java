@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Some members and a client, each in its own process. For one thread at a time. */
 public final class Cluster implements AutoCloseable {
@@ -226,11 +227,14 @@ public final class Cluster implements AutoCloseable {
         return members.stream().map(MeasuredProcess::process).toList();
     }
 
+    /** The members and the client. */
+    public List<ChildProcess> processes() {
+        return Stream.concat(servers().stream(), Stream.of(client.process())).toList();
+    }
+
     /** The processor time of the JIT compilers in members and client. */
     public Duration compilerTime() {
-        return servers().stream()
-                .map(ChildProcess::compilerTime)
-                .reduce(client.process().compilerTime(), Duration::plus);
+        return processes().stream().map(ChildProcess::compilerTime).reduce(Duration.ZERO, Duration::plus);
     }
 
     /** The peak memory of any member. */

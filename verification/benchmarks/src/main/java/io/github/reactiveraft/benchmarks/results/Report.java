@@ -152,7 +152,14 @@ public final class Report {
 
     private String costs() {
         Table table = new Table(List.of(
-                "", "", "allocated bytes", "thread sleeps", "disk flushes", "JIT compilers", "busiest threads"));
+                "",
+                "",
+                "allocated bytes",
+                "system calls",
+                "thread sleeps",
+                "disk flushes",
+                "JIT compilers",
+                "busiest threads"));
         for (Place place : summary.places()) {
             for (String system : summary.systems()) {
                 if (ITEMIZED.contains(place.label())
@@ -161,6 +168,10 @@ public final class Report {
                             place.label(),
                             system,
                             median(system, place, Report::allocatedBytes),
+                            median(
+                                    system,
+                                    place,
+                                    sample -> Objects.requireNonNullElse(sample.systemCalls(), Double.NaN)),
                             median(system, place, sample -> sample.threads().sleeps()),
                             median(
                                     system,

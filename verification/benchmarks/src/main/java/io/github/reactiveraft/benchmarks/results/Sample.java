@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param writtenBytes bytes that all members together wrote to disk
  * @param loopbackBytes bytes sent over the loopback interface, by all processes
  * @param diskFlushes how often the machine's disks flushed their caches during the whole measurement
+ * @param systemCalls of the members and the client, from a short load of its own; null if they cannot be counted
  * @param threads the costs by thread
  * @param foreignCpu the share of one processor that unmeasured processes used
  * @param forceMicros the time to force a few bytes to the idle disk, before or after the measurement, whichever was
@@ -58,6 +59,7 @@ public record Sample(
         double writtenBytes,
         double loopbackBytes,
         long diskFlushes,
+        @Nullable Double systemCalls,
         ThreadCosts threads,
         double foreignCpu,
         @Nullable Double forceMicros,
@@ -76,6 +78,7 @@ public record Sample(
         loopbackBytes = Statistics.rounded(loopbackBytes);
         foreignCpu = Statistics.rounded(foreignCpu);
         forceMicros = rounded(forceMicros);
+        systemCalls = rounded(systemCalls);
         clientCpuMicros = rounded(clientCpuMicros);
         serverAllocatedBytes = rounded(serverAllocatedBytes);
         clientAllocatedBytes = rounded(clientAllocatedBytes);
@@ -83,37 +86,5 @@ public record Sample(
 
     private static @Nullable Double rounded(@Nullable Double number) {
         return number == null ? null : Statistics.rounded(number);
-    }
-
-    /** Returns a copy with another {@link #disturbed}. */
-    public Sample withDisturbed(boolean isDisturbed) {
-        return new Sample(
-                system,
-                mode,
-                payload,
-                concurrency,
-                rate,
-                seconds,
-                opsPerSecond,
-                p50Micros,
-                p99Micros,
-                p999Micros,
-                maxMicros,
-                failures,
-                lost,
-                stalled,
-                serverCpuMicros,
-                clientCpuMicros,
-                serverAllocatedBytes,
-                clientAllocatedBytes,
-                peakMemoryMib,
-                forces,
-                writtenBytes,
-                loopbackBytes,
-                diskFlushes,
-                threads,
-                foreignCpu,
-                forceMicros,
-                isDisturbed);
     }
 }

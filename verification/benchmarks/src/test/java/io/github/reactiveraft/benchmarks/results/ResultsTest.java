@@ -33,12 +33,13 @@ class ResultsTest {
     void samplesComeBackFromTheirFile(@TempDir Path directory) {
         Path file = directory.resolve("ours.jsonl");
         Sample sample = SamplesOf.durable("ours", 256, 64, 30_000);
+        Sample disturbed = SamplesOf.disturbed("ours", 256, 64, 20_000);
 
         assertThat(JsonLines.read(file, Sample.class)).isEmpty();
         JsonLines.append(file, sample);
-        JsonLines.append(file, sample.withDisturbed(true));
+        JsonLines.append(file, disturbed);
 
-        assertThat(JsonLines.read(file, Sample.class)).containsExactly(sample, sample.withDisturbed(true));
+        assertThat(JsonLines.read(file, Sample.class)).containsExactly(sample, disturbed);
         assertThat(JsonLines.line(sample)).startsWith("{\"system\":\"ours\",\"mode\":\"durable\",\"payload\":256,");
     }
 
@@ -55,9 +56,9 @@ class ResultsTest {
     void disturbedSamplesCountOnlyWhereThereAreNoOthers() {
         Summary summary = new Summary(List.of(
                 SamplesOf.durable("ours", 256, 64, 1_000),
-                SamplesOf.durable("ours", 256, 64, 9_000).withDisturbed(true),
+                SamplesOf.disturbed("ours", 256, 64, 9_000),
                 SamplesOf.durable("ours", 256, 64, 3_000),
-                SamplesOf.durable("limit", 256, 64, 4_000).withDisturbed(true)));
+                SamplesOf.disturbed("limit", 256, 64, 4_000)));
 
         assertThat(summary.throughput("ours", PLACE)).contains(2_000.0);
         assertThat(summary.throughput("limit", PLACE)).contains(4_000.0);
@@ -76,7 +77,7 @@ class ResultsTest {
             samples.add(SamplesOf.durable("ours", 256, 64, round * (round % 2 == 0 ? 4_000 : 1_000)));
             samples.add(SamplesOf.durable("limit", 256, 64, round * 4_000));
             samples.add(SamplesOf.durable("ours", 16, 1, 1_000));
-            samples.add(SamplesOf.durable("limit", 16, 1, 1).withDisturbed(true));
+            samples.add(SamplesOf.disturbed("limit", 16, 1, 1));
         }
 
         assertThat(new Report(samples, List.of()).text())
@@ -127,7 +128,7 @@ class ResultsTest {
         assertThat(text)
                 .contains("| ours | 10.0 |")
                 .contains(
-                        "| 256 B ×1024 | ours | – | 0.75 | 0.30 | 0.50 | member loop 8.00, client loop 2.00, member JIT compilers 0.50 |");
+                        "| 256 B ×1024 | ours | – | 1.50 | 0.75 | 0.30 | 0.50 | member loop 8.00, client loop 2.00, member JIT compilers 0.50 |");
     }
 
     @Test

@@ -9,6 +9,15 @@ final class SamplesOf {
     private SamplesOf() {}
 
     static Sample durable(String system, int payload, int concurrency, double opsPerSecond) {
+        return durable(system, payload, concurrency, opsPerSecond, false);
+    }
+
+    static Sample disturbed(String system, int payload, int concurrency, double opsPerSecond) {
+        return durable(system, payload, concurrency, opsPerSecond, true);
+    }
+
+    private static Sample durable(
+            String system, int payload, int concurrency, double opsPerSecond, boolean isDisturbed) {
         return new Sample(
                 system,
                 "durable",
@@ -33,6 +42,7 @@ final class SamplesOf {
                 100,
                 900,
                 2_400,
+                1.5,
                 ThreadCosts.of(
                         List.of(
                                 new ThreadUsage(1, "loop-1", 3_000_000, 400),
@@ -43,6 +53,6 @@ final class SamplesOf {
                         1_000),
                 0.01,
                 150.0,
-                false);
+                isDisturbed);
     }
 }
