@@ -101,6 +101,22 @@ class ClientBatchesTest extends FrontendFixture {
     }
 
     @Test
+    void commandWhoseVersionMayNotBeInForceLeavesTheCommandsToGoOneByOne() {
+        machine = new Adder() {
+            @Override
+            public int commandVersionOf(Long command) {
+                return command == 2 ? 2 : 1;
+            }
+        };
+        hear(submit(leading(), commands(3)).hasElement());
+
+        lab.commitAll();
+
+        assertThat(heard).containsExactly(false);
+        assertThat(lab.logged()).containsExactly("noop");
+    }
+
+    @Test
     void batchCountsAgainstTheLimitUntilItEndsInAnyWay() {
         ClientFrontend<Long, Long, Long> frontend = leading();
         int batchCount = bench.group().limits().pendingCount() / 1_024;
