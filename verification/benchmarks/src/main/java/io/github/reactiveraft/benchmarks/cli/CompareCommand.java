@@ -91,8 +91,7 @@ final class CompareCommand implements Callable<Integer> {
             addRelease(release.getKey(), release.getValue());
         }
         boolean isAllMeasured = isReportOnly || compare(progress);
-        report(progress);
-        return isAllMeasured ? 0 : Output.FAILED;
+        return report(progress) && isAllMeasured ? 0 : Output.FAILED;
     }
 
     private void addRelease(String name, Path jar) throws IOException {
@@ -132,21 +131,27 @@ final class CompareCommand implements Callable<Integer> {
                 .allMatch(point -> samples.stream().filter(point::isOf).count() >= measuring.repeat());
     }
 
-    private void report(Progress progress) throws IOException {
+    /** Returns whether there were samples. */
+    private boolean report(Progress progress) throws IOException {
         List<Sample> samples = new ArrayList<>();
         List<Origin> origins = new ArrayList<>();
         for (String system : systems) {
-            samples.addAll(samples(system));
+            List<Sample> own = samples(system);
+            if (own.isEmpty()) {
+                progress.note("There are no samples of " + system + " in " + state);
+            }
+            samples.addAll(own);
             origins.addAll(JsonLines.read(originOf(system), Origin.class));
         }
         if (samples.isEmpty()) {
             progress.note("Nothing was measured, so there is nothing to report");
-            return;
+            return false;
         }
         Report report = new Report(samples, origins);
 
         Files.writeString(page, report.into(Files.exists(page) ? Files.readString(page) : "# Benchmarks\n"));
         progress.note("Written: " + page);
+        return true;
     }
 
     private List<Sample> samples(String system) {
