@@ -61,6 +61,7 @@
 
         <!-- For tests and examples. -->
         <archunit.version>1.5.0</archunit.version>
+        <h2.version>2.5.252</h2.version>
         <assertj.version>3.27.7</assertj.version>
         <blockhound.version>1.0.18.RELEASE</blockhound.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>

@@ -79,6 +79,13 @@
             <artifactId>raft-test</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- The database of the manual's state machine that blocks. -->
+        <dependency>
+            <groupId>com.h2database</groupId>
+            <artifactId>h2</artifactId>
+            <version>${h2.version}</version>
+            <scope>test</scope>
+        </dependency>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
             <artifactId>raft-transport-rsocket</artifactId>

@@ -92,7 +92,7 @@ public record Diagnosis(Cause cause, List<NodeId> members, String sentence) {
         DIFFERENT_MEMBERS,
         /** Heartbeats come more rarely than the node's election timeout allows. */
         TIMING,
-        /** The member refuses requests, because it has too many. */
+        /** The member refuses requests, because it has too many; or its state machine does not keep up. */
         OVERLOADED,
         /** The member has newer entries than the node, so it denies its vote, but it does not start an election. */
         VOTE_DENIED,

@@ -11,7 +11,8 @@ import reactor.core.publisher.Mono;
  * order, so all replicas have the same state, provided that {@link #apply} is deterministic.
  *
  * <p>Each node needs its own instance. All methods are called one at a time on the node's loop: they must not block,
- * and the state needs no locks. Only the streams of {@link #snapshot} and {@link #restore} run on another thread.
+ * and the state needs no locks. Only the streams of {@link #snapshot} and {@link #restore} run on another thread. A
+ * state machine that has to wait, as for a database, implements {@link BlockingStateMachine}.
  *
  * @param <C> commands, which change the state
  * @param <Q> queries, which only read it

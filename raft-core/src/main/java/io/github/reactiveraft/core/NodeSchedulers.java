@@ -2,7 +2,6 @@ package io.github.reactiveraft.core;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.spi.RaftTransport;
-import java.util.concurrent.ThreadFactory;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
@@ -24,14 +23,19 @@ record NodeSchedulers(Scheduler loop, Scheduler io, boolean isLoopOwned, boolean
 
     /** A new thread for files, and one for the loop unless the transport has one. */
     static NodeSchedulers of(NodeId self, RaftTransport transport) {
-        ThreadFactory blocking = task -> {
-            Thread thread = new Thread(task, "raft-io-" + self);
-            thread.setDaemon(true);
-            return thread;
-        };
+
         Scheduler shared = transport.lane(self);
         Scheduler loop = shared != null ? shared : Schedulers.newSingle("raft-loop-" + self, true);
-        return new NodeSchedulers(loop, Schedulers.newSingle(blocking), shared == null, true);
+        return new NodeSchedulers(loop, blocking("raft-io-" + self), shared == null, true);
+    }
+
+    /** A new thread that may block. */
+    static Scheduler blocking(String name) {
+        return Schedulers.newSingle(task -> {
+            Thread thread = new Thread(task, name);
+            thread.setDaemon(true);
+            return thread;
+        });
     }
 
     /** Ends the node's own threads after their last task. */

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core;
 
+import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.RaftNode;
@@ -19,8 +20,10 @@ import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.runtime.StepObserver;
 import io.github.reactiveraft.core.runtime.internal.compat.SnapshotMembersGuard;
+import io.github.reactiveraft.core.runtime.internal.group.BlockingThreads;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.group.MachineThreads;
 import io.github.reactiveraft.core.runtime.internal.identity.ClusterOptions;
 import io.github.reactiveraft.core.runtime.internal.identity.StoredBinding;
 import io.github.reactiveraft.core.runtime.internal.log.LogMemberships;
@@ -29,6 +32,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -79,13 +83,27 @@ public final class RaftServer<C, Q, R> {
     /** Connects the node to its peers. Required, also for a cluster of one. */
     public RaftServer<C, Q, R> transport(RaftTransport transport) {
         return with(new Setup(
-                transport, setup.storage, setup.schedulers, setup.time, setup.random, setup.observer, setup.warmsUp));
+                transport,
+                setup.storage,
+                setup.schedulers,
+                setup.time,
+                setup.random,
+                setup.observer,
+                setup.warmsUp,
+                setup.ofMachine));
     }
 
     /** Stores the log, term and vote. Required. */
     public RaftServer<C, Q, R> storage(LogStorage storage) {
         return with(new Setup(
-                setup.transport, storage, setup.schedulers, setup.time, setup.random, setup.observer, setup.warmsUp));
+                setup.transport,
+                storage,
+                setup.schedulers,
+                setup.time,
+                setup.random,
+                setup.observer,
+                setup.warmsUp,
+                setup.ofMachine));
     }
 
     /** Stores everything in files of this directory, which is created if it is missing. Each node needs its own. */
@@ -122,7 +140,35 @@ public final class RaftServer<C, Q, R> {
     public RaftServer<C, Q, R> schedulers(Scheduler loop, Scheduler io) {
         NodeSchedulers schedulers = NodeSchedulers.lent(loop, io);
         return with(new Setup(
-                setup.transport, setup.storage, schedulers, setup.time, setup.random, setup.observer, setup.warmsUp));
+                setup.transport,
+                setup.storage,
+                schedulers,
+                setup.time,
+                setup.random,
+                setup.observer,
+                setup.warmsUp,
+                setup.ofMachine));
+    }
+
+    /**
+     * Runs a {@link BlockingStateMachine} on schedulers of the caller, which outlive the node. The node takes one
+     * worker of each, which must run one task at a time, as those of {@code Schedulers.boundedElastic()} do. Default:
+     * two threads of the node. Other state machines do not use them.
+     *
+     * @param state for the methods of the state machine
+     * @param queries for its views, and the streams of its snapshots
+     */
+    public RaftServer<C, Q, R> stateMachineSchedulers(Scheduler state, Scheduler queries) {
+        Supplier<MachineSchedulers> lent = () -> MachineSchedulers.lent(state, queries);
+        return with(new Setup(
+                setup.transport,
+                setup.storage,
+                setup.schedulers,
+                setup.time,
+                setup.random,
+                setup.observer,
+                setup.warmsUp,
+                lent));
     }
 
     /** @deprecated Use {@link #schedulers}. */
@@ -140,25 +186,53 @@ public final class RaftServer<C, Q, R> {
      */
     public RaftServer<C, Q, R> warmUp(boolean isOn) {
         return with(new Setup(
-                setup.transport, setup.storage, setup.schedulers, setup.time, setup.random, setup.observer, isOn));
+                setup.transport,
+                setup.storage,
+                setup.schedulers,
+                setup.time,
+                setup.random,
+                setup.observer,
+                isOn,
+                setup.ofMachine));
     }
 
     /** Replaces the machine's clocks. */
     public RaftServer<C, Q, R> time(NodeTime time) {
         return with(new Setup(
-                setup.transport, setup.storage, setup.schedulers, time, setup.random, setup.observer, setup.warmsUp));
+                setup.transport,
+                setup.storage,
+                setup.schedulers,
+                time,
+                setup.random,
+                setup.observer,
+                setup.warmsUp,
+                setup.ofMachine));
     }
 
     /** Replaces the source of randomness; it is used by one thread only. */
     public RaftServer<C, Q, R> random(RandomGenerator random) {
         return with(new Setup(
-                setup.transport, setup.storage, setup.schedulers, setup.time, random, setup.observer, setup.warmsUp));
+                setup.transport,
+                setup.storage,
+                setup.schedulers,
+                setup.time,
+                random,
+                setup.observer,
+                setup.warmsUp,
+                setup.ofMachine));
     }
 
     /** Reports every step to a test kit. */
     public RaftServer<C, Q, R> observe(StepObserver observer) {
         return with(new Setup(
-                setup.transport, setup.storage, setup.schedulers, setup.time, setup.random, observer, setup.warmsUp));
+                setup.transport,
+                setup.storage,
+                setup.schedulers,
+                setup.time,
+                setup.random,
+                observer,
+                setup.warmsUp,
+                setup.ofMachine));
     }
 
     /**
@@ -172,6 +246,7 @@ public final class RaftServer<C, Q, R> {
         return UserCodeGuard.around(Mono.defer(() -> {
             RaftTransport transport = required(setup.transport, "transport");
             LogStorage storage = SnapshotMembersGuard.around(required(setup.storage, "storage"), settings.node());
+
             NodeSchedulers schedulers;
             try {
                 schedulers =
@@ -190,21 +265,29 @@ public final class RaftServer<C, Q, R> {
                     setup.time,
                     random,
                     setup.observer);
-            return Mono.usingWhen(
-                            Mono.just(parts),
-                            this::start,
-                            started -> Mono.empty(),
-                            (given, failure) -> abandon(given).then(schedulers.end()),
-                            given -> abandon(given).then(schedulers.end()))
-                    .doOnNext(node -> node.terminated()
-                            .onErrorComplete()
-                            .then(schedulers.end())
-                            .subscribe())
-                    .onErrorMap(this::fatal);
+            if (!(machine instanceof BlockingStateMachine)) {
+                return start(parts, MachineThreads.LOOP, Mono.defer(schedulers::end));
+            }
+            MachineSchedulers own =
+                    setup.ofMachine != null ? setup.ofMachine.get() : MachineSchedulers.of(settings.node());
+            MachineThreads threads = new BlockingThreads(parts.loop(), own.state(), own.queries(), parts.time());
+            return start(parts, threads, own.end().then(Mono.defer(schedulers::end)));
         }));
     }
 
-    private Mono<RaftNode<C, Q, R>> start(NodeParts parts) {
+    /** @param end ends the threads, after the node or its failed start */
+    private Mono<RaftNode<C, Q, R>> start(NodeParts parts, MachineThreads threads, Mono<Void> end) {
+        return Mono.usingWhen(
+                        Mono.just(parts),
+                        given -> open(given, threads),
+                        started -> Mono.empty(),
+                        (given, failure) -> abandon(given, threads).then(end),
+                        given -> abandon(given, threads).then(end))
+                .doOnNext(node -> node.terminated().onErrorComplete().then(end).subscribe())
+                .onErrorMap(this::fatal);
+    }
+
+    private Mono<RaftNode<C, Q, R>> open(NodeParts parts, MachineThreads threads) {
         StorageIdentity identity = new StorageIdentity(
                 settings.cluster(),
                 settings.group(),
@@ -214,16 +297,32 @@ public final class RaftServer<C, Q, R> {
                 RaftLimits.MOST_ENTRY_BYTES);
         return warmUp(parts)
                 .then(parts.onIo(() -> LogMemberships.complete(parts.storage().open(identity), parts.storage())))
+                .delayUntil(locked -> clear(threads))
                 .flatMap(found -> ForcedRecovery.complete(
-                        GroupContext.of(parts), GroupStorage.of(parts), found, machine, options))
+                        GroupContext.of(parts, threads), GroupStorage.of(parts), found, machine, options))
                 .flatMap(recovered -> parts.onIo(() -> StoredBinding.read(parts, recovered, options))
-                        .flatMap(binding -> start(parts, recovered, binding)));
+                        .flatMap(binding -> start(parts, recovered, binding, threads)));
+    }
+
+    private Mono<?> clear(MachineThreads threads) {
+        if (!(machine instanceof BlockingStateMachine<C, Q, R> store)) {
+            return Mono.empty();
+        }
+        return threads.change(() -> {
+            try {
+                store.clear();
+                return 0;
+            } catch (Throwable thrown) {
+                throw new IllegalStateException("The state machine threw in clear(): " + thrown, thrown);
+            }
+        });
     }
 
     /** Catches Throwable: the state machine's codecs may throw an Error, which not all operators handle. */
-    private Mono<RaftNode<C, Q, R>> start(NodeParts parts, Recovered recovered, ClusterBindingState binding) {
+    private Mono<RaftNode<C, Q, R>> start(
+            NodeParts parts, Recovered recovered, ClusterBindingState binding, MachineThreads threads) {
         try {
-            return new RunningNode<>(parts, recovered, binding, machine).start();
+            return new RunningNode<>(parts, recovered, binding, machine, threads).start();
         } catch (Throwable thrown) {
             return Mono.error(fatal(thrown));
         }
@@ -241,9 +340,11 @@ public final class RaftServer<C, Q, R> {
                 : Mono.empty();
     }
 
-    private static Mono<Void> abandon(NodeParts parts) {
+    /** The directory stays locked until the state machine has returned, or the next start would share its store. */
+    private static Mono<Void> abandon(NodeParts parts, MachineThreads threads) {
         return UserCodeGuard.from(Mono.defer(parts.transport()::stop))
                 .onErrorComplete(LinkageError.class)
+                .then(threads.idle())
                 .then(parts.runOnIo(parts.storage()::close));
     }
 
@@ -276,8 +377,10 @@ public final class RaftServer<C, Q, R> {
             NodeTime time,
             @Nullable RandomGenerator random,
             StepObserver observer,
-            @Nullable Boolean warmsUp) {
+            @Nullable Boolean warmsUp,
+            @Nullable Supplier<MachineSchedulers> ofMachine) {
 
-        static final Setup NONE = new Setup(null, null, null, new SystemNodeTime(), null, StepObserver.NONE, null);
+        static final Setup NONE =
+                new Setup(null, null, null, new SystemNodeTime(), null, StepObserver.NONE, null, null);
     }
 }

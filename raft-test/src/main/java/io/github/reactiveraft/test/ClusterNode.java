@@ -46,6 +46,15 @@ public final class ClusterNode<C, Q, R> {
         this.driver = driver;
     }
 
+    /** Throws if this is a node of another cluster, or if another thread than the cluster's calls. */
+    ClusterNode<C, Q, R> requireIn(ClusterRun expected) {
+        expected.requireOwner();
+        if (!run.equals(expected)) {
+            throw new IllegalArgumentException("This " + this + " is a node of another cluster");
+        }
+        return this;
+    }
+
     /** The name of the node: n1, n2 and so on. */
     public NodeId id() {
         return cluster.id(index);

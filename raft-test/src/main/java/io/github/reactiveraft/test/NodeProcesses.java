@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * What the nodes run on, and what a test does to it. A test that fills a disk has to expect that a node cannot start
@@ -98,6 +99,15 @@ final class NodeProcesses {
     void stallDisk(int node, boolean enabled) {
         noteIf(isUp(node) && enabled, Fault.STALLED_SYNC, node);
         cluster.stallFiles(node, enabled);
+    }
+
+    void stallStateMachine(int node, Duration duration) {
+        cluster.process(node).ifPresent(process -> {
+            process.stallStateMachine(true);
+            cluster.simulation()
+                    .scheduler()
+                    .schedule(() -> process.stallStateMachine(false), duration.toNanos(), TimeUnit.NANOSECONDS);
+        });
     }
 
     void clockRate(int node, double factor) {

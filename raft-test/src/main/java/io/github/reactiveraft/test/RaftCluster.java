@@ -313,6 +313,11 @@ public final class RaftCluster<C, Q, R> {
         processes.stallDisk(own(node).index(), false);
     }
 
+    /** Holds up a {@code BlockingStateMachine} for this long, or until a restart. */
+    public void stallStateMachine(ClusterNode<?, ?, ?> node, Duration duration) {
+        processes.stallStateMachine(own(node).index(), duration);
+    }
+
     /**
      * Fills a node's disk. When the node needs a new log file, it accepts no more entries and does not lead. It
      * recovers by itself after {@link #freeDisk}.
@@ -389,10 +394,6 @@ public final class RaftCluster<C, Q, R> {
     }
 
     private ClusterNode<?, ?, ?> own(ClusterNode<?, ?, ?> node) {
-        run.requireOwner();
-        if (!nodes.contains(node)) {
-            throw new IllegalArgumentException("This " + node + " is a node of another cluster");
-        }
-        return node;
+        return node.requireIn(run);
     }
 }

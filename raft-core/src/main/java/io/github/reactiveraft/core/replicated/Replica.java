@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.replicated;
 
+import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.StateMachine;
@@ -17,8 +18,8 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 /**
- * One replica: the application's state machine and the client sessions around it. On the loop only, like the state
- * machine.
+ * One replica: the application's state machine and the client sessions around it. On one thread at a time, like the
+ * state machine.
  *
  * @param <C> commands
  * @param <R> results and change events
@@ -29,6 +30,8 @@ public final class Replica<C, R> {
     private final Codec<R> results;
     private SessionTable<R> sessions = new SessionTable<>();
     private final int understoodVersion;
+
+    private boolean isInBatch;
     private volatile int commandVersion = 1;
     private @Nullable ClusterIdentity cluster;
 
@@ -70,6 +73,22 @@ public final class Replica<C, R> {
             case COMMAND -> batch.session(index) == 0 ? execute(batch, index) : executeOnce(batch, index);
             case OPEN_SESSION -> open(batch, index);
         };
+    }
+
+    /**
+     * Ends the batch of a state machine that blocks, if it was given commands. Its state may be looked at only then.
+     *
+     * @throws IllegalStateException as {@link #apply} does
+     */
+    public void endBatch() {
+        if (isInBatch && machine instanceof BlockingStateMachine<C, ?, R> blocking) {
+            isInBatch = false;
+            try {
+                blocking.endBatch();
+            } catch (Throwable thrown) {
+                throw new IllegalStateException("The state machine threw at the end of a batch: " + thrown, thrown);
+            }
+        }
     }
 
     private Applied<R> switchTo(int version) {
@@ -141,6 +160,7 @@ public final class Replica<C, R> {
     /** Catches Throwable, because Reactor does not handle every Error. */
     private Applied<R> execute(EntryBatch batch, long index) {
         EntryContext<R> context = new EntryContext<>(batch, index, commandVersion, cluster);
+        isInBatch = true;
         try {
             @Nullable R result = machine.apply(machine.commandCodec().decode(batch.payload(index)), context);
             return Applied.executed(result, context.changes());

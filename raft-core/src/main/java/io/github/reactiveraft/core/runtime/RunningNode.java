@@ -21,6 +21,7 @@ import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
+import io.github.reactiveraft.core.runtime.internal.group.MachineThreads;
 import io.github.reactiveraft.core.runtime.internal.identity.ClusterOptions;
 import io.github.reactiveraft.core.runtime.internal.identity.StoredBinding;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
@@ -43,15 +44,24 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
 
     /** Builds a node from what its storage held; nothing runs yet. Blocks, because it reads the cluster id. */
     public RunningNode(NodeParts parts, Recovered recovered, StateMachine<C, Q, R> machine) {
-        this(parts, recovered, StoredBinding.read(parts, recovered, ClusterOptions.DEFAULTS), machine);
+        this(
+                parts,
+                recovered,
+                StoredBinding.read(parts, recovered, ClusterOptions.DEFAULTS),
+                machine,
+                MachineThreads.LOOP);
     }
 
     /** For {@code RaftServer}, which has read the cluster id already. */
     @SuppressWarnings("exports")
     public RunningNode(
-            NodeParts parts, Recovered recovered, ClusterBindingState binding, StateMachine<C, Q, R> machine) {
+            NodeParts parts,
+            Recovered recovered,
+            ClusterBindingState binding,
+            StateMachine<C, Q, R> machine,
+            MachineThreads threads) {
         id = parts.self();
-        host = new NodeHost<>(parts, recovered, binding, machine, LoggerFactory.getILoggerFactory());
+        host = new NodeHost<>(parts, recovered, binding, machine, threads, LoggerFactory.getILoggerFactory());
         runtime = host.group();
         frontend = runtime.frontend();
     }

@@ -13,6 +13,7 @@ import io.github.reactiveraft.api.spi.RequestHandler;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.group.MachineThreads;
 import io.github.reactiveraft.core.runtime.internal.log.LogCache;
 import io.github.reactiveraft.core.runtime.internal.loop.Throttle;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
@@ -66,7 +67,7 @@ public final class Bench {
     public GroupContext group() {
         RaftSettings settings = Words.settings(
                 spec -> spec.limits(limits).snapshots(policy).digests(digestEntryCount), "n1", "n1", "n2", "n3");
-        return new GroupContext(settings, loop, time, random, observer);
+        return new GroupContext(settings, loop, time, random, observer, MachineThreads.LOOP);
     }
 
     public GroupStorage groupStorage() {

@@ -54,7 +54,10 @@ record ReplicaPair<C, Q, R>(
 
     /** A replica that applied all commands and answered all queries after each. */
     static <C, Q, R> ReplicaRun<C, Q, R> plain(StateMachineUnderTest<C, Q, R> test) {
-        StateMachine<C, Q, R> machine = test.machine();
+        return plain(test, test.machine());
+    }
+
+    static <C, Q, R> ReplicaRun<C, Q, R> plain(StateMachineUnderTest<C, Q, R> test, StateMachine<C, Q, R> machine) {
         ReplicaRun<C, Q, R> replica = new ReplicaRun<>(machine);
         for (C command : StateMachineUnderTest.commandsOf(test)) {
             replica.apply(command);

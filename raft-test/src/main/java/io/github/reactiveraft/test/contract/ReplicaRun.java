@@ -4,15 +4,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.github.reactiveraft.api.ApplyContext;
+import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.QueryView;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.test.replicas.Output;
+import io.github.reactiveraft.test.replicas.ReplicaComparison;
 import io.github.reactiveraft.test.replicas.Shown;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -35,7 +41,7 @@ final class ReplicaRun<C, Q, R> {
     record Given<R>(Output output, R value) {}
 
     ReplicaRun(StateMachine<C, Q, R> machine) {
-        this.machine = machine;
+        this.machine = ReplicaComparison.cleared(machine);
     }
 
     /** Everything put out so far. */
@@ -54,6 +60,12 @@ final class ReplicaRun<C, Q, R> {
     }
 
     void apply(C command) {
+        applyInBatch(command);
+        endBatch();
+        takeDigest();
+    }
+
+    void applyInBatch(C command) {
         index++;
         latest = "command " + index + ", " + Shown.text(command);
         C decoded = decode(machine.commandCodec(), encode(machine.commandCodec(), command));
@@ -61,6 +73,15 @@ final class ReplicaRun<C, Q, R> {
         R result = machine.apply(decoded, new Context(changes));
         outputs.add(output("the result of " + latest, result, "command " + index));
         outputs.addAll(changes);
+    }
+
+    void endBatch() {
+        if (machine instanceof BlockingStateMachine<C, Q, R> blocking) {
+            blocking.endBatch();
+        }
+    }
+
+    void takeDigest() {
         outputs.add(Output.of("the digest after " + latest, Codec.int64(), digest()));
     }
 
@@ -72,11 +93,29 @@ final class ReplicaRun<C, Q, R> {
 
     /** A query may be refused, but then everywhere. */
     Output answer(Q query) {
-        String what = "the answer to query " + Shown.text(query) + " after " + latest;
+        return answer(query, machine::query, latest);
+    }
+
+    /** Opens a view, and returns what asks it these queries and closes it. Empty if the machine has no views. */
+    Optional<Supplier<List<Output>>> openView(List<Q> queries) {
+        String after = latest;
+        Optional<QueryView<Q, R>> opened =
+                machine instanceof BlockingStateMachine<C, Q, R> blocking ? blocking.openView() : Optional.empty();
+        return opened.map(view -> () -> {
+            try (view) {
+                return queries.stream()
+                        .map(query -> answer(query, view::query, after))
+                        .toList();
+            }
+        });
+    }
+
+    private Output answer(Q query, Function<Q, R> state, String after) {
+        String what = "the answer to query " + Shown.text(query) + " after " + after;
         Q decoded = decode(machine.queryCodec(), encode(machine.queryCodec(), query));
         @Nullable R answer;
         try {
-            answer = machine.query(decoded);
+            answer = state.apply(decoded);
         } catch (RuntimeException refused) {
             return Output.said(what, "refused with " + refused.getClass().getName());
         }

@@ -1,5 +1,7 @@
 package io.github.reactiveraft.test.contract;
 
+import static io.github.reactiveraft.test.replicas.ReplicaComparison.cleared;
+
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.test.replicas.Difference;
 import io.github.reactiveraft.test.replicas.Divergence;
@@ -40,7 +42,7 @@ interface SnapshotContract<C, Q, R> extends StateMachineUnderTest<C, Q, R> {
             IntStream.of(1, 7, Integer.MAX_VALUE)
                     .limit(times)
                     .forEach(chunkLength ->
-                            replica.moveTo(machine(), StoredSnapshot.read(replica.snapshot()), chunkLength));
+                            replica.moveTo(cleared(machine()), StoredSnapshot.read(replica.snapshot()), chunkLength));
             replica.ask(queries());
             replica.apply(command);
         }
@@ -91,7 +93,8 @@ interface SnapshotContract<C, Q, R> extends StateMachineUnderTest<C, Q, R> {
             ReplicaRun<C, Q, R> restored = after(commands, count);
 
             Publisher<ByteBuffer> snapshot = captured.snapshot();
-            restored.moveTo(machine(), readWhileGoingOn(snapshot, captured, commands, count), Integer.MAX_VALUE);
+            restored.moveTo(
+                    cleared(machine()), readWhileGoingOn(snapshot, captured, commands, count), Integer.MAX_VALUE);
             goOn(settled, commands, count);
             goOn(restored, commands, count);
 
@@ -114,7 +117,7 @@ interface SnapshotContract<C, Q, R> extends StateMachineUnderTest<C, Q, R> {
                 StoredSnapshot.read(after(commands, commands.size()).snapshot());
 
         for (int byteCount : someCounts(stored.length())) {
-            stored.failToRestoreInto(machine(), byteCount);
+            stored.failToRestoreInto(cleared(machine()), byteCount);
         }
     }
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.parallel.Resources;
  * @param <Q> queries
  * @param <R> results, answers and change events
  */
-public interface StateMachineContract<C, Q, R> extends SnapshotContract<C, Q, R> {
+public interface StateMachineContract<C, Q, R> extends SnapshotContract<C, Q, R>, BlockingContract<C, Q, R> {
 
     @Test
     default void replicasThatApplyTheSamePutOutTheSame() {

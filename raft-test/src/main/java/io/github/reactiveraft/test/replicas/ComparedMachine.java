@@ -1,8 +1,10 @@
 package io.github.reactiveraft.test.replicas;
 
 import io.github.reactiveraft.api.ApplyContext;
+import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.QueryView;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.Wakeup;
 import io.github.reactiveraft.tables.internal.machine.ServiceMachine;
@@ -19,23 +21,26 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * The state machine of one replica. Reports what it does to the {@link ReplicaComparison}.
+ * The state machine of one replica. Reports what it does to the {@link ReplicaComparison}. The methods for blocking do
+ * nothing unless the user's machine has them.
  *
  * @param <C> commands
  * @param <Q> queries
  * @param <R> results, answers and change events
  */
-public final class ComparedMachine<C, Q, R> implements StateMachine<C, Q, R> {
+public final class ComparedMachine<C, Q, R> implements BlockingStateMachine<C, Q, R> {
 
     static final String RESULT = "the result of ";
     static final String CHANGE = "a change told by ";
 
     private final ReplicaComparison<C, Q, R> comparison;
     private final StateMachine<C, Q, R> machine;
+    private final @Nullable BlockingStateMachine<C, Q, R> blocking;
     private final List<Given<R>> given = new ArrayList<>();
     private Source source;
     private @Nullable ComparisonPoint point;
     private boolean hasLeft;
+    private boolean isHidden;
 
     /** What the last command put out, and how it looked then. */
     private record Given<R>(Output output, @Nullable R value) {}
@@ -46,6 +51,13 @@ public final class ComparedMachine<C, Q, R> implements StateMachine<C, Q, R> {
         this.machine = machine;
         this.source = new Source(name, 0, machine instanceof ServiceMachine service ? service.release() : "");
         this.point = start;
+        this.blocking = machine instanceof BlockingStateMachine<C, Q, R> store ? store : null;
+        this.isHidden = blocking != null;
+    }
+
+    /** Whether its state must not be looked at now: it has not been cleared yet, or is within a batch. */
+    boolean isHidden() {
+        return isHidden;
     }
 
     /** The user's own. */
@@ -78,6 +90,7 @@ public final class ComparedMachine<C, Q, R> implements StateMachine<C, Q, R> {
 
     @Override
     public R apply(C command, ApplyContext<R> context) {
+        isHidden = blocking != null;
         if (hasLeft) {
             return machine.apply(command, context);
         }
@@ -108,6 +121,31 @@ public final class ComparedMachine<C, Q, R> implements StateMachine<C, Q, R> {
             }
         }
         given.clear();
+    }
+
+    @Override
+    public void clear() {
+        if (blocking != null) {
+            blocking.clear();
+            isHidden = false;
+        }
+    }
+
+    @Override
+    public void endBatch() {
+        if (blocking != null) {
+            blocking.endBatch();
+            isHidden = false;
+            if (!hasLeft) {
+                comparison.onBatchEnded(this);
+            }
+        }
+    }
+
+    /** The answers of a view are not compared, because the replica may have moved on by then. */
+    @Override
+    public Optional<QueryView<Q, R>> openView() {
+        return blocking == null ? Optional.empty() : blocking.openView();
     }
 
     @Override

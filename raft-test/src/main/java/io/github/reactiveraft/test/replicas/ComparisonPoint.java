@@ -83,7 +83,9 @@ final class ComparisonPoint {
         if (cluster != null) {
             replica.apply(entry(Proposal.membership(ANY_MEMBERS, ClusterIdentity.of(cluster))), index);
         }
-        return replica.apply(entry(Proposal.command(command)), index);
+        Applied<R> applied = replica.apply(entry(Proposal.command(command)), index);
+        replica.endBatch();
+        return applied;
     }
 
     private EntryBatch entry(Proposal proposal) {

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.test.replicas;
 
 import io.github.reactiveraft.api.ApplyContext;
+import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.Bytes;
@@ -62,10 +63,10 @@ public final class ReplicaComparison<C, Q, R> {
      * @param failures is told about the first difference
      */
     public ReplicaComparison(Supplier<? extends StateMachine<C, Q, R>> machines, Consumer<Throwable> failures) {
-        this.machines = machines;
+        this.machines = () -> cleared(machines.get());
         this.failures = failures;
         this.handlers = new HandlerCheck(this::onMistake, (name, thrown) -> {});
-        this.rerun = new CommandReplay<>(machines, points);
+        this.rerun = new CommandReplay<>(this.machines, points);
         ComparisonPoint start = new ComparisonPoint(null, Codec.bytes(), Bytes.empty());
         start.open(List.of(), Source.NOBODY);
         points.add(start);
@@ -80,6 +81,14 @@ public final class ReplicaComparison<C, Q, R> {
             service.inspectWith(handlers);
         }
         return joining;
+    }
+
+    /** Prepares a new state machine as its node would. */
+    public static <C, Q, R> StateMachine<C, Q, R> cleared(StateMachine<C, Q, R> machine) {
+        if (machine instanceof BlockingStateMachine<C, Q, R> blocking) {
+            blocking.clear();
+        }
+        return machine;
     }
 
     private void onMistake(AssertionError mistake) {
@@ -151,6 +160,18 @@ public final class ReplicaComparison<C, Q, R> {
         }
     }
 
+    /**
+     * A state machine that blocks shows its state only here, so replicas are compared where their batches end alike.
+     */
+    void onBatchEnded(ComparedMachine<C, Q, R> replica) {
+        ComparisonPoint point = replica.point();
+        StateProbe state = new StateProbe.State();
+        onArrived(replica);
+        if (point != null && !point.probes().containsKey(state) && states.isThere()) {
+            states.spend(compare(replica, state));
+        }
+    }
+
     private void open(ComparisonPoint point, List<Output> outputs, Source source) {
         point.open(outputs, source);
         open.add(point);
@@ -205,7 +226,7 @@ public final class ReplicaComparison<C, Q, R> {
         ComparisonPoint point = replica.point();
         boolean isOfOtherRelease = probe instanceof StateProbe.Answer answer
                 && !answer.release().equals(replica.source().release());
-        if (isOver || point == null || !point.isOpen() || isOfOtherRelease) {
+        if (isOver || point == null || !point.isOpen() || isOfOtherRelease || replica.isHidden()) {
             return 0;
         }
         Output output = probe.ask(replica.machine(), point, machines);

@@ -20,7 +20,7 @@ import reactor.core.publisher.Mono;
  * @param <Q> queries
  * @param <R> results, answers and change events
  */
-final class ObservedStateMachine<C, Q, R> implements StateMachine<C, Q, R> {
+class ObservedStateMachine<C, Q, R> implements StateMachine<C, Q, R> {
 
     private final StateMachine<C, Q, R> machine;
     private final Listener<C> listener;

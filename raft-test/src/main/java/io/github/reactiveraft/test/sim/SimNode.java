@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.sim;
 
+import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
@@ -95,17 +96,18 @@ final class SimNode<C, Q, R> {
     void start() {
         SimProcess fresh = surroundings.simulation().process(id() + "#" + ++startCount);
         process = fresh;
-        ComparedMachine<C, Q, R> compared = comparison.join("on " + id(), machines.get());
+        StateMachine<C, Q, R> own = machines.get();
+        ComparedMachine<C, Q, R> compared = comparison.join("on " + id(), own);
         replica = compared;
         if (surroundings.checks().isLost(id())) {
             compared.leave();
         }
-        StateMachine<C, Q, R> machine =
-                new ObservedStateMachine<>(compared, this::onApply, surroundings.simulation()::fail);
-        RaftServer.of(machine, settings)
+        StateMachine<C, Q, R> machine = own instanceof BlockingStateMachine
+                ? new ObservedBlockingMachine<>(compared, this::onApply, surroundings.simulation()::fail)
+                : new ObservedStateMachine<>(compared, this::onApply, surroundings.simulation()::fail);
+        fresh.schedule(RaftServer.of(machine, settings))
                 .transport(surroundings.network().transport(fresh, id()))
                 .storage(new SimStorage(disk.storage(), id(), surroundings.watch()))
-                .schedulers(fresh.loop(), fresh.io())
                 .time(fresh.time())
                 .maxFeatureLevel(surroundings.maxFeatureLevel())
                 .random(random(fresh))

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.test.sim;
 
 import io.github.reactiveraft.api.spi.NodeTime;
+import io.github.reactiveraft.core.RaftServer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.scheduler.Scheduler;
 
 /**
- * One simulated process from start to end, with two schedulers, a clock and a random generator. After it is killed,
+ * One simulated process from start to end, with its schedulers, a clock and a random generator. After it is killed,
  * none of its tasks run.
  *
  * <p>Clocks are as wrong as Raft allows. The monotonic clock starts at any value and may run too fast or too slow. The
@@ -26,8 +27,11 @@ public final class SimProcess {
     private final String name;
     private final ProcessSchedulerHost host;
     private final IoSchedulerHost files;
-    private final Scheduler loop;
+    private final IoSchedulerHost machine;
+    private final SimScheduler loop;
     private final SimScheduler io;
+    private final Scheduler state;
+    private final Scheduler queries;
     private final RandomGenerator fileWork;
     private final List<Runnable> mourners = new ArrayList<>();
     private long fileSlowness = 1;
@@ -41,6 +45,14 @@ public final class SimProcess {
         this.loop = new SimScheduler(simulation, host, host::taskDelay);
         this.files = new IoSchedulerHost(host);
         this.io = new SimScheduler(simulation, files, this::fileWorkTime);
+        this.machine = new IoSchedulerHost(files);
+        this.state = loop.sibling(machine, this::fileWorkTime);
+        this.queries = io.sibling(machine, this::fileWorkTime);
+    }
+
+    /** Lets a node run on the schedulers of this process. */
+    <C, Q, R> RaftServer<C, Q, R> schedule(RaftServer<C, Q, R> node) {
+        return node.schedulers(loop, io).stateMachineSchedulers(state, queries);
     }
 
     /** The scheduler for the event loop and timers. Its tasks take no time. */
@@ -98,6 +110,14 @@ public final class SimProcess {
     /** Blocks all file operations, including the current one, or lets them continue. */
     public void stallFiles(boolean enabled) {
         files.stall(enabled);
+    }
+
+    /**
+     * Holds up a state machine that blocks, or lets it continue. Its calls count as file operations too: they take as
+     * long, and are slowed and stalled with them.
+     */
+    public void stallStateMachine(boolean enabled) {
+        machine.stall(enabled);
     }
 
     /** Whether a file operation is in progress. */

@@ -36,11 +36,22 @@ final class SimScheduler implements Scheduler {
      * @param serviceTime draws how many nanoseconds the next task takes
      */
     SimScheduler(Simulation simulation, SchedulerHost host, LongSupplier serviceTime) {
+        this(simulation, host, serviceTime, simulation.newQueue());
+    }
+
+    private SimScheduler(Simulation simulation, SchedulerHost host, LongSupplier serviceTime, int queue) {
         this.simulation = simulation;
         this.host = host;
         this.serviceTime = serviceTime;
         this.own = new TaskScope(host.scope());
-        this.queue = simulation.newQueue();
+        this.queue = queue;
+    }
+
+    /**
+     * A second scheduler beside this one. It takes no new queue number, so a run that does not use it stays the same.
+     */
+    SimScheduler sibling(SchedulerHost itsHost, LongSupplier itsServiceTime) {
+        return new SimScheduler(simulation, itsHost, itsServiceTime, ~queue);
     }
 
     /** What the scheduler's present task would have done, had it come to its end; null if there is none under way. */

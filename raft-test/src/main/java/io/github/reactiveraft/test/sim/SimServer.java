@@ -59,9 +59,9 @@ public final class SimServer {
         }
         SimProcess fresh = network.simulation().process(id + "#" + ++startCount);
         process = fresh;
-        return node.transport(network.transport(fresh, id))
+        return fresh.schedule(node)
+                .transport(network.transport(fresh, id))
                 .storage(new WatchedStorage(disk.storage(), identities))
-                .schedulers(fresh.loop(), fresh.io())
                 .time(fresh.time())
                 .random(fresh.random("node"));
     }

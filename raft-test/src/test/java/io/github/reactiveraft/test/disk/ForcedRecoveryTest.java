@@ -32,6 +32,7 @@ import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.StepObserver;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.group.MachineThreads;
 import io.github.reactiveraft.core.runtime.internal.identity.ClusterOptions;
 import io.github.reactiveraft.core.storage.LostMajority;
 import io.github.reactiveraft.core.storage.RaftStorage;
@@ -104,7 +105,12 @@ class ForcedRecoveryTest {
                 StepObserver.NONE);
         try {
             Recovered found = storage.open(StorageModel.IDENTITY);
-            return ForcedRecovery.complete(GroupContext.of(parts), GroupStorage.of(parts), found, new Sum(), options)
+            return ForcedRecovery.complete(
+                            GroupContext.of(parts, MachineThreads.LOOP),
+                            GroupStorage.of(parts),
+                            found,
+                            new Sum(),
+                            options)
                     .blockOptional()
                     .orElseThrow();
         } finally {

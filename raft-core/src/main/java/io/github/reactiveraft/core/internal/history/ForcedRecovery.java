@@ -16,6 +16,7 @@ import io.github.reactiveraft.api.spi.ClusterIdentityStorage;
 import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.api.spi.SnapshotWriter;
 import io.github.reactiveraft.core.replicated.Replica;
+import io.github.reactiveraft.core.runtime.internal.group.BlockingThreads;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.identity.ClusterOptions;
@@ -122,7 +123,7 @@ public final class ForcedRecovery {
         return restoreSnapshot()
                 .thenMany(storage.onIo(() -> storage.log().read(lastApplied + 1, PART_BYTES))
                         .publishOn(group.loop())
-                        .doOnNext(this::apply)
+                        .flatMap(entries -> group.threads().change(() -> apply(entries)))
                         .repeat(() -> lastApplied < old.lastIndex()))
                 .then(Mono.defer(this::startHistory));
     }
@@ -135,10 +136,15 @@ public final class ForcedRecovery {
                         .restore(snapshot, replica);
     }
 
-    private void apply(EntryBatch entries) {
+    private long apply(EntryBatch entries) {
         while (lastApplied < entries.lastIndex()) {
             replica.apply(entries, ++lastApplied);
+            if (lastApplied % BlockingThreads.BATCH_COUNT == 0) {
+                replica.endBatch();
+            }
         }
+        replica.endBatch();
+        return lastApplied;
     }
 
     /** The parent is taken from the log, because an interrupted attempt may have bound the directory to its id. */
@@ -146,7 +152,7 @@ public final class ForcedRecovery {
         ClusterIdentity parent = replica.cluster();
         ClusterIdentity identity =
                 ClusterIdentity.restored(ClusterId.random(group.random()), parent == null ? null : parent.id());
-        Flux<ByteBuffer> state = Flux.from(replica.snapshot());
+        Flux<ByteBuffer> state = group.threads().capture(replica::snapshot);
         return storage.onIo(() -> storage.log().snapshots().create(first))
                 .flatMap(writer -> stage(state, new FirstSnapshotWriter(identity, writer), writer))
                 .then(storage.onIo(() -> adopt(identity)));

@@ -52,6 +52,7 @@ public record ChaosPlan(
     private static final int KIB = 1_024;
     private static final int LONG_RUN_EVERY = 10;
     private static final int CHANGING_MEMBERS_EVERY = 3;
+    private static final int BLOCKING_EVERY = 5;
     private static final int MOST_INITIAL_MEMBERS = 7;
 
     /** For some 14 changes, so that a watcher that is slow is too slow before long. */
@@ -204,6 +205,11 @@ public record ChaosPlan(
     /** Whether members run two releases of the state machine: in a third of the seeds with crashes. */
     boolean mixesReleases() {
         return Math.floorMod(seed, CHANGING_MEMBERS_EVERY) == 2 && has(Fault.CRASH) && newcomerCount() == 0;
+    }
+
+    /** Whether the state machine blocks: in a fifth of the seeds that do not mix releases. */
+    boolean isBlocking() {
+        return Math.floorMod(seed, BLOCKING_EVERY) == 1 && !mixesReleases();
     }
 
     /** How many nodes wait to become members. */

@@ -47,7 +47,7 @@ public final class ChaosRun {
         this.plan = plan;
         this.reproduction = reproduction;
         Supplier<StateMachine<RegisterWrite, Integer, RegisterAnswer>> newest =
-                plan.mixesReleases() ? () -> RollingUpgrade.release(2) : RegisterMachine::new;
+                plan.mixesReleases() ? () -> RollingUpgrade.release(2) : this::machine;
         this.cluster = SimCluster.of(
                 newest,
                 spec -> spec.nodes(plan.nodeCount())
@@ -154,6 +154,12 @@ public final class ChaosRun {
         }
         endWatches();
         return clientChecks.judge();
+    }
+
+    private RegisterMachine machine() {
+        return plan.isBlocking()
+                ? new BlockingRegisters(finding -> cluster.simulation().fail(finding))
+                : new RegisterMachine();
     }
 
     private void startClients() {

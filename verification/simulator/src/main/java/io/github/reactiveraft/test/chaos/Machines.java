@@ -166,8 +166,7 @@ final class Machines {
     }
 
     private void bootLater(int node) {
-        boolean isLong = random.nextInt(5) == 0;
-        long millis = isLong ? random.nextLong(3_000, 15_000) : random.nextLong(50, 3_000);
+        long millis = random.nextInt(5) == 0 ? random.nextLong(3_000, 15_000) : random.nextLong(50, 3_000);
         world.schedule(() -> boot(node), millis, TimeUnit.MILLISECONDS);
     }
 
@@ -395,6 +394,7 @@ final class Machines {
         process.slow(Duration.ZERO);
         process.slowFiles(1);
         process.stallFiles(false);
+        process.stallStateMachine(false);
         process.clockRate(1);
     }
 }

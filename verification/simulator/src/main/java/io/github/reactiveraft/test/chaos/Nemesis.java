@@ -8,6 +8,7 @@ import io.github.reactiveraft.test.sim.SimProcess;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -109,7 +110,15 @@ final class Nemesis implements Adversary {
             }
             case STALLED_SYNC -> {
                 long millis = random.nextLong(1_000, 20_000);
-                during(fault, node, millis, process -> process.stallFiles(true), process -> process.stallFiles(false));
+                BiConsumer<SimProcess, Boolean> stall = plan.isBlocking() && random.nextBoolean()
+                        ? SimProcess::stallStateMachine
+                        : SimProcess::stallFiles;
+                during(
+                        fault,
+                        node,
+                        millis,
+                        process -> stall.accept(process, true),
+                        process -> stall.accept(process, false));
             }
             case READ_ERROR,
                     SYNC_ERROR,

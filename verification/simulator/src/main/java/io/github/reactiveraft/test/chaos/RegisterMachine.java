@@ -16,7 +16,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Registers that are read, written, and compared and set. Watchers see every write, done or not. */
-final class RegisterMachine implements StateMachine<RegisterWrite, Integer, RegisterAnswer> {
+class RegisterMachine implements StateMachine<RegisterWrite, Integer, RegisterAnswer> {
 
     private static final Codec<Integer> KEY =
             Codec.of(key -> ByteBuffer.allocate(Integer.BYTES).putInt(key).array(), ByteBuffer::getInt);
@@ -75,7 +75,8 @@ final class RegisterMachine implements StateMachine<RegisterWrite, Integer, Regi
 
     /** Takes a write; what it does depends on the writes before it and on nothing else. */
     RegisterAnswer apply(RegisterWrite write) {
-        boolean isDone = !write.isConditional() || query(write.key()).value() == write.expected();
+        boolean isDone = !write.isConditional()
+                || registers.getOrDefault(write.key(), RegisterWrite.INITIAL) == write.expected();
         if (isDone) {
             registers.put(write.key(), write.value());
         }
@@ -102,6 +103,11 @@ final class RegisterMachine implements StateMachine<RegisterWrite, Integer, Regi
         return RegisterAnswer.CODEC;
     }
 
+    /** A copy of the registers that have been written. */
+    SortedMap<Integer, Long> copy() {
+        return new TreeMap<>(registers);
+    }
+
     /** There are few registers. */
     @Override
     public long digest() {
@@ -115,8 +121,7 @@ final class RegisterMachine implements StateMachine<RegisterWrite, Integer, Regi
     /** A chunk for each register, which is written only when it is asked for. */
     @Override
     public Publisher<ByteBuffer> snapshot() {
-        return Flux.fromIterable(new TreeMap<>(registers).entrySet())
-                .map(register -> chunk(register.getKey(), register.getValue()));
+        return Flux.fromIterable(copy().entrySet()).map(register -> chunk(register.getKey(), register.getValue()));
     }
 
     private static ByteBuffer chunk(int key, long value) {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -29,6 +30,7 @@ public final class AppliedIndexWaiters {
     private static final int CHECKS = 8;
 
     private final GroupContext group;
+    private final ObjLongConsumer<PendingRead> answerer;
     private final Duration timeout;
     /** By the index that the state must reach. */
     private final SortedMap<Long, List<Waiter>> waiting = new TreeMap<>();
@@ -42,7 +44,9 @@ public final class AppliedIndexWaiters {
     private long restoringIndex;
     private @Nullable RaftException closed;
 
-    AppliedIndexWaiters(GroupContext group) {
+    /** @param answerer gets each read whose index is reached, with the index of the state */
+    AppliedIndexWaiters(GroupContext group, ObjLongConsumer<PendingRead> answerer) {
+        this.answerer = answerer;
         this.group = group;
         this.timeout = group.timing().electionTimeoutMax();
     }
@@ -52,7 +56,7 @@ public final class AppliedIndexWaiters {
         if (closed != null) {
             read.failed(StatusPublisher.ended(closed));
         } else if (isReadable() && lastApplied >= index) {
-            read.answer(lastApplied);
+            answerer.accept(read, lastApplied);
         } else {
             boolean isFirst = waiting.isEmpty();
             add(new Waiter(index, group.time().nanos(), read));
@@ -70,7 +74,7 @@ public final class AppliedIndexWaiters {
     public void applied(long index) {
         lastApplied = index;
         if (!waiting.isEmpty() && isReadable()) {
-            takeAll(waiting.headMap(index + 1)).forEach(waiter -> waiter.read().answer(lastApplied));
+            takeAll(waiting.headMap(index + 1)).forEach(waiter -> answerer.accept(waiter.read(), lastApplied));
         }
     }
 
@@ -79,7 +83,7 @@ public final class AppliedIndexWaiters {
         restoringIndex = Math.max(restoringIndex, snapshot.index());
     }
 
-    private boolean isReadable() {
+    boolean isReadable() {
         return restoringIndex <= lastApplied;
     }
 

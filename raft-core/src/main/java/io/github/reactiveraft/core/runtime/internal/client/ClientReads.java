@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.client;
 
+import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
@@ -12,6 +13,7 @@ import io.github.reactiveraft.api.session.PayloadCodec;
 import io.github.reactiveraft.api.session.Retries;
 import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.api.spi.BatchOutcome;
+import io.github.reactiveraft.core.runtime.internal.group.BlockingThreads;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import java.util.ArrayList;
@@ -47,12 +49,14 @@ public final class ClientReads<Q, R> {
     private final Retries retries;
     private final UnaryOperator<RaftException> refusal;
     private final Admission admission;
+    private final Admission attempts;
     /** Ends the counting of a read. Its bytes are not counted, because queries are small. */
     private final Runnable release;
 
     private final BiFunction<NodeId, Q, Mono<R>> leader = this::readFromLeader;
     private final AppliedIndexWaiters waiters;
     private final ReadIndexRequests requests;
+    private final @Nullable BlockingQueries<Q, R> blocking;
 
     /** @param leaderToAsk supplies null if this node leads; throws if nobody can be asked */
     ClientReads(
@@ -65,7 +69,11 @@ public final class ClientReads<Q, R> {
             UnaryOperator<RaftException> refusal) {
         this.group = group;
         this.loop = loop;
-        this.state = machine::query;
+        this.blocking = group.threads() instanceof BlockingThreads threads
+                        && machine instanceof BlockingStateMachine<?, Q, R> store
+                ? new BlockingQueries<>(group, threads, store)
+                : null;
+        this.state = blocking == null ? machine::query : blocking::query;
         this.queryCodec = machine::queryCodec;
         this.resultCodec = machine::resultCodec;
         this.payloads = new PayloadCodec(group.limits().entryBytes());
@@ -73,8 +81,9 @@ public final class ClientReads<Q, R> {
         this.retries = retries;
         this.refusal = refusal;
         this.admission = new Admission(group.self(), group.limits());
+        this.attempts = new Admission(group.self(), group.limits());
         this.release = () -> admission.release(0);
-        this.waiters = new AppliedIndexWaiters(group);
+        this.waiters = blocking == null ? new AppliedIndexWaiters(group, PendingRead::answer) : blocking.waiters();
         this.requests = new ReadIndexRequests(loop, group.self(), leaderToAsk, waiters);
     }
 
@@ -86,9 +95,12 @@ public final class ClientReads<Q, R> {
         return waiters;
     }
 
-    /** Lets leaders answer reads; its elements mean nothing. */
+    /** Lets leaders and a state machine that blocks answer reads; its elements mean nothing. */
     public Flux<?> answers() {
-        return Flux.merge(requests.answers(forwarding, group.loop()), waiters.leaderAnswers());
+        return Flux.merge(
+                requests.answers(forwarding, group.loop()),
+                waiters.leaderAnswers(),
+                blocking == null ? Flux.empty() : blocking.rounds());
     }
 
     private void admit() {
@@ -102,7 +114,20 @@ public final class ClientReads<Q, R> {
     public Mono<R> read(Q query, ReadMode mode) {
         return Mono.defer(() -> {
             admit();
-            return retries.work(left -> read(query, mode, ClientFrontend.NO_RELEASE), () -> {}, release);
+            return retries.work(left -> attempt(query, mode), () -> {}, release);
+        });
+    }
+
+    /** A caller that cancels gives its room back, but its read may stay with a state machine that hangs. */
+    private Mono<R> attempt(Q query, ReadMode mode) {
+        if (blocking == null) {
+            return read(query, mode, ClientFrontend.NO_RELEASE);
+        }
+        return Mono.defer(() -> {
+            RaftException overloaded = attempts.admit(0);
+            return overloaded == null
+                    ? read(query, mode, () -> attempts.release(0))
+                    : Mono.error(refusal.apply(overloaded));
         });
     }
 
@@ -220,5 +245,8 @@ public final class ClientReads<Q, R> {
     void close(RaftException cause) {
         requests.close(cause);
         waiters.close(cause);
+        if (blocking != null) {
+            blocking.close(cause);
+        }
     }
 }

@@ -70,18 +70,24 @@ sealed interface PendingRead {
 
         @Override
         public void answer(long index) {
-            end.run();
+            evaluate(index).run();
+        }
+
+        /** Runs the query on this thread. Returns what ends the read, for the loop. */
+        Runnable evaluate(long index) {
             R answer;
             try {
                 answer = PendingRead.query(state, query);
-            } catch (RaftException.Rejected failed) {
-                sink.error(failed);
-                return;
+            } catch (RaftException.Rejected refused) {
+                return () -> failed(refused);
             }
-            if (token != null) {
-                token.advance(index);
-            }
-            sink.success(answer);
+            return () -> {
+                end.run();
+                if (token != null) {
+                    token.advance(index);
+                }
+                sink.success(answer);
+            };
         }
 
         @Override

@@ -31,7 +31,7 @@ public final class WakeupTimer<C> {
 
     private final GroupContext group;
     private final Supplier<RaftView> view;
-    private final StateMachine<C, ?, ?> machine;
+    private final Supplier<Optional<Wakeup<C>>> nextWakeup;
     private final LongSupplier logTime;
     private final Function<C, Mono<Long>> propose;
     private final ReadIndexRequests reads;
@@ -58,7 +58,7 @@ public final class WakeupTimer<C> {
             ReadIndexRequests reads) {
         this.group = group;
         this.view = view;
-        this.machine = machine;
+        this.nextWakeup = group.threads().afterChange(machine::nextWakeup);
         this.logTime = logTime;
         this.propose = propose;
         this.reads = reads;
@@ -69,7 +69,7 @@ public final class WakeupTimer<C> {
         if (!leads(term)) {
             return;
         }
-        next = machine.nextWakeup();
+        next = nextWakeup.get();
         if (next.isEmpty()) {
             settledTerm = term;
             reads.timeMoved(term, 0);

@@ -56,6 +56,14 @@ final class LocalProblems {
                     "was paused for " + DiagnosisPhrases.duration(stall) + " a moment ago",
                     "look at garbage collection, memory and processors, and for code that blocks its thread");
         }
+        Duration delay = facts.machineDelay();
+        // It keeps nobody from electing a leader.
+        if (delay != null && facts.hasLeader()) {
+            add(
+                    Cause.OVERLOADED,
+                    "has a state machine that is " + DiagnosisPhrases.duration(delay) + " behind",
+                    "look in a thread dump of %s at the threads raft-state and raft-query, or send less");
+        }
     }
 
     private void add(Cause cause, String predicate, String remedy) {

@@ -129,6 +129,7 @@ public final class NodeDiagnosis {
                 silence.compareTo(group.timing().electionTimeoutMax().multipliedBy(TIMEOUT)) > 0,
                 pulse.blocked(),
                 pulse.recentStall(),
+                machineDelay(),
                 message(problems.wrongMembers().get()),
                 lostData,
                 contacts.lateInterval(),
@@ -136,6 +137,11 @@ public final class NodeDiagnosis {
                 message(problems.removal().get()),
                 new Quorum(view.membership()),
                 peers.get().stream().map(peer -> member(peer, view)).toList());
+    }
+
+    private @Nullable Duration machineDelay() {
+        Duration delay = group.threads().delay();
+        return delay.compareTo(group.timing().electionTimeoutMax()) > 0 ? delay : null;
     }
 
     private static @Nullable String message(@Nullable RaftException problem) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param isElectionOverdue whether that is longer than elections take
  * @param blocked how long its thread has done nothing, though it should have; null if it works
  * @param stall how long the process was paused a moment ago; null if it did not
+ * @param machineDelay how long commands or reads wait for a state machine that blocks, if that is long; else null
  * @param wrongMembers why a wrong list of members keeps it from serving; null if none does
  * @param lostData why other members do not count it; null if they do
  * @param lateHeartbeats how rarely the leader is heard, if that is too rare; else null
@@ -30,6 +31,7 @@ record NodeFacts(
         boolean isElectionOverdue,
         @Nullable Duration blocked,
         @Nullable Duration stall,
+        @Nullable Duration machineDelay,
         @Nullable String wrongMembers,
         @Nullable String lostData,
         @Nullable Duration lateHeartbeats,

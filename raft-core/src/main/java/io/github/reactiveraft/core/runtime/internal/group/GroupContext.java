@@ -17,12 +17,19 @@ import reactor.core.scheduler.Scheduler;
  * @param time the only clock
  * @param random the only source of randomness; used on the loop only
  * @param observer sees every step
+ * @param threads where the state machine is called
  */
 public record GroupContext(
-        RaftSettings settings, Scheduler loop, NodeTime time, RandomGenerator random, StepObserver observer) {
+        RaftSettings settings,
+        Scheduler loop,
+        NodeTime time,
+        RandomGenerator random,
+        StepObserver observer,
+        MachineThreads threads) {
 
-    public static GroupContext of(NodeParts parts) {
-        return new GroupContext(parts.settings(), parts.loop(), parts.time(), parts.random(), parts.observer());
+    public static GroupContext of(NodeParts parts, MachineThreads threads) {
+        return new GroupContext(
+                parts.settings(), parts.loop(), parts.time(), parts.random(), parts.observer(), threads);
     }
 
     public NodeId self() {

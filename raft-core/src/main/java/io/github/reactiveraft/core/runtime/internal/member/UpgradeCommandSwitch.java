@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
@@ -34,6 +35,7 @@ public final class UpgradeCommandSwitch<C> {
     private final RaftLoop loop;
     private final PeerClients peers;
     private final StateMachine<C, ?, ?> machine;
+    private final Supplier<Optional<C>> upgradeCommand;
     private final ProposalQueue<?> proposals;
     private final Sinks.Many<Boolean> hasCommand = Sinks.many().multicast().directBestEffort();
 
@@ -52,12 +54,13 @@ public final class UpgradeCommandSwitch<C> {
         this.loop = loop;
         this.peers = peers;
         this.machine = machine;
+        this.upgradeCommand = group.threads().afterChange(machine::upgradeCommand);
         this.proposals = proposals;
     }
 
     /** Entries were applied, or a snapshot was restored. */
     public void applied() {
-        Optional<C> next = machine.upgradeCommand();
+        Optional<C> next = upgradeCommand.get();
         if (next.equals(command)) {
             return;
         }

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.node;
 
+import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.Recovered;
@@ -9,14 +10,23 @@ import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.runtime.NodeParts;
+import io.github.reactiveraft.core.runtime.internal.group.BlockingThreads;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.group.MachineThreads;
+import java.time.Duration;
+import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.ILoggerFactory;
+import org.slf4j.Logger;
 import reactor.core.publisher.Mono;
 
 /** Runs one Raft group: owns its transport and its open storage, and gives the group what it needs of them. */
 public final class NodeHost<C, Q, R> {
 
+    private static final Duration LONG_WAIT = Duration.ofSeconds(5);
+
+    private final Logger logger;
+    private final GroupContext context;
     private final RaftTransport transport;
     private final GroupStorage storage;
     private final LocalNode local;
@@ -28,7 +38,14 @@ public final class NodeHost<C, Q, R> {
             Recovered recovered,
             ClusterBindingState binding,
             StateMachine<C, Q, R> machine,
+            MachineThreads threads,
             ILoggerFactory loggers) {
+        if (machine instanceof BlockingStateMachine && !(threads instanceof BlockingThreads)) {
+            throw new IllegalArgumentException(
+                    "A BlockingStateMachine needs threads of its own: start it with RaftServer");
+        }
+        logger = loggers.getLogger(NodeHost.class.getName());
+        context = GroupContext.of(parts, threads);
         RaftSettings settings = parts.settings();
         transport = parts.transport();
         storage = GroupStorage.of(parts);
@@ -39,14 +56,7 @@ public final class NodeHost<C, Q, R> {
                 settings.limits().entryBytes(),
                 settings.limits().batchBytes());
         group = new NodeRuntime<>(
-                GroupContext.of(parts),
-                storage,
-                transport,
-                recovered,
-                binding,
-                machine,
-                loggers,
-                Mono.defer(this::stop));
+                context, storage, transport, recovered, binding, machine, loggers, Mono.defer(this::stop));
     }
 
     public NodeRuntime<C, Q, R> group() {
@@ -62,6 +72,18 @@ public final class NodeHost<C, Q, R> {
 
     /** The storage closes on the io thread, and so after the writes in progress. */
     private Mono<Void> stop() {
-        return transport.stop().then(storage.runOnIo(storage.log()::close));
+        Mono<Void> rest = Mono.defer(transport::stop).then(storage.runOnIo(storage.log()::close));
+        return context.threads() instanceof BlockingThreads ? machineIdle().then(rest) : rest;
+    }
+
+    /** Keeps the directory locked meanwhile, so that no second node starts on a store that is still in use. */
+    private Mono<Void> machineIdle() {
+        Mono<Void> reminder = Mono.delay(LONG_WAIT, context.loop())
+                .doOnNext(waited -> logger.warn(
+                        "node={} cannot stop before its state machine returns: look in a thread dump at the threads raft-state and raft-query",
+                        context.self()))
+                .onErrorComplete(RejectedExecutionException.class)
+                .then(Mono.never());
+        return context.threads().idle().or(reminder);
     }
 }

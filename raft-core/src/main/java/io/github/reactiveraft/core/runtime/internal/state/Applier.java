@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.core.replicated.Applied;
 import io.github.reactiveraft.core.replicated.Replica;
+import io.github.reactiveraft.core.runtime.internal.group.BlockingThreads;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.log.LogCache;
 import io.github.reactiveraft.core.runtime.internal.loop.DrainLoop;
@@ -16,7 +17,8 @@ import reactor.core.publisher.Mono;
 
 /**
  * Applies committed entries in order, as a stream on the loop, in slices. After so many entries or so much time, other
- * tasks of the loop run first, so that a heartbeat never waits for a long catch-up.
+ * tasks of the loop run first, so that a heartbeat never waits for a long catch-up. For a state machine that blocks,
+ * each slice is a {@link BlockingBatch}.
  */
 public final class Applier<C, R> {
 
@@ -35,6 +37,7 @@ public final class Applier<C, R> {
     private EntryBatch loaded = EntryBatch.empty();
     private long commitIndex;
     private long lastApplied;
+    private boolean isInBlockingBatch;
 
     private volatile int sessionCount;
     /** The last index of a snapshot that replaces the log: entries before it are not looked for. */
@@ -85,9 +88,15 @@ public final class Applier<C, R> {
         return lastApplied;
     }
 
+    /** Whether the state machine's own thread is taking the state beyond {@link #lastApplied}. */
+    boolean isInBlockingBatch() {
+        return isInBlockingBatch;
+    }
+
     /** Everything up to this index is committed, and on disk here; on the loop only. */
     public void commit(long index) {
         commitIndex = index;
+        group.threads().committed(index);
         drain.wake();
     }
 
@@ -114,12 +123,35 @@ public final class Applier<C, R> {
     private Mono<Slice> slice() {
         SnapshotMeta snapshot = snapshots.newest();
         if (snapshot != null && snapshot.index() > lastApplied) {
-            return snapshots.restore(snapshot, replica).then(Mono.fromSupplier(() -> restored(snapshot)));
+            return snapshots
+                    .restore(snapshot, replica)
+                    .then(group.threads().change(snapshot::index))
+                    .map(index -> restored(snapshot));
         }
         if (!hasMore()) {
             return Mono.empty();
         }
-        return available().map(entries -> stopwatch.time(() -> apply(entries)));
+        return group.threads() instanceof BlockingThreads
+                ? available().flatMap(this::applyBlocking)
+                : available().map(entries -> stopwatch.time(() -> apply(entries)));
+    }
+
+    private Mono<Slice> applyBlocking(EntryBatch available) {
+        int count = (int) Math.min(BlockingThreads.BATCH_COUNT, commitIndex - lastApplied);
+        int bytes = group.limits().batchBytes();
+        EntryBatch entries = log.hasInMemory(lastApplied + 1)
+                ? log.fromMemory(lastApplied + 1, count, bytes)
+                : available.limit(count, bytes);
+        BlockingBatch<R> batch = new BlockingBatch<>(entries, replica, digests, group.time());
+        isInBlockingBatch = true;
+        return group.threads().change(() -> stopwatch.time(batch::apply)).map(last -> {
+            EntryBatch applied = batch.publish(output);
+            lastApplied = last;
+            isInBlockingBatch = false;
+            group.observer().onApplied(applied);
+            log.applied(applied.count(), applied.byteCount());
+            return new Slice(applied.lastId(), applied.timestamp(last), applied.count(), applied.byteCount());
+        });
     }
 
     private Slice restored(SnapshotMeta snapshot) {
@@ -180,7 +212,7 @@ public final class Applier<C, R> {
     private void apply(EntryBatch batch, long index) {
         Applied<R> applied = replica.apply(batch, index);
         if (index >= digests.next()) {
-            digests.take(new EntryId(batch.term(index), index), applied);
+            digests.keep(digests.take(new EntryId(batch.term(index), index), applied));
         }
         output.accept(applied, index);
     }

@@ -82,8 +82,8 @@ public final class SnapshotCatalog {
                         full -> LOG.warn("node={} waits to restore its state: {}", group.self(), full.getMessage()));
         return Mono.usingWhen(
                         opened,
-                        reader -> Mono.defer(
-                                        () -> replica.restore(chunks(reader).map(Bytes::buffer)))
+                        reader -> Mono.defer(() ->
+                                        group.threads().restore(chunks(reader).map(Bytes::buffer), replica::restore))
                                 .onErrorMap(thrown -> new IllegalStateException(
                                         "The state of " + snapshot + " could not be restored: " + thrown, thrown)),
                         reader -> storage.runOnIo(reader::close))

@@ -47,8 +47,10 @@ public record SnapshotRequests(
             return Mono.error(new RaftException.Rejected(
                     group.self() + " cannot take a snapshot (" + why + "): fix that, or ask another member", null));
         }
-        // Otherwise a leader's snapshot is about to replace the state.
-        if (applier.lastApplied() > loop.view().log().base().index()) {
+        if (applier.isInBlockingBatch()) {
+            taker.takeAfterNextSlice();
+        } else if (applier.lastApplied() > loop.view().log().base().index()) {
+            // Otherwise a leader's snapshot is about to replace the state.
             taker.takeAt(applier.lastApplied());
         }
         return Mono.empty();

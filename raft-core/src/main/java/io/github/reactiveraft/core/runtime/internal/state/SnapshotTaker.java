@@ -23,8 +23,8 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 /**
- * Takes snapshots of this node's state as a stream (§7), one at a time: captured on the loop between two commands, when
- * the policy says so, and written on the io thread in slices, between the log's writes. To be called on the loop only.
+ * Takes snapshots of this node's state as a stream (§7), one at a time: captured between two commands, when the policy
+ * says so, and written on the io thread in slices, between the log's writes. To be called on the loop only.
  */
 public final class SnapshotTaker {
 
@@ -41,6 +41,7 @@ public final class SnapshotTaker {
     private long entryCount;
     private long byteCount;
     private boolean isTaking;
+    private boolean isWanted;
     private Applier.Slice latest = Applier.Slice.RESTORED;
     private long failureCount;
     private String lastFailure = "";
@@ -71,7 +72,7 @@ public final class SnapshotTaker {
         entryCount += slice.count();
         byteCount += slice.byteCount();
         SnapshotPolicy policy = group.settings().snapshots();
-        if (!isTaking && (entryCount >= policy.entryCount() || byteCount >= policy.byteCount())) {
+        if (!isTaking && (isWanted || entryCount >= policy.entryCount() || byteCount >= policy.byteCount())) {
             capture(slice);
         }
     }
@@ -81,6 +82,11 @@ public final class SnapshotTaker {
         if (!isTaking && latest.last().index() == index) {
             capture(latest);
         }
+    }
+
+    /** Takes a snapshot after the next slice whatever the policy says, if none is under way. */
+    void takeAfterNextSlice() {
+        isWanted = !isTaking;
     }
 
     /** How many snapshots were given up. */
@@ -99,9 +105,10 @@ public final class SnapshotTaker {
             return;
         }
         isTaking = true;
+        isWanted = false;
         resetCounts();
         SnapshotMeta meta = new SnapshotMeta(slice.last(), slice.timestamp(), members);
-        captures.emitNext(new Capture(meta, Flux.from(replica.snapshot())), FAIL_FAST);
+        captures.emitNext(new Capture(meta, group.threads().capture(replica::snapshot)), FAIL_FAST);
     }
 
     private void resetCounts() {

@@ -12,15 +12,16 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
 
 /**
- * Takes a digest of this node's state every so many entries, on the loop between two commands, and keeps the newest
- * ones for peers that ask. No digest depends on an earlier one, so a replica whose state came from a snapshot has the
- * same digests as the others from the next one on.
+ * Takes a digest of this node's state every so many entries, between two commands, and keeps the newest ones for peers
+ * that ask. No digest depends on an earlier one, so a replica whose state came from a snapshot has the same digests as
+ * the others from the next one on.
  */
 public final class StateDigests<R> {
 
@@ -45,7 +46,9 @@ public final class StateDigests<R> {
         this.next = dueAfter(0);
     }
 
-    /** The index that the next digest is due at, unless a snapshot replaces that entry; on the loop only. */
+    /**
+     * The index that the next digest is due at, unless a snapshot replaces that entry; on the state machine's thread.
+     */
     long next() {
         return next;
     }
@@ -57,26 +60,25 @@ public final class StateDigests<R> {
     }
 
     /**
-     * Takes the digest that is due after this entry, before anything else is applied; on the loop only. Takes none if a
-     * snapshot has replaced the entry that {@link #next} named.
+     * The digest that is due after this entry; on the state machine's thread, before anything else is applied. Null if
+     * a snapshot has replaced the entry that {@link #next} named.
      */
-    void take(EntryId entry, Applied<R> applied) {
+    @Nullable
+    Digest take(EntryId entry, Applied<R> applied) {
         next = dueAfter(entry.index());
         if (dueAfter(entry.index() - 1) != entry.index()) {
-            return;
+            return null;
         }
-        long value;
         try {
-            value = value(entry, applied);
+            return new Digest(entry.index(), true, value(entry, applied));
         } catch (Throwable thrown) {
             LOG.warn(
                     "node={} index={} has no digest of its state, and cannot tell whether it is that of the others",
                     group.self(),
                     entry.index(),
                     thrown);
-            return;
+            return null;
         }
-        keep(new Digest(entry.index(), true, value));
     }
 
     /** Leaves out the result of a repeated command, because replicas that did not execute it need not know it. */
@@ -91,7 +93,11 @@ public final class StateDigests<R> {
         return digest.value();
     }
 
-    private void keep(Digest digest) {
+    /** Publishes what {@link #take} has returned; on the loop only. */
+    void keep(@Nullable Digest digest) {
+        if (digest == null) {
+            return;
+        }
         List<Digest> newest = new ArrayList<>(kept.subList(Math.max(0, kept.size() - KEPT + 1), kept.size()));
         newest.add(digest);
         kept = List.copyOf(newest);

@@ -24,7 +24,7 @@ class ReadsFixture {
     @Nullable
     NodeId leader;
 
-    final AppliedIndexWaiters waiters = new AppliedIndexWaiters(bench.group());
+    final AppliedIndexWaiters waiters = new AppliedIndexWaiters(bench.group(), PendingRead::answer);
     final ReadIndexRequests requests = new ReadIndexRequests(lab.loop, Words.N1, () -> leader, waiters);
     /** How often a read said that it is over. */
     final AtomicInteger endCount = new AtomicInteger();

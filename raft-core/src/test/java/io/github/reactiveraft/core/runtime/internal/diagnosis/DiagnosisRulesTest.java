@@ -60,6 +60,7 @@ class DiagnosisRulesTest {
                 null,
                 null,
                 null,
+                null,
                 new Quorum(new Membership(new TreeSet<>(names))),
                 members);
     }

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.test.chaos.mistakes;
 
 import io.github.reactiveraft.api.ApplyContext;
+import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.Chunks;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codec;
@@ -20,7 +21,7 @@ import reactor.core.publisher.Mono;
  * Gives each command the next position. So every answer tells where in which history it belongs. Some commands set a
  * timer, which a wake-up clears, and some need command version 2.
  */
-final class Ledger implements StateMachine<Long, Long, Ledger.Receipt> {
+class Ledger implements StateMachine<Long, Long, Ledger.Receipt> {
 
     /** The command of a wake-up. The commands of clients are numbered from 1. */
     static final long WAKEUP = 0;
@@ -71,6 +72,18 @@ final class Ledger implements StateMachine<Long, Long, Ledger.Receipt> {
 
     static boolean isNew(long command) {
         return command % NEW_VERSION_EVERY == NEW_VERSION_EVERY - 1;
+    }
+
+    /** The same ledger on threads of its own. */
+    static final class Blocking extends Ledger implements BlockingStateMachine<Long, Long, Receipt> {
+
+        Blocking(int version, Workload.Replica replica, Consumer<Receipt> applied) {
+            super(version, replica, applied);
+        }
+
+        /** Every start has a new ledger. */
+        @Override
+        public void clear() {}
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
@@ -29,6 +30,9 @@ import reactor.core.scheduler.Scheduler;
 final class LedgerWorkload implements Workload<Long, Long, Receipt> {
 
     private static final int LONGEST_THINK_MILLIS = 900;
+
+    /** In one of this many seeds, the state machine blocks. */
+    private static final int BLOCKING_EVERY = 5;
 
     /** The log's time may be slewed by 0.5 %, and a new leader knows it only as of the last message. */
     private static final long PACE_TOLERANCE_MILLIS = 1_500;
@@ -64,7 +68,10 @@ final class LedgerWorkload implements Workload<Long, Long, Receipt> {
     @Override
     public StateMachine<Long, Long, Receipt> machine(int commandVersion, Replica replica) {
         isUpgraded |= commandVersion > 1;
-        return new Ledger(commandVersion, replica, receipt -> onApplied(replica.clusterId(), receipt));
+        Consumer<Receipt> applied = receipt -> onApplied(replica.clusterId(), receipt);
+        return Math.floorMod(simulation.seed(), BLOCKING_EVERY) == 1
+                ? new Ledger.Blocking(commandVersion, replica, applied)
+                : new Ledger(commandVersion, replica, applied);
     }
 
     @Override

@@ -1,0 +1,44 @@
+package io.github.reactiveraft.api;
+
+import java.util.Optional;
+
+/**
+ * A state machine whose methods may block, as on a database or on files. Its node calls them on threads of their own,
+ * still one at a time, and never interrupts them. Heartbeats and elections do not wait for them. Codecs,
+ * {@link #validate} and the other methods for any thread must not block even here.
+ *
+ * <p>The state is still the last snapshot and the log after it: the node rebuilds it at every start, so the store need
+ * not be durable. When {@link RaftNode#terminated} signals, the last call has returned, and the store can be closed.
+ *
+ * @param <C> commands, which change the state
+ * @param <Q> queries, which only read it
+ * @param <R> results of commands, answers to queries, and change events
+ */
+public interface BlockingStateMachine<C, Q, R> extends StateMachine<C, Q, R> {
+
+    /**
+     * Makes the state that of a new cluster, whatever an earlier process has left in the store. The node calls it once,
+     * before it applies or restores anything, and only when it has locked its directory. So change the store here and
+     * not in the constructor: a node that is started twice by mistake then does no harm. An exception fails the start.
+     */
+    void clear();
+
+    /**
+     * Ends a batch of one or more commands, so a store can commit its transaction here. No result of the batch is sent
+     * before this returns, and only {@link #apply} is called within a batch.
+     *
+     * <p>Batches differ between replicas. So each command must see the changes of those before it, also in the same
+     * batch. An exception stops the node.
+     */
+    default void endBatch() {}
+
+    /**
+     * Opens a view of the present state, so that queries can run while later commands are applied. At most one view is
+     * open at a time, and none during {@link #restore}. An exception fails only the reads that wait for this view.
+     *
+     * @return empty, the default, if the queries are to go to {@link #query}, between two batches
+     */
+    default Optional<QueryView<Q, R>> openView() {
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,36 @@
+package io.github.reactiveraft.core;
+
+import io.github.reactiveraft.api.NodeId;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
+
+/**
+ * The schedulers of a state machine that blocks. They are never interrupted, so they end only when their work is done.
+ *
+ * @param state one thread for the methods of the state machine
+ * @param queries one thread for its views, and the streams of its snapshots
+ * @param end releases them after their last task
+ */
+record MachineSchedulers(Scheduler state, Scheduler queries, Mono<Void> end) {
+
+    static MachineSchedulers of(NodeId self) {
+        Scheduler state = NodeSchedulers.blocking("raft-state-" + self);
+        Scheduler queries = NodeSchedulers.blocking("raft-query-" + self);
+        return new MachineSchedulers(
+                state, queries, Mono.defer(state::disposeGracefully).then(Mono.defer(queries::disposeGracefully)));
+    }
+
+    /** Takes a worker of each, because a scheduler itself may run its tasks side by side. */
+    static MachineSchedulers lent(Scheduler state, Scheduler queries) {
+        Scheduler.Worker stateWorker = state.createWorker();
+        Scheduler.Worker queryWorker = queries.createWorker();
+        return new MachineSchedulers(
+                Schedulers.fromExecutor(stateWorker::schedule),
+                Schedulers.fromExecutor(queryWorker::schedule),
+                Mono.fromRunnable(() -> {
+                    stateWorker.dispose();
+                    queryWorker.dispose();
+                }));
+    }
+}
