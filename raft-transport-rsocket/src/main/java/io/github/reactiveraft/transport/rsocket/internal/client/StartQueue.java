@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import reactor.core.publisher.Flux;
@@ -77,23 +78,25 @@ final class StartQueue {
      * @param timers the client's thread
      */
     Mono<Void> admission(List<Endpoint> seeds, Mono<?> answered, Flux<EarlyEnd> earlyEnds, Scheduler timers) {
-        Mono<Mono<Void>> endOfTurn = Mono.defer(() -> {
+        Mono<CompletableFuture<Void>> endOfTurn = Mono.defer(() -> {
             Turn turn = enter(seeds, timers);
             Mono<Void> start =
                     isRunning(turn) ? Mono.empty() : turn.start().asMono().publishOn(timers);
             return start.doOnCancel(() -> leave(turn)).then(Mono.fromSupplier(() -> run(turn, answered, earlyEnds)));
         });
-        return answered.then().or(endOfTurn.cacheInvalidateWhen(end -> end).then());
+        // Not cacheInvalidateWhen, which throws if it is cancelled while it subscribes to its source.
+        return answered.then()
+                .or(endOfTurn.cacheInvalidateIf(CompletableFuture::isDone).then());
     }
 
     /** Returns the end of the turn. */
-    private Mono<Void> run(Turn turn, Mono<?> answered, Flux<EarlyEnd> earlyEnds) {
+    private CompletableFuture<Void> run(Turn turn, Mono<?> answered, Flux<EarlyEnd> earlyEnds) {
         Scheduler timers = turn.timers();
         long startedAt = timers.now(TimeUnit.NANOSECONDS);
         boolean isSingle = isSingle(turn.line());
         // Not a later one: the first turns of a process are slow because they load the classes.
         long fastestBefore = fastestNanos(turn.line());
-        Mono<Void> end = Mono.<Object>firstWithSignal(answered, earlyEnds.next())
+        return Mono.<Object>firstWithSignal(answered, earlyEnds.next())
                 .map(how -> how == EarlyEnd.REFUSED
                         ? onRefusal(turn.line())
                         : onAnswer(turn.line(), timers.now(TimeUnit.NANOSECONDS) - startedAt, fastestBefore))
@@ -105,9 +108,7 @@ final class StartQueue {
                 .flatMap(pause -> Mono.delay(pause, timers))
                 .doOnTerminate(() -> leave(turn))
                 .then()
-                .cache();
-        end.subscribe();
-        return end;
+                .toFuture();
     }
 
     private static void fail(Turn waiting) {

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.transport.rsocket.internal.client.StartQueue.EarlyEnd;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import java.time.Duration;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
@@ -51,6 +53,27 @@ class StartQueueTest {
 
     private List<Client> start(int count) {
         return IntStream.range(0, count).mapToObj(n -> new Client(SEEDS, clock)).toList();
+    }
+
+    @Test
+    void aClientCanBeClosedWhileItEntersTheQueue() {
+        Sinks.One<Boolean> answered = Sinks.one();
+        List<Endpoint> closingSeeds = new AbstractList<>() {
+            @Override
+            public Endpoint get(int index) {
+                answered.tryEmitEmpty();
+                return SEEDS.get(index);
+            }
+
+            @Override
+            public int size() {
+                return SEEDS.size();
+            }
+        };
+
+        Mono<Void> admission = queue.admission(closingSeeds, answered.asMono(), Flux.never(), clock);
+
+        assertThat(admission.toFuture()).isCompleted();
     }
 
     @Test
