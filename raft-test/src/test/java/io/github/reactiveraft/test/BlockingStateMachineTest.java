@@ -8,6 +8,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
+import io.github.reactiveraft.api.SessionPolicy;
 import io.github.reactiveraft.api.SnapshotPolicy;
 import io.github.reactiveraft.api.Wakeup;
 import io.github.reactiveraft.test.disk.Quiet;
@@ -34,7 +35,9 @@ class BlockingStateMachineTest {
     private final RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(
             this::machine,
             spec -> spec.snapshots(new SnapshotPolicy(50, Long.MAX_VALUE, 0))
-                    .settings(settings -> settings.limits(RaftLimits.defaults().withPending(PENDING_COUNT, 32 << 20))));
+                    // Without sessions, which would hide a command that is applied twice.
+                    .settings(settings -> settings.sessions(SessionPolicy.unsafeNone())
+                            .limits(RaftLimits.defaults().withPending(PENDING_COUNT, 32 << 20))));
 
     private Batched machine() {
         Batched machine = new Batched();
@@ -118,8 +121,10 @@ class BlockingStateMachineTest {
     void snapshotThatIsRequestedDuringABatchHasTheStateOfItsIndex() {
         ClusterNode<Long, String, Long> leader = ready();
         cluster.stallStateMachine(leader, Duration.ofMillis(500));
-        Mono<Long> snapshot = Mono.delay(Duration.ofMillis(100), cluster.scheduler())
-                .then(cluster.client("operator").admin().takeSnapshot(leader.id()));
+        // Unlike takeSnapshot, this does not wait for the committed entries first.
+        Mono<Void> snapshot = Mono.delay(Duration.ofMillis(100), cluster.scheduler())
+                .thenMany(cluster.client("operator").admin().unsafeLocalBackup(leader.id()))
+                .then();
         StepVerifier.create(cluster.drive(Mono.when(leader.submit(3L), snapshot)))
                 .verifyComplete();
 

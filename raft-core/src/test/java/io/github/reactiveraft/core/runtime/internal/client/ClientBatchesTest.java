@@ -65,6 +65,17 @@ class ClientBatchesTest extends FrontendFixture {
     }
 
     @Test
+    void requestBehindABatchGetsItsOwnResult() {
+        ClientFrontend<Long, Long, Long> frontend = leading();
+        hear(submit(frontend, commands(3)));
+        hear(frontend.submit(null, encoded(9)).map(result -> result.buffer().getLong()));
+
+        lab.commitAll();
+
+        assertThat(heard).containsExactly(List.of(10L, 20L, 30L), 90L);
+    }
+
+    @Test
     void refusedCommandsLeaveTheOthersTheirResults() {
         BatchItem bad = new BatchItem(new Ticket(7, 9, 0), UNDECODABLE);
 
