@@ -45,6 +45,8 @@ public final class ChildCommand {
         try {
             // Before the command, which must not run unwatched for a moment.
             this.watchdog = new ParentDeathWatchdog(MARK + "=" + run, session);
+            // If this process dies before it has named the command, the watchdog finds that by its mark.
+            tellWatchdog(List.of(), grace);
         } catch (IOException noShell) {
             goOnUnwatched(noShell);
         }
