@@ -13,7 +13,7 @@ import reactor.core.publisher.Mono;
  */
 public final class Throttle {
 
-    /** A node is idle if it has applied nothing for this long; no pause is longer. */
+    /** A node is idle if it has applied nothing for this long; no pause ends later after the previous one. */
     private static final long IDLE_NANOS = Duration.ofMillis(50).toNanos();
 
     /** Work that rests for longer begins anew, without what it has saved. */
@@ -34,6 +34,7 @@ public final class Throttle {
     private long appliedAt;
     private long spentAt;
     private long pausedAt;
+    private long resumeAt;
 
     /** @param appliedBytes the size of all entries that this node has applied */
     public Throttle(GroupContext group, GroupStorage storage, LongSupplier appliedBytes) {
@@ -44,6 +45,7 @@ public final class Throttle {
                 / Duration.ofSeconds(1).toNanos();
         this.spentAt = group.time().nanos() - REST_NANOS;
         this.pausedAt = spentAt;
+        this.resumeAt = spentAt;
     }
 
     /** Counts some work, and returns how long to pause after it. */
@@ -57,7 +59,8 @@ public final class Throttle {
         }
         double earned = bytesPerNano * (now - spentAt) + LOG_FACTOR * (applied - seenBytes);
         // A debt that no pause pays off is dropped.
-        credit = now - appliedAt >= IDLE_NANOS ? 0 : Math.max(credit + earned - byteCount, -bytesPerNano * IDLE_NANOS);
+        long maxPause = Math.max(0, resumeAt - now) + IDLE_NANOS;
+        credit = now - appliedAt >= IDLE_NANOS ? 0 : Math.max(credit + earned - byteCount, -bytesPerNano * maxPause);
         seenBytes = applied;
         spentAt = now;
         long pause = Math.round(-credit / bytesPerNano);
@@ -78,9 +81,10 @@ public final class Throttle {
         return (long) credit;
     }
 
-    /** Counts some work on the io thread, and completes there after the pause. */
+    /** Counts some work on the io thread, and completes there after the pause. Work that overlaps pauses in turns. */
     public Mono<Void> pauseAfter(long byteCount) {
         Duration pause = spend(byteCount);
+        resumeAt = spentAt + pause.toNanos();
         return pause.isZero() ? Mono.empty() : Mono.delay(pause, group.loop()).then(storage.runOnIo(() -> {}));
     }
 }

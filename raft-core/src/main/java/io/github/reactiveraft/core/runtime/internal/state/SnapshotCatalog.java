@@ -38,8 +38,8 @@ import reactor.core.publisher.Mono;
  */
 public final class SnapshotCatalog {
 
-    /** A peer has two requests under way while it fetches: all members together never have more than this. */
-    private static final int MAX_WAITING = 128;
+    /** A peer has up to 16 requests under way while it fetches: this is enough for all voters together. */
+    private static final int MAX_WAITING = 512;
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotCatalog.class);
 

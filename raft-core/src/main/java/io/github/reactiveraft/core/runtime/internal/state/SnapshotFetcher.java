@@ -33,6 +33,13 @@ import reactor.core.publisher.Sinks;
 public final class SnapshotFetcher {
 
     private static final int WINDOW = 2;
+
+    /**
+     * For a large snapshot. With more chunks under way, a thread finds several when it wakes up, and a long round trip
+     * matters less.
+     */
+    private static final int LARGE_WINDOW = 16;
+
     private static final int FIRST_BYTES = 1024;
 
     /** So much of a large snapshot may wait for the disk, so that the connection is not idle during a sync. */
@@ -111,14 +118,12 @@ public final class SnapshotFetcher {
 
     /** Ends early if the receiver skips files that it has; the chunks after those must be requested anew. */
     private Flux<Boolean> untilSkipped(Fetch fetch, SnapshotReceiver receiver) {
-        int ahead = fetch.byteCount() < LARGE_BYTES
-                ? 0
-                : AHEAD_BYTES / group.limits().batchBytes();
+
         return chunks(fetch, receiver.offset())
                 .concatMap(
                         chunk -> storage.onIo(() -> write(fetch, receiver, chunk))
                                 .publishOn(group.loop()),
-                        ahead)
+                        aheadCount(fetch))
                 .takeUntil(hasSkipped -> hasSkipped);
     }
 
@@ -184,12 +189,23 @@ public final class SnapshotFetcher {
         if (from >= fetch.byteCount()) {
             return Flux.empty();
         }
-        PeerRequestSizer size = new PeerRequestSizer(group.limits().batchBytes(), WINDOW, group.timing(), group.time());
+        PeerRequestSizer size =
+                new PeerRequestSizer(group.limits().batchBytes(), window(fetch), group.timing(), group.time());
         AtomicLong next = new AtomicLong(from);
         return Flux.defer(() -> next.get() == from ? first(fetch, from, size) : following(fetch, next.get(), size))
                 .doOnNext(taken -> next.set(taken.end()))
                 .repeat(() -> next.get() < fetch.byteCount())
                 .map(Taken::chunk);
+    }
+
+    private int window(Fetch fetch) {
+        return Math.max(WINDOW, Math.min(LARGE_WINDOW, aheadCount(fetch) / 2));
+    }
+
+    private int aheadCount(Fetch fetch) {
+        return fetch.byteCount() < LARGE_BYTES
+                ? 0
+                : AHEAD_BYTES / group.limits().batchBytes();
     }
 
     private Flux<Taken> first(Fetch fetch, long from, PeerRequestSizer size) {
@@ -209,7 +225,7 @@ public final class SnapshotFetcher {
                     sink.next(request);
                     return offset + request.maxBytes();
                 })
-                .flatMapSequential(request -> chunk(fetch, request, size), WINDOW, 1)
+                .flatMapSequential(request -> chunk(fetch, request, size), window(fetch), 1)
                 .takeUntil(Taken::isTooShort);
     }
 
@@ -222,7 +238,7 @@ public final class SnapshotFetcher {
         return Mono.defer(() -> {
             long askedAt = group.time().nanos();
             return new PeerClient(group, transport, fetch.from().node(), verdict -> {})
-                    .call(request, PeerRequestSizer.timeout(group.timing(), (long) WINDOW * request.maxBytes()))
+                    .call(request, PeerRequestSizer.timeout(group.timing(), (long) window(fetch) * request.maxBytes()))
                     .map(reply -> new Taken(request, checked(fetch, request, reply)))
                     .doOnNext(taken -> arrived(taken, askedAt, size));
         });

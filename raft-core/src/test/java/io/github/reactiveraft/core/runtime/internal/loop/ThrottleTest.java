@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.github.reactiveraft.core.runtime.Bench;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 class ThrottleTest {
     private static final int MIB = 1024 * 1024;
@@ -29,6 +33,27 @@ class ThrottleTest {
 
         assertThat(done / MIB).isCloseTo(10 * workMib, withinPercentage(1));
         assertThat(throttle.isLimiting()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 1, 34", "48, 1, 34", "16, 16, 64"})
+    void overlappingWorkSharesTheRate(int overlapCount, long commandMib, long workMib) {
+        AtomicLong done = new AtomicLong();
+        Disposable work = Flux.range(0, Integer.MAX_VALUE)
+                .flatMapSequential(
+                        n -> Mono.delay(Duration.ofMillis(1), bench.group().loop())
+                                .then(Mono.defer(() -> throttle.pauseAfter(CHUNK)))
+                                .thenReturn(CHUNK),
+                        overlapCount)
+                .subscribe(done::addAndGet);
+        for (int millis = 0; millis < 10_000; millis++) {
+            bench.appliedBytes += commandMib * MIB / 1_000;
+            bench.passMillis(1);
+            bench.io.runAll();
+        }
+        work.dispose();
+
+        assertThat(done.get() / MIB).isCloseTo(10 * workMib, withinPercentage(5));
     }
 
     @Test

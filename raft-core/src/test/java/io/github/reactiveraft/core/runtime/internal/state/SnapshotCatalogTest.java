@@ -23,7 +23,7 @@ import reactor.core.Disposable;
 class SnapshotCatalogTest {
 
     private static final EntryId LAST = new EntryId(7, 5);
-    private static final int MOST = 128;
+    private static final int MOST = 512;
 
     private final Bench bench = new Bench();
     private final Bytes image = Images.of(snapshot(5), Images.state(5_000));
