@@ -2,6 +2,7 @@ package io.github.reactiveraft.rocksdb;
 
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.tables.internal.store.KeyValueStore;
+import io.github.reactiveraft.tables.internal.store.RowCache;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -23,8 +24,8 @@ final class Database extends DatabaseReader implements KeyValueStore {
     private final DatabaseOptions options;
     private final WriteOptions writes = new WriteOptions().setDisableWAL(true);
 
-    private Database(RocksDB db, Path directory, DatabaseOptions options) {
-        super(db, directory, null);
+    private Database(RocksDB db, Path directory, DatabaseOptions options, RowCache cache) {
+        super(db, directory, cache, null);
         this.options = options;
         options.onError(message ->
                 new Thread(() -> whileOpen(open -> stopIfBroken(open, message)), "raft-rocksdb-error").start());
@@ -68,13 +69,16 @@ final class Database extends DatabaseReader implements KeyValueStore {
             throw new IllegalStateException(
                     "The snapshot has no files of RocksDB: it was written by another state machine");
         }
+        RowCache cache =
+                new RowCache(Math.min(memoryBytes / 2, Runtime.getRuntime().maxMemory() / 8));
         DatabaseOptions options = new DatabaseOptions(memoryBytes, isNew);
         try {
             String path = directory.toString();
             return new Database(
                     isReadOnly ? RocksDB.openReadOnly(options.options(), path) : RocksDB.open(options.options(), path),
                     directory,
-                    options);
+                    options,
+                    cache);
         } catch (RocksDBException e) {
             options.close();
             throw typed(directory, e);
@@ -85,6 +89,7 @@ final class Database extends DatabaseReader implements KeyValueStore {
     public void put(byte[] key, byte[] value) {
         try {
             db().put(writes, key, value);
+            cache.written(key, value);
         } catch (RocksDBException e) {
             throw failed(e);
         }
@@ -94,6 +99,7 @@ final class Database extends DatabaseReader implements KeyValueStore {
     public void remove(byte[] key) {
         try {
             db().delete(writes, key);
+            cache.written(key, null);
         } catch (RocksDBException e) {
             throw failed(e);
         }
@@ -101,7 +107,7 @@ final class Database extends DatabaseReader implements KeyValueStore {
 
     /** The present content, until the reader is closed. */
     DatabaseReader freeze() {
-        return new DatabaseReader(db(), directory, db().getSnapshot());
+        return new DatabaseReader(db(), directory, cache, db().getSnapshot());
     }
 
     /** Writes to files what is only in memory. */

@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.tables.internal.store.KeyRange;
 import io.github.reactiveraft.tables.internal.store.KeyValues;
 import io.github.reactiveraft.tables.internal.store.PullIterator;
+import io.github.reactiveraft.tables.internal.store.RowCache;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -28,8 +29,10 @@ class DatabaseReader implements KeyValues {
     private static final int MAX_PAGE_BYTES = 256 * 1024;
 
     final Path directory;
+    final RowCache cache;
     private final RocksDB db;
     private final @Nullable Snapshot moment;
+    private final long version;
     private final ReadOptions reads;
     private volatile @Nullable StorageException failure;
 
@@ -38,10 +41,12 @@ class DatabaseReader implements KeyValues {
 
     private boolean isClosed;
 
-    DatabaseReader(RocksDB db, Path directory, @Nullable Snapshot moment) {
+    DatabaseReader(RocksDB db, Path directory, RowCache cache, @Nullable Snapshot moment) {
         this.db = db;
         this.directory = directory;
+        this.cache = cache;
         this.moment = moment;
+        this.version = moment == null ? RowCache.LATEST : cache.version();
         this.reads = new ReadOptions().setSnapshot(moment);
     }
 
@@ -111,7 +116,17 @@ class DatabaseReader implements KeyValues {
     public byte @Nullable [] get(byte[] key) {
         long stamp = inUse.readLock();
         try {
-            return db().get(reads, key);
+            RocksDB open = db();
+            byte[] cached = cache.get(key, version);
+            if (cached != null) {
+                return cached;
+            }
+            long seen = Math.min(version, cache.version());
+            byte[] value = open.get(reads, key);
+            if (value != null) {
+                cache.read(key, value, seen);
+            }
+            return value;
         } catch (RocksDBException e) {
             throw failed(e);
         } finally {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,22 @@ class DatabaseTest {
                 .isEqualTo(IntStream.range(5, 2_900).mapToObj(n -> 2_904 - n).toList());
         assertThat(keys(database, KeyRange.ALL, true)).hasSize(COUNT - 1).doesNotContain(100);
         assertThat(keys(database, range.before(key(2)), false)).isEmpty();
+        frozen.close();
+        database.close();
+    }
+
+    @Test
+    void aFrozenReaderAndTheWriterEachGetTheirOwnValues() throws IOException {
+        Database database = filled();
+        DatabaseReader frozen = database.freeze();
+        database.put(key(1), key(-1));
+        database.remove(key(2));
+        database.put(key(COUNT), key(-2));
+
+        assertThat(Stream.of(1, 2, 3, COUNT).map(n -> frozen.get(key(n))))
+                .containsExactly(key(1), key(2), key(3), null);
+        assertThat(Stream.of(1, 2, 3, COUNT).map(n -> database.get(key(n))))
+                .containsExactly(key(-1), null, key(3), key(-2));
         frozen.close();
         database.close();
     }

@@ -18,16 +18,23 @@ final class AsciiRuns {
      */
     static int end(byte[] bytes, int from) {
         int at = from;
-        while (at <= bytes.length - Long.BYTES && isOrdinary((long) WORDS.get(bytes, at))) {
+        while (at <= bytes.length - 4 * Long.BYTES
+                && (special(bytes, at) | special(bytes, at + 8) | special(bytes, at + 16) | special(bytes, at + 24))
+                        == 0) {
+            at += 4 * Long.BYTES;
+        }
+        while (at <= bytes.length - Long.BYTES && special(bytes, at) == 0) {
             at += Long.BYTES;
         }
         return at;
     }
 
-    /** A subtraction sets the high bit of a byte that is less than what is subtracted. */
-    private static boolean isOrdinary(long word) {
-        return ((word | (word - ' ' * ONES) | equal(word, '"') | equal(word, '\\') | equal(word, '?')) & (ONES << 7))
-                == 0;
+    /**
+     * Zero if eight bytes are ordinary. A subtraction sets the high bit of a byte that is less than what is subtracted.
+     */
+    private static long special(byte[] bytes, int at) {
+        long word = (long) WORDS.get(bytes, at);
+        return (word | (word - ' ' * ONES) | equal(word, '"') | equal(word, '\\') | equal(word, '?')) & (ONES << 7);
     }
 
     private static long equal(long word, char ascii) {
