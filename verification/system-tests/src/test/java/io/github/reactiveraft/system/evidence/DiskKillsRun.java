@@ -65,7 +65,7 @@ final class DiskKillsRun {
     }
 
     private Result rounds(int roundCount, long seed, Consumer<String> progress) {
-        try (RowLoad load = new RowLoad(cluster, RATE, MAX_IN_FLIGHT, seed)) {
+        try (RowLoad load = new RowLoad(cluster, RATE, MAX_IN_FLIGHT, 100, seed)) {
             List<Integer> restarted = RowCluster.ALL;
             int round = 0;
             while (round < roundCount && violations.isEmpty()) {

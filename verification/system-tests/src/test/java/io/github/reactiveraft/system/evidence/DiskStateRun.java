@@ -30,6 +30,7 @@ final class DiskStateRun {
     private static final int FILL_STEP_ROWS = 25_000;
     private static final int FILL_STEPS_PER_SNAPSHOT = 20;
     private static final int MAX_IN_FLIGHT = 1_024;
+    private static final int ANY_ROW_PERCENT = 5;
     private static final int MAX_IDLE_WAIT_SECONDS = 45;
 
     private final RowCluster cluster;
@@ -60,9 +61,8 @@ final class DiskStateRun {
         report("restart, s", restart());
         for (int size : sizes) {
             fill(size * ROWS_PER_MB);
-            if (size == sizes.get(0)) {
-                warmUp();
-            }
+            awaitIdle();
+            tell("Warmed up at " + shortLoad(ANY_ROW_PERCENT) + " commands per second");
             snapshotsUnderLoad();
             report("restart after the load, s", restart());
             cluster.snapshotAll();
@@ -71,6 +71,7 @@ final class DiskStateRun {
         }
         int node = cluster.follower();
         cutTransfer(node, transfer(node, copy));
+        report("commands per second, spread evenly over all rows", shortLoad(100));
         tell("Checking every row on every member");
         violations.addAll(cluster.check(RowCluster.ALL));
         report("peak resident memory of the whole run, MB", cluster.peakMemoryBytes() / MB);
@@ -89,19 +90,21 @@ final class DiskStateRun {
         }
     }
 
-    private void warmUp() {
-        try (RowLoad load = new RowLoad(cluster, rate, MAX_IN_FLIGHT, 0)) {
+    /** Returns the commands per second. */
+    private long shortLoad(int anyRowPercent) {
+        long start = System.nanoTime();
+        try (RowLoad load = new RowLoad(cluster, rate, MAX_IN_FLIGHT, anyRowPercent, 0)) {
             Pause.of(loadTime.dividedBy(3));
-            tell("Warmed up with " + load.finish().count() + " commands");
+            return Math.round(load.finish().count() / secondsSince(start));
         }
-        cluster.snapshotAll();
     }
 
     private void snapshotsUnderLoad() {
+        cluster.snapshotAll();
         long term = cluster.term();
         long written = writtenBytes();
         long start = System.nanoTime();
-        try (RowLoad load = new RowLoad(cluster, rate, MAX_IN_FLIGHT, cluster.rowCount())) {
+        try (RowLoad load = new RowLoad(cluster, rate, MAX_IN_FLIGHT, ANY_ROW_PERCENT, cluster.rowCount())) {
             List<Snapshot> snapshots = Objects.requireNonNull(Flux.fromIterable(RowCluster.ALL)
                     .flatMap(this::snapshots)
                     .doOnNext(snapshot -> tell(snapshot.toString()))
