@@ -128,8 +128,8 @@ public final class NodeConfig {
 
     /** The names of the cluster and its members, and everything that {@link #tune} sets. */
     public RaftSettings settings() {
-        String cluster = values.parsed(CLUSTER, NodeConfig::name).value();
-        String group = values.parsed(GROUP, NodeConfig::name).value();
+        String cluster = values.parsed(CLUSTER, text -> nameOf("cluster", text));
+        String group = values.parsed(GROUP, text -> nameOf("group", text));
         boolean isJoining = isJoining();
         String[] initial = members().keySet().stream().map(NodeId::value).toArray(String[]::new);
         return RaftSettings.of(spec -> {
@@ -219,6 +219,17 @@ public final class NodeConfig {
 
     private SortedMap<NodeId, String> members() {
         return values.parsed(MEMBERS, ValueParser::members);
+    }
+
+    /** Clusters and groups are named by the rule for nodes. */
+    private static String nameOf(String kind, String text) {
+        try {
+            return name(text).value();
+        } catch (IllegalArgumentException wrong) {
+            // Without the cause, because some reports show only the innermost message.
+            throw new IllegalArgumentException(
+                    String.valueOf(wrong.getMessage()).replaceFirst("node id", kind + " name"));
+        }
     }
 
     private static NodeId name(String text) {

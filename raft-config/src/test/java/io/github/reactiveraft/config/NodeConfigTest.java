@@ -146,6 +146,12 @@ class NodeConfigTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             election-timout=2s                | --election-timout is no setting
             node=                             | --node is not set
+            quota=1GiB                        | ServiceBuilder.quota for a service, or with RecipeQuota
+            cluster=a/b                       | --cluster is not valid: A cluster name takes 1 to 64
+            group=a/b                         | --group is not valid: A group name takes 1 to 64
+            node=a/b                          | --node is not valid: A node id takes 1 to 64
+            store-memory=31MiB                | --store-memory is not valid: The memory of the store takes 32 MiB
+            store-memory=1025GiB              | --store-memory is not valid: The memory of the store takes 32 MiB
             node=n9                           | --members does not have this node, n9
             node=N1 strict-bootstrap=true     | --members does not have this node, N1
             raft.electionTimeout=2s           | is no setting of a node. Write --election-timeout

@@ -54,6 +54,10 @@ public final class SettingValues {
         if (similar.isPresent() && similar.get().key().equals(name)) {
             return similar.get();
         }
+        if (name.equalsIgnoreCase("quota")) {
+            throw new IllegalArgumentException(labels.apply(name) + " is no setting of a node. Set the quota with"
+                    + " ServiceBuilder.quota for a service, or with RecipeQuota for the recipes");
+        }
         throw new IllegalArgumentException(labels.apply(name) + " is no setting of a node. "
                 + similar.map(meant -> "Write " + label(meant))
                         .orElseGet(() -> "These are: "
