@@ -106,6 +106,11 @@
         </dependency>
         <dependency>
             <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-rocksdb</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.github.reactiveraft</groupId>
             <artifactId>raft-processes</artifactId>
             <version>${project.version}</version>
             <scope>test</scope>

@@ -13,6 +13,7 @@ import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.storage.LostMajority;
 import io.github.reactiveraft.core.storage.RaftStorage;
+import io.github.reactiveraft.core.storage.StorageVerdict;
 import io.github.reactiveraft.processes.FreePorts;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Query;
@@ -169,6 +170,24 @@ class StoreOnDiskTest {
 
         StepVerifier.create(node(0).admin().takeBackup().then())
                 .verifyErrorSatisfies(failure -> assertThat(failure).hasMessageContaining("CORRUPT"));
+    }
+
+    @Test
+    void anInspectionCallsBothSnapshotsCorruptThatShareADamagedFile() throws IOException {
+        memberCount = 1;
+        startAll("rocksdb");
+        addAndCompact();
+        client(0).submit(new Nothing()).block();
+        node(0).admin().takeSnapshot(node(0).id()).block();
+        stop(0);
+        Path shared = damageLargestFile(0);
+
+        assertThat(RaftStorage.in(directory(0)).inspect().findings()).hasSize(2).allSatisfy(finding -> {
+            assertThat(finding.verdict()).isEqualTo(StorageVerdict.CORRUPT);
+            assertThat(finding.toString())
+                    .contains(shared.toString())
+                    .doesNotContain("starts from a later one", "starts without it");
+        });
     }
 
     @Test

@@ -94,6 +94,36 @@ class ServiceBeansTest extends ApplicationFixture {
         assertThat(add(start(node(1, 1), Stock.class))).isEqualTo(2);
     }
 
+    @Test
+    void serviceOnDiskRestartsFromItsSnapshot() {
+        String node = node(1, 1) + " raft.store=rocksdb";
+        try (var first = start(node, Stock.class)) {
+            add(first);
+            takeSnapshotOfFiles(first);
+            add(first);
+        }
+
+        assertThat(add(start(node, Stock.class))).isEqualTo(3);
+    }
+
+    @Test
+    void recipesOnDiskRestartFromTheirSnapshot() {
+        String node = node(1, 1) + " raft.store=rocksdb raft.recipes.quota=20GB";
+        try (var first = start(node)) {
+            first.getBean(Recipes.class).counter("visits").add(42).block(LIMIT);
+            takeSnapshotOfFiles(first);
+        }
+
+        assertThat(start(node).getBean(Recipes.class).counter("visits").get().block(LIMIT))
+                .isEqualTo(42);
+    }
+
+    private void takeSnapshotOfFiles(ApplicationContext application) {
+        var node = nodeOf(application);
+        node.admin().takeSnapshot(node.id()).block(LIMIT);
+        assertThat(directory.resolve("n1")).isDirectoryContaining("glob:**/content-*.data");
+    }
+
     private static int add(ApplicationContext application) {
         return requireNonNull(application
                 .getBean(ServiceClient.class)
