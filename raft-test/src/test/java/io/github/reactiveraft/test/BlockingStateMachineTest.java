@@ -179,6 +179,25 @@ class BlockingStateMachineTest {
     }
 
     @Test
+    void preferredMemberThatIsBehindDoesNotHideAnother() {
+        ClusterNode<Long, String, Long> leader = ready();
+        ClusterNode<Long, String, Long> behind = cluster.followers().get(0);
+        ClusterNode<Long, String, Long> healthy = cluster.followers().get(1);
+        cluster.stallStateMachine(behind, Duration.ofMinutes(5));
+        leader.submit(1L).block();
+        cluster.advance(STALL);
+        var admin = leader.raft().orElseThrow().admin();
+        cluster.drive(admin.members()
+                        .flatMapMany(members -> admin.changeMembers(members.ledBy(
+                                behind.id().toString(), healthy.id().toString())))
+                        .take(STALL, cluster.scheduler()))
+                .blockLast();
+        cluster.advance(Duration.ofSeconds(30));
+
+        assertThat(cluster.leader()).isEqualTo(healthy);
+    }
+
+    @Test
     void stopWaitsForTheStateMachine() {
         ready();
         ClusterNode<Long, String, Long> follower = cluster.followers().get(0);

@@ -51,13 +51,15 @@ final class PreferredLeaders {
                 && membership.voters().stream().anyMatch(membership::isPreferred);
     }
 
+    /** The members take turns, because one may refuse. */
     private Flux<Event> attempts() {
         Duration interval = group.timing().electionTimeoutMax().multipliedBy(ATTEMPT_TIMEOUTS);
         return Mono.delay(interval, group.loop())
                 .flatMapIterable(waited -> leadership.view().membership().voters())
                 .filter(voter -> leadership.view().membership().isPreferred(voter) && isReady.test(voter))
-                .next()
-                .<Event>map(HandoverAsked::new)
-                .repeat();
+                .collectList()
+                .filter(ready -> !ready.isEmpty())
+                .repeat()
+                .index((attempt, ready) -> new HandoverAsked(ready.get(Math.floorMod(attempt, ready.size()))));
     }
 }
