@@ -17,6 +17,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerRequestSizer;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,11 +35,16 @@ public final class SnapshotFetcher {
 
     private static final int WINDOW = 2;
 
+    /** On a fast connection. A thread then finds several chunks when it wakes up. */
+    private static final int MAX_WINDOW = 16;
+
     /**
-     * For a large snapshot. With more chunks under way, a thread finds several when it wakes up, and a long round trip
-     * matters less.
+     * A wider window holds only what the connection has lately carried in this time, because heartbeats wait for it.
      */
-    private static final int LARGE_WINDOW = 16;
+    private static final long WINDOW_NANOS = Duration.ofMillis(40).toNanos();
+
+    /** The window is chosen anew after so many bytes. */
+    private static final long ROUND_BYTES = 32 << 20;
 
     private static final int FIRST_BYTES = 1024;
 
@@ -118,12 +124,14 @@ public final class SnapshotFetcher {
 
     /** Ends early if the receiver skips files that it has; the chunks after those must be requested anew. */
     private Flux<Boolean> untilSkipped(Fetch fetch, SnapshotReceiver receiver) {
-
+        int ahead = fetch.byteCount() < LARGE_BYTES
+                ? 0
+                : AHEAD_BYTES / group.limits().batchBytes();
         return chunks(fetch, receiver.offset())
                 .concatMap(
                         chunk -> storage.onIo(() -> write(fetch, receiver, chunk))
                                 .publishOn(group.loop()),
-                        aheadCount(fetch))
+                        ahead)
                 .takeUntil(hasSkipped -> hasSkipped);
     }
 
@@ -189,23 +197,13 @@ public final class SnapshotFetcher {
         if (from >= fetch.byteCount()) {
             return Flux.empty();
         }
-        PeerRequestSizer size =
-                new PeerRequestSizer(group.limits().batchBytes(), window(fetch), group.timing(), group.time());
+        PeerRequestSizer size = new PeerRequestSizer(group.limits().batchBytes(), WINDOW, group.timing(), group.time());
         AtomicLong next = new AtomicLong(from);
-        return Flux.defer(() -> next.get() == from ? first(fetch, from, size) : following(fetch, next.get(), size))
+        AtomicInteger window = new AtomicInteger(WINDOW);
+        return Flux.defer(() -> next.get() == from ? first(fetch, from, size) : round(fetch, next.get(), size, window))
                 .doOnNext(taken -> next.set(taken.end()))
                 .repeat(() -> next.get() < fetch.byteCount())
                 .map(Taken::chunk);
-    }
-
-    private int window(Fetch fetch) {
-        return Math.max(WINDOW, Math.min(LARGE_WINDOW, aheadCount(fetch) / 2));
-    }
-
-    private int aheadCount(Fetch fetch) {
-        return fetch.byteCount() < LARGE_BYTES
-                ? 0
-                : AHEAD_BYTES / group.limits().batchBytes();
     }
 
     private Flux<Taken> first(Fetch fetch, long from, PeerRequestSizer size) {
@@ -215,9 +213,10 @@ public final class SnapshotFetcher {
                 .flux();
     }
 
-    private Flux<Taken> following(Fetch fetch, long from, PeerRequestSizer size) {
+    private Flux<Taken> round(Fetch fetch, long from, PeerRequestSizer size, AtomicInteger window) {
+        long begunAt = group.time().nanos();
         return Flux.<FetchSnapshot, Long>generate(() -> from, (offset, sink) -> {
-                    if (offset >= fetch.byteCount()) {
+                    if (offset >= Math.min(fetch.byteCount(), from + ROUND_BYTES)) {
                         sink.complete();
                         return offset;
                     }
@@ -225,8 +224,15 @@ public final class SnapshotFetcher {
                     sink.next(request);
                     return offset + request.maxBytes();
                 })
-                .flatMapSequential(request -> chunk(fetch, request, size), window(fetch), 1)
+                .flatMapSequential(request -> chunk(fetch, request, size), window.get(), 1)
+                .doOnComplete(() -> window.set(windowAfter(group.time().nanos() - begunAt)))
                 .takeUntil(Taken::isTooShort);
+    }
+
+    private int windowAfter(long roundNanos) {
+        long byteCount = Math.min(AHEAD_BYTES / 2, ROUND_BYTES * WINDOW_NANOS / Math.max(1, roundNanos));
+        return (int)
+                Math.max(WINDOW, Math.min(MAX_WINDOW, byteCount / group.limits().batchBytes()));
     }
 
     private static FetchSnapshot request(Fetch fetch, long offset, int chunkBytes) {
@@ -238,7 +244,7 @@ public final class SnapshotFetcher {
         return Mono.defer(() -> {
             long askedAt = group.time().nanos();
             return new PeerClient(group, transport, fetch.from().node(), verdict -> {})
-                    .call(request, PeerRequestSizer.timeout(group.timing(), (long) window(fetch) * request.maxBytes()))
+                    .call(request, PeerRequestSizer.timeout(group.timing(), (long) WINDOW * request.maxBytes()))
                     .map(reply -> new Taken(request, checked(fetch, request, reply)))
                     .doOnNext(taken -> arrived(taken, askedAt, size));
         });

@@ -57,15 +57,6 @@ class SnapshotFetcherTest extends FetcherFixture {
     }
 
     @Test
-    void sixteenChunksOfALargeSnapshotAreUnderWay() {
-        fetcher.fetch(new Fetch(fetch.from(), SNAPSHOT, 1L << 30));
-        bench.io.runAll();
-        answer(0);
-
-        assertThat(peer.calls()).hasSize(1 + 16);
-    }
-
-    @Test
     void slowDiskSlowsThePull() {
         fetcher.fetch(fetch);
         bench.io.runAll();
