@@ -101,6 +101,26 @@ class FileMachineTest {
         }
     }
 
+    @Test
+    void memberWithoutAnyRoomDoesNotKeepTheLeadersLog() {
+        try (SimCluster<Long, String, Long> cluster = started(FileSum::new)) {
+            int leader =
+                    IntStream.range(0, 3).filter(cluster::isLeader).findFirst().orElseThrow();
+            int full = (leader + 1) % 3;
+            cluster.disconnect(full);
+            add(cluster, leader, 12, () -> {});
+            cluster.disk(full).disk().full(true);
+            cluster.connect(full);
+
+            add(cluster, leader, 120, () -> {});
+
+            assertThat(cluster.disk(leader).disk().names("").stream()
+                            .flatMap(name -> SnapshotName.id(name).stream())
+                            .map(EntryId::index))
+                    .allMatch(index -> index > 80);
+        }
+    }
+
     private static void add(SimCluster<Long, String, Long> cluster, int through, int count, Runnable beforeEach) {
         for (int i = 0; i < count; i++) {
             beforeEach.run();

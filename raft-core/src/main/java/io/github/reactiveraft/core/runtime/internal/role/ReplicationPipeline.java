@@ -25,6 +25,7 @@ import io.github.reactiveraft.core.runtime.internal.peer.PeerMismatch;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerRequestSizer;
 import io.github.reactiveraft.core.runtime.internal.role.ReplicationCursor.Cut;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
@@ -53,6 +54,9 @@ final class ReplicationPipeline {
     private final DrainLoop drain = new DrainLoop();
     private long lastSent;
 
+    /** Not null from the arrival of a snapshot, for as long as the peer gains on the log or keeps up with it. */
+    private @Nullable PeerProgress afterSnapshot;
+
     /** What the throttle asks for before the next entries. */
     private Duration pause = Duration.ZERO;
 
@@ -79,7 +83,7 @@ final class ReplicationPipeline {
         RaftLimits limits = group.limits();
         this.size = new PeerRequestSizer(limits.batchBytes(), limits.windowCount(), group.timing(), group.time());
         this.cursor = new ReplicationCursor(limits, size, leadership.log(), leadership.view());
-        this.offer = new SnapshotOffer(leadership.snapshots(), peer.id());
+        this.offer = new SnapshotOffer(group, leadership.snapshots(), peer.id());
         this.throttle = leadership.log().catchUpThrottle();
         this.lastSent = group.time().nanos();
         this.latestLastIndex = leadership.view().log().lastIndex();
@@ -265,13 +269,14 @@ final class ReplicationPipeline {
     private Mono<Event> announce(InstallSnapshot request, long round) {
         return call(request, 0)
                 .doOnNext(reply -> announced(request, reply.response()))
-                .switchIfEmpty(Mono.fromRunnable(offer::withdraw))
+                .switchIfEmpty(Mono.fromRunnable(offer::unanswered))
                 .handle((reply, sink) -> forward(request.snapshot().index(), round, reply, sink));
     }
 
     private void announced(InstallSnapshot request, RaftResponse response) {
         if (response instanceof Appended appended && appended.term() == request.term()) {
             cursor.installed(request.snapshot().index(), appended.matchIndex());
+            afterSnapshot = new PeerProgress(group);
         }
         if (!(response instanceof SnapshotWanted)) {
             offer.withdraw();
@@ -293,11 +298,12 @@ final class ReplicationPipeline {
     }
 
     /**
-     * The log must stay behind this index: for a peer that is offered a snapshot, or that would be further without the
-     * throttle. Else very high. On the loop only.
+     * The log must stay behind this index: for a peer that is offered a snapshot, that would soon need another one, or
+     * that would be further without the throttle. Else very high. On the loop only.
      */
     long offeredIndex() {
-        return Math.min(offer.lastIndex(), throttle.isLimiting() ? cursor.matchIndex() : Long.MAX_VALUE);
+        boolean isGaining = throttle.isLimiting() || (afterSnapshot != null && isAnswering());
+        return Math.min(offer.lastIndex(), isGaining ? cursor.matchIndex() : Long.MAX_VALUE);
     }
 
     /** Answers on the loop. Empty if no answer came in time, whatever the reason: that costs time only. */
@@ -369,6 +375,10 @@ final class ReplicationPipeline {
             sampledAt = now;
             previousLastIndex = latestLastIndex;
             latestLastIndex = leadership.view().log().lastIndex();
+            offer.withdrawIfStalled();
+            if (afterSnapshot != null && afterSnapshot.hasStalledAt(Math.max(0, previousLastIndex - matchIndex()))) {
+                afterSnapshot = null;
+            }
         }
     }
 

@@ -5,35 +5,36 @@ import io.github.reactiveraft.api.model.RaftRequest.InstallSnapshot;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.spi.SnapshotReader;
 import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /**
  * The snapshot that a leader offers to a peer whose next entries are gone (§7). It stays open, and the log behind it is
- * kept, for as long as the peer answers and gets on. One that begins again and again, as with a full disk, is offered
- * the newest snapshot instead, or the log would fill this disk too. On the loop only.
+ * kept, for as long as the peer makes progress, also across a short break. One that makes none, as with a full disk, is
+ * offered the newest snapshot instead, or the log would fill this disk too. On the loop only.
  */
 final class SnapshotOffer {
 
-    private static final int MAX_ATTEMPTS = 2;
-
+    private final GroupContext group;
     private final SnapshotCatalog snapshots;
     private final NodeId peer;
     private @Nullable SnapshotReader reader;
+    private PeerProgress progress;
     private boolean isOpening;
     private boolean isEnded;
 
-    SnapshotOffer(SnapshotCatalog snapshots, NodeId peer) {
+    SnapshotOffer(GroupContext group, SnapshotCatalog snapshots, NodeId peer) {
+        this.group = group;
+        this.progress = new PeerProgress(group);
         this.peer = peer;
         this.snapshots = snapshots;
     }
 
     /** Announces the offered snapshot, or else the newest one; empty if there is none. */
     Mono<InstallSnapshot> announcement(RaftView view) {
-        if (snapshots.attemptCount(peer) > MAX_ATTEMPTS) {
-            withdraw();
-        }
+
         SnapshotReader open = reader;
         if (open != null) {
             return Mono.just(announcement(view, open));
@@ -61,6 +62,7 @@ final class SnapshotOffer {
             snapshots.close(opened);
         } else {
             reader = opened;
+            progress = new PeerProgress(group);
             snapshots.offered(peer);
         }
     }
@@ -71,7 +73,21 @@ final class SnapshotOffer {
         return open == null ? Long.MAX_VALUE : open.meta().index();
     }
 
-    /** The peer has the snapshot, or does not answer. The next announcement offers the newest one. */
+    /** To be called regularly. */
+    void withdrawIfStalled() {
+        if (reader != null && progress.hasStalledAt(reader.byteCount() - snapshots.fetchedBytes(peer))) {
+            withdraw();
+        }
+    }
+
+    /** Nothing is kept for a peer that is down, unless it has a part of the snapshot. */
+    void unanswered() {
+        if (snapshots.fetchedBytes(peer) == 0) {
+            withdraw();
+        }
+    }
+
+    /** The peer has the snapshot, or will not get it. The next announcement offers the newest one. */
     void withdraw() {
         SnapshotReader open = reader;
         if (open != null) {

@@ -49,8 +49,8 @@ public final class SnapshotCatalog {
     private final Throttle throttle;
     private final AtomicInteger waitingCount = new AtomicInteger();
 
-    /** For each peer that has an offer, how often it has asked for the first chunk. */
-    private final Map<NodeId, Integer> attemptCounts = new ConcurrentSkipListMap<>();
+    /** For each peer that has an offer, the highest offset that it has asked for. */
+    private final Map<NodeId, Long> offsets = new ConcurrentSkipListMap<>();
 
     private @Nullable SnapshotMeta newest;
     /** Whether a failure was logged since a snapshot was last opened; on the io thread only. */
@@ -197,24 +197,22 @@ public final class SnapshotCatalog {
         }
     }
 
-    /** Begins to count the attempts of a peer to fetch a snapshot. */
+    /** Begins to follow how far a peer gets with a snapshot. */
     public void offered(NodeId peer) {
-        attemptCounts.put(peer, 0);
+        offsets.put(peer, 0L);
     }
 
     public void withdrawn(NodeId peer) {
-        attemptCounts.remove(peer);
+        offsets.remove(peer);
     }
 
     /** A peer asks for a chunk; from any thread. */
     public void asked(NodeId peer, FetchSnapshot request) {
-        if (request.offset() == 0) {
-            attemptCounts.computeIfPresent(peer, (node, count) -> count + 1);
-        }
+        offsets.computeIfPresent(peer, (node, offset) -> Math.max(offset, request.offset()));
     }
 
-    public int attemptCount(NodeId peer) {
-        return attemptCounts.getOrDefault(peer, 0);
+    public long fetchedBytes(NodeId peer) {
+        return offsets.getOrDefault(peer, 0L);
     }
 
     /** Answers a peer; from any thread. If the disk fails, the peer is told so, and asks again. */

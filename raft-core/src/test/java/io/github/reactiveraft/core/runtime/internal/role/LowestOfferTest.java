@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.RaftRequest.InstallSnapshot;
-import io.github.reactiveraft.api.model.RaftResponse.Appended;
+import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.Bench;
 import io.github.reactiveraft.core.runtime.Images;
@@ -43,9 +43,9 @@ class LowestOfferTest {
         offer(bench.n2);
         assertThat(roles.lowestOffer()).isEqualTo(10);
 
-        bench.n3.last().answer(new Appended(7, 10));
+        bench.n3.last().answer(new RaftResponse.Refused(RaftResponse.Refused.Reason.NOT_RUNNING, "it stops"));
         assertThat(roles.lowestOffer()).isEqualTo(15);
-        bench.n2.last().answer(new Appended(7, 15));
+        bench.n2.last().answer(new RaftResponse.Refused(RaftResponse.Refused.Reason.NOT_RUNNING, "it stops"));
         assertThat(roles.lowestOffer()).isEqualTo(Long.MAX_VALUE);
     }
 

@@ -87,12 +87,20 @@ class ReplicationSnapshotTest extends PipelineFixture {
     }
 
     @Test
-    void offerKeepsTheLogBehindItUntilItIsOver() {
+    void logStaysBehindTheSnapshotUntilThePeerStalls() {
         ReplicationPipeline pipeline = offered();
         assertThat(pipeline.offeredIndex()).isEqualTo(10);
 
         peer.last().answer(new Appended(7, 10));
+        assertThat(pipeline.offeredIndex()).isEqualTo(10);
 
+        // It answers, but its disk takes nothing more.
+        for (int i = 0; i < 220; i++) {
+            beat();
+            peer.last().answer(new Appended(7, 10));
+        }
+
+        assertThat(pipeline.isAnswering()).isTrue();
         assertThat(pipeline.offeredIndex()).isEqualTo(Long.MAX_VALUE);
     }
 

@@ -25,7 +25,7 @@ class SnapshotOfferTest {
     private final HookedSnapshots snapshots =
             bench.storage.having(snapshot(5), Images.state(100)).snapshots();
     private final SnapshotCatalog shelf = bench.catalog(snapshot(5));
-    private final SnapshotOffer offer = new SnapshotOffer(shelf, Words.N2);
+    private final SnapshotOffer offer = new SnapshotOffer(bench.group(), shelf, Words.N2);
     private final RaftView view = leaderBehind(5, 8);
     private final List<InstallSnapshot> announced = new ArrayList<>();
 
@@ -71,7 +71,9 @@ class SnapshotOfferTest {
 
     @Test
     void nothingIsAnnouncedWhileThereIsNoneOrItIsStillBeingOpened() {
-        new SnapshotOffer(bench.catalog(null), Words.N2).announcement(view).subscribe(announced::add);
+        new SnapshotOffer(bench.group(), bench.catalog(null), Words.N2)
+                .announcement(view)
+                .subscribe(announced::add);
         assertThat(bench.io.waitingCount()).isZero();
 
         for (int i = 0; i < 3; i++) {

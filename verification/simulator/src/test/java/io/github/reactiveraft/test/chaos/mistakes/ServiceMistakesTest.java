@@ -16,7 +16,7 @@ class ServiceMistakesTest {
     }
 
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = 1)
+    @ValueSource(longs = {1, 14})
     void followersAndConsumersRecoverInTheClusterThatRemains(long seed) {
         MistakeReport report = MistakeRun.of(
                         MistakePlan.of(seed),
