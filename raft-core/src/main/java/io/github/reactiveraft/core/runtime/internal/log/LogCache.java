@@ -93,6 +93,11 @@ public final class LogCache {
         appliedBytes += bytes;
     }
 
+    /** The size of all entries that this node has applied. */
+    public long appliedBytes() {
+        return appliedBytes;
+    }
+
     /** A new throttle for work that competes with this log; it may be used on either thread. */
     public Throttle throttle() {
         return new Throttle(group, storage, () -> appliedBytes);

@@ -7,7 +7,7 @@ import java.time.Duration;
 /** Whether a peer for which the leader keeps its log still gets closer to its goal. On the loop only. */
 final class PeerProgress {
 
-    /** Enough for a restart. The log of this time is what a peer that has stalled costs the leader. */
+    /** Enough for a restart. */
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private static final int LEAST_ELECTION_TIMEOUTS = 10;

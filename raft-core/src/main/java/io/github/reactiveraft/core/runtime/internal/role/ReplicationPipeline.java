@@ -375,7 +375,7 @@ final class ReplicationPipeline {
             sampledAt = now;
             previousLastIndex = latestLastIndex;
             latestLastIndex = leadership.view().log().lastIndex();
-            offer.withdrawIfStalled();
+            offer.withdrawIfStalled(isAnswering(), leadership.log().appliedBytes());
             if (afterSnapshot != null && afterSnapshot.hasStalledAt(Math.max(0, previousLastIndex - matchIndex()))) {
                 afterSnapshot = null;
             }

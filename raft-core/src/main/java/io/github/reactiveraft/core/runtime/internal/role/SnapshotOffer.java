@@ -22,6 +22,7 @@ final class SnapshotOffer {
     private final NodeId peer;
     private @Nullable SnapshotReader reader;
     private PeerProgress progress;
+    private long logBytesBeforeStall;
     private boolean isOpening;
     private boolean isEnded;
 
@@ -63,7 +64,7 @@ final class SnapshotOffer {
         } else {
             reader = opened;
             progress = new PeerProgress(group);
-            snapshots.offered(peer);
+            snapshots.offered(peer, opened.meta().lastIncluded());
         }
     }
 
@@ -73,9 +74,17 @@ final class SnapshotOffer {
         return open == null ? Long.MAX_VALUE : open.meta().index();
     }
 
-    /** To be called regularly. */
-    void withdrawIfStalled() {
-        if (reader != null && progress.hasStalledAt(reader.byteCount() - snapshots.fetchedBytes(peer))) {
+    /**
+     * To be called regularly. A peer that answers may only be waiting for its disk or for a lost chunk, so it keeps the
+     * offer until that costs more log than it has fetched.
+     *
+     * @param logBytes the size of all entries so far
+     */
+    void withdrawIfStalled(boolean isAnswering, long logBytes) {
+        long fetchedBytes = snapshots.fetchedBytes(peer);
+        if (reader == null || !progress.hasStalledAt(reader.byteCount() - fetchedBytes)) {
+            logBytesBeforeStall = logBytes;
+        } else if (!isAnswering || logBytes - logBytesBeforeStall >= fetchedBytes) {
             withdraw();
         }
     }

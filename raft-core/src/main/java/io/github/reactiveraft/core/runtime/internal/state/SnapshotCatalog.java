@@ -49,8 +49,8 @@ public final class SnapshotCatalog {
     private final Throttle throttle;
     private final AtomicInteger waitingCount = new AtomicInteger();
 
-    /** For each peer that has an offer, the highest offset that it has asked for. */
-    private final Map<NodeId, Long> offsets = new ConcurrentSkipListMap<>();
+    /** For each peer that has an offer, its request with the highest offset. */
+    private final Map<NodeId, FetchSnapshot> furthest = new ConcurrentSkipListMap<>();
 
     private @Nullable SnapshotMeta newest;
     /** Whether a failure was logged since a snapshot was last opened; on the io thread only. */
@@ -198,21 +198,27 @@ public final class SnapshotCatalog {
     }
 
     /** Begins to follow how far a peer gets with a snapshot. */
-    public void offered(NodeId peer) {
-        offsets.put(peer, 0L);
+    public void offered(NodeId peer, EntryId snapshot) {
+        furthest.put(peer, new FetchSnapshot(snapshot, 0, 1));
     }
 
     public void withdrawn(NodeId peer) {
-        offsets.remove(peer);
+        furthest.remove(peer);
     }
 
     /** A peer asks for a chunk; from any thread. */
     public void asked(NodeId peer, FetchSnapshot request) {
-        offsets.computeIfPresent(peer, (node, offset) -> Math.max(offset, request.offset()));
+        furthest.computeIfPresent(
+                peer,
+                (node, known) ->
+                        request.lastIncluded().equals(known.lastIncluded()) && request.offset() > known.offset()
+                                ? request
+                                : known);
     }
 
     public long fetchedBytes(NodeId peer) {
-        return offsets.getOrDefault(peer, 0L);
+        FetchSnapshot request = furthest.get(peer);
+        return request == null ? 0 : request.offset();
     }
 
     /** Answers a peer; from any thread. If the disk fails, the peer is told so, and asks again. */

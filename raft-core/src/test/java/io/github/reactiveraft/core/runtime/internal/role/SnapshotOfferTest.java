@@ -5,6 +5,7 @@ import static io.github.reactiveraft.core.runtime.Words.leaderBehind;
 import static io.github.reactiveraft.core.runtime.Words.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.model.RaftRequest.InstallSnapshot;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
@@ -17,6 +18,8 @@ import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.Disposable;
 
 class SnapshotOfferTest {
@@ -52,6 +55,21 @@ class SnapshotOfferTest {
 
         assertThat(announced).extracting(InstallSnapshot::snapshot).containsExactly(snapshot(5), snapshot(5));
         assertThat(snapshots.calls("open")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 19, 5000, true", "false, 21, 0, false", "true, 600, 79, true", "true, 21, 80, false"})
+    void stalledPeerKeepsItForAWhileAndLongerIfItAnswers(
+            boolean isAnswering, int seconds, long logBytes, boolean isKept) {
+        announce();
+        shelf.asked(Words.N2, new RaftRequest.FetchSnapshot(snapshot(5).lastIncluded(), 80, 10));
+        shelf.asked(Words.N2, new RaftRequest.FetchSnapshot(snapshot(3).lastIncluded(), 90, 10));
+        offer.withdrawIfStalled(true, 1_000);
+
+        bench.passMillis(seconds * 1_000L);
+        offer.withdrawIfStalled(isAnswering, 1_000 + logBytes);
+
+        assertThat(offer.lastIndex()).isEqualTo(isKept ? 5 : Long.MAX_VALUE);
     }
 
     @Test
