@@ -11,8 +11,13 @@ open module io.github.reactiveraft.api {
     requires transitive reactor.core;
 
     exports io.github.reactiveraft.api;
+    exports io.github.reactiveraft.api.host;
     exports io.github.reactiveraft.api.model;
     exports io.github.reactiveraft.api.spi;
+    exports io.github.reactiveraft.api.host.internal to
+            io.github.reactiveraft.core,
+            io.github.reactiveraft.transport.rsocket,
+            io.github.reactiveraft.test;
     exports io.github.reactiveraft.api.session to
             io.github.reactiveraft.core,
             io.github.reactiveraft.transport.rsocket,

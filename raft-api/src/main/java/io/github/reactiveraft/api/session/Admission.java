@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Limits the number and total size of waiting requests. For any thread. */
@@ -12,12 +13,23 @@ public final class Admission {
 
     private final String place;
     private final int maxCount;
-    private final long maxBytes;
+    private final LongSupplier maxBytes;
+    private final int requestBytes;
     private final AtomicInteger count = new AtomicInteger();
     private final AtomicLong bytes = new AtomicLong();
 
     /** @param place where the requests wait, for messages */
     public Admission(String place, int maxCount, long maxBytes) {
+        this(place, maxCount, () -> maxBytes, 0);
+    }
+
+    /**
+     * With a limit of bytes that may change.
+     *
+     * @param requestBytes what each request counts beside its size
+     */
+    public Admission(String place, int maxCount, LongSupplier maxBytes, int requestBytes) {
+        this.requestBytes = requestBytes;
         this.place = place;
         this.maxCount = maxCount;
         this.maxBytes = maxBytes;
@@ -35,7 +47,7 @@ public final class Admission {
     public RaftException.@Nullable Overloaded admit(int size) {
         int nowCount = count.incrementAndGet();
         long nowBytes = bytes.addAndGet(size);
-        if (nowCount <= maxCount && (nowBytes <= maxBytes || nowBytes == size)) {
+        if (nowCount <= maxCount && (fits(nowCount, nowBytes) || nowBytes == size)) {
             return null;
         }
         release(size);
@@ -47,11 +59,15 @@ public final class Admission {
     public boolean admitAll(int requestCount, long size) {
         int nowCount = count.addAndGet(requestCount);
         long nowBytes = bytes.addAndGet(size);
-        if (nowCount <= maxCount && nowBytes <= maxBytes) {
+        if (nowCount <= maxCount && fits(nowCount, nowBytes)) {
             return true;
         }
         releaseAll(requestCount, size);
         return false;
+    }
+
+    private boolean fits(long requestCount, long size) {
+        return size + requestCount * requestBytes <= maxBytes.getAsLong();
     }
 
     /** A counted request was answered. */

@@ -98,4 +98,9 @@ public interface LogStorage {
 
     /** Releases the lock. Idempotent; never fails. */
     void close();
+
+    /**
+     * The group has become idle, so buffers can be freed until they are needed again. It may be called after the close.
+     */
+    default void releaseBuffers() {}
 }

@@ -1,0 +1,66 @@
+package io.github.reactiveraft.api.host;
+
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * Creates and deletes groups, and adds and drains hosts. Nothing happens before a subscription. Every call can be
+ * repeated. A request that cannot be met fails with {@link RaftException.Rejected}, and changes nothing.
+ *
+ * <p>An accepted change is replicated, so it goes on if the subscriber cancels or fails. The calls that return a
+ * {@code Flux} emit the placement whenever it has changed, and have no timeout: {@link Placement#problems} says what
+ * they wait for. Later releases may add methods.
+ */
+public interface HostAdmin {
+    /** The name of the group that keeps the catalog of hosts and groups. All hosts are its members. */
+    String CATALOG_GROUP = "_hosts";
+
+    /** The hosts and groups. If the catalog has no leader, any host tells what it knows. */
+    Mono<Placement> placement();
+
+    /**
+     * Creates a group or all shards, and completes when they serve. If they exist with the same kind and number of
+     * shards, they stay as they are, so an application can call this at every start.
+     *
+     * @return fails with {@link RaftException.Unavailable} and the reason after 30 s without progress
+     */
+    Mono<Void> createGroup(GroupSpec spec);
+
+    /**
+     * Deletes a group or all shards with their data, and completes when too few replicas are left to serve. Hosts that
+     * are down delete theirs when they return.
+     *
+     * @param name the {@link GroupSpec#name}
+     * @return fails with {@link RaftException.Unavailable} and the reason after 30 s without progress
+     */
+    Mono<Void> deleteGroup(String name);
+
+    /** Gives an existing group or all shards this number of replicas, or these hosts; completes when they have them. */
+    Flux<Placement> moveGroup(GroupSpec spec);
+
+    /** Lets the hosts start those replicas of a group or of all shards again that have failed. */
+    Mono<Void> restartGroup(String name);
+
+    /** Adds a running host that is set to join, and completes when the cluster is balanced. Drain it to undo this. */
+    Flux<Placement> addHost(NodeId host, String address);
+
+    /** Moves all replicas away from a host, also from one that is down; completes when it has none. */
+    Flux<Placement> drainHost(NodeId host);
+
+    /** Ends the draining of a host, which then gets its share of replicas again. */
+    Mono<Void> cancelDrain(NodeId host);
+
+    /** Removes a drained host from the cluster. It can be stopped for good afterwards. */
+    Mono<Void> removeHost(NodeId host);
+
+    /** Stops moving replicas and leaders for evenness. Moves under way, drains and {@link #moveGroup} go on. */
+    Mono<Void> pauseBalancing();
+
+    /** Ends {@link #pauseBalancing}. */
+    Mono<Void> resumeBalancing();
+
+    /** Completes when the placement {@link Placement#isBalanced is balanced}. */
+    Flux<Placement> awaitBalance();
+}

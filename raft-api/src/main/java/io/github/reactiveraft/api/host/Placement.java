@@ -1,0 +1,34 @@
+package io.github.reactiveraft.api.host;
+
+import io.github.reactiveraft.api.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/**
+ * The hosts and groups of a cluster, as one host sees them. Leaders and problems are a few heartbeats old. Immutable.
+ * Later releases may add methods.
+ */
+public interface Placement {
+    /** The hosts, by name. */
+    SortedMap<NodeId, HostStatus> hosts();
+
+    /** The groups, by name. Each shard is one. */
+    SortedMap<String, GroupStatus> groups();
+
+    /** Whether all hosts are up or drained, all replicas are ready, and nothing is left to move. */
+    boolean isBalanced();
+
+    /** Whether {@link HostAdmin#pauseBalancing} is in force. */
+    boolean isBalancingPaused();
+
+    /** The problems of all hosts, and then those of all groups. */
+    default List<String> problems() {
+        return Stream.concat(
+                        hosts().values().stream().map(HostStatus::problem),
+                        groups().values().stream().map(GroupStatus::problem))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+}

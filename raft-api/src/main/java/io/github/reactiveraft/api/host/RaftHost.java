@@ -1,0 +1,42 @@
+package io.github.reactiveraft.api.host;
+
+import io.github.reactiveraft.api.Health;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException;
+import java.util.Optional;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * A running host: one port, one directory and a fixed number of threads for the replicas of many groups. It is also a
+ * client of all groups, wherever their replicas are. Later releases may add methods.
+ */
+public interface RaftHost extends HostClient {
+    /** This host's name. */
+    NodeId id();
+
+    /** What this host knows of all hosts and groups. Never blocks, and asks nobody. */
+    Placement placement();
+
+    /** The replica of a group, if it runs on this host. */
+    Optional<LocalReplica> replica(String group);
+
+    /** The replicas that run on this host, and then each one that starts. Completes when the host ends. */
+    Flux<LocalReplica> replicas();
+
+    /**
+     * Ready once this host has caught up with the catalog, and with each of its groups that has a leader. A failed
+     * replica does not make it unready, because the other groups still serve. Never blocks.
+     */
+    Health health();
+
+    /**
+     * Completes when the host was closed; fails with {@link RaftException.Fatal} if its replica of the catalog had to
+     * stop.
+     */
+    Mono<Void> terminated();
+
+    /** Hands over the leadership of its groups, stops all replicas, and releases the port and the directory. */
+    @Override
+    Mono<Void> close();
+}

@@ -1,0 +1,241 @@
+package io.github.reactiveraft.api.host.internal;
+
+import io.github.reactiveraft.api.Codecs;
+import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.ReadToken;
+import io.github.reactiveraft.api.host.GroupSpec;
+import io.github.reactiveraft.api.host.GroupStatus;
+import io.github.reactiveraft.api.host.HostAdmin;
+import io.github.reactiveraft.api.host.HostClient;
+import io.github.reactiveraft.api.host.HostStatus;
+import io.github.reactiveraft.api.host.Placement;
+import io.github.reactiveraft.api.spi.GroupConnector;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.util.retry.Retry;
+
+/** The client of a cluster of hosts, over any transport. Operators' calls are commands and queries of the catalog. */
+public final class CatalogClient implements HostClient, HostAdmin {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(30);
+
+    private final GroupConnector connector;
+    private final RaftClient<String, String, String> catalog;
+
+    public CatalogClient(GroupConnector connector) {
+        this.connector = connector;
+        this.catalog = connector.connect(CATALOG_GROUP, new CatalogCodecs());
+    }
+
+    @Override
+    public <C, Q, R> RaftClient<C, Q, R> group(String name, Codecs<C, Q, R> codecs) {
+        return connector.connect(name, codecs);
+    }
+
+    @Override
+    public HostAdmin admin() {
+        return this;
+    }
+
+    @Override
+    public Mono<Void> close() {
+        return connector.close();
+    }
+
+    @Override
+    public Mono<Placement> placement() {
+        Mono<Placement> local = catalog.read(CatalogCodecs.PLACEMENT, ReadMode.local(ReadToken.at(0)))
+                .map(PlacementReport::decode);
+        return read("").onErrorComplete(RaftException.Unavailable.class)
+                .take(LEADER_TIMEOUT, connector.timers())
+                .switchIfEmpty(local);
+    }
+
+    @Override
+    public Mono<Void> createGroup(GroupSpec spec) {
+        // Hosts that have just started tell their kinds a moment later.
+        Mono<Void> registered = await(
+                spec.name(),
+                now -> now.groups().isEmpty() && !hasEnoughHosts(now, spec)
+                        ? count(now.hosts().values(), host -> host.kinds().isEmpty() && !host.isDraining())
+                        : 0);
+        return registered
+                .then(submit("create", spec))
+                .then(await(
+                        spec.name(),
+                        now -> count(
+                                existing(now, spec), group -> group.clusterId().isEmpty())));
+    }
+
+    private static boolean hasEnoughHosts(Placement now, GroupSpec spec) {
+        return spec.hosts().isEmpty()
+                && count(now.hosts().values(), host -> host.kinds().contains(spec.kind())) >= spec.replicas();
+    }
+
+    private static Collection<GroupStatus> existing(Placement now, GroupSpec spec) {
+        List<GroupStatus> groups = now.groups().values().stream()
+                .filter(group -> group.spec().name().equals(spec.name()))
+                .toList();
+        if (groups.size() != spec.shards()) {
+            throw new RaftException.Rejected("The group " + spec.name() + " was deleted meanwhile", null);
+        }
+        return groups;
+    }
+
+    /** The command names the id, so that it cannot hit a later group of that name, however late it arrives. */
+    @Override
+    public Mono<Void> deleteGroup(String name) {
+        return Mono.defer(() -> read(GroupSpec.requireName("group", name)))
+                .map(now -> now.groups().values().stream().map(GroupStatus::id).toList())
+                .filter(ids -> !ids.isEmpty())
+                .flatMap(ids -> submit("delete", ids.get(0))
+                        .then(await(name, now -> count(now.groups().values(), group -> ids.contains(group.id())))));
+    }
+
+    @Override
+    public Flux<Placement> moveGroup(GroupSpec spec) {
+        return submit("update", spec)
+                .thenMany(progress(now -> existing(now, spec).stream().allMatch(CatalogClient::isInPlace)));
+    }
+
+    private static boolean isInPlace(GroupStatus group) {
+        return group.hosts().equals(group.targetHosts())
+                && group.hosts().size() == group.spec().replicas()
+                && group.hosts().containsAll(group.spec().hosts());
+    }
+
+    @Override
+    public Mono<Void> restartGroup(String name) {
+        return Mono.defer(() -> submit("restart", GroupSpec.requireName("group", name)));
+    }
+
+    @Override
+    public Flux<Placement> addHost(NodeId host, String address) {
+        Mono<Void> added = catalog.admin()
+                .members()
+                .flatMap(now -> now.voters().contains(host) || now.learners().contains(host)
+                        ? requireAddress(now, host, address).then(cancelDrain(host))
+                        : catalog.admin()
+                                .changeMembers(now.withLearner(host.value()).at(host.value(), address))
+                                .then())
+                .retryWhen(Retry.fixedDelay(PROGRESS_TIMEOUT.dividedBy(POLL_INTERVAL), POLL_INTERVAL)
+                        .scheduler(connector.timers())
+                        .filter(CatalogClient::isConcurrentChange)
+                        .onRetryExhaustedThrow((spec, last) -> last.failure()));
+        return added.thenMany(awaitBalance());
+    }
+
+    private static Mono<Void> requireAddress(Members now, NodeId host, String address) {
+        String known = now.addresses().getOrDefault(host, address);
+        return known.equals(address)
+                ? Mono.empty()
+                : Mono.error(new RaftException.Rejected(
+                        host + " is a host already, at " + known + ": give the new one another name", null));
+    }
+
+    private static boolean isConcurrentChange(Throwable failure) {
+        String message = String.valueOf(failure.getMessage());
+        return message.contains("read them again") || message.contains("Another change has replaced");
+    }
+
+    @Override
+    public Flux<Placement> drainHost(NodeId host) {
+        return requireHost(host).then(submit("drain", host)).thenMany(progress(now -> {
+            HostStatus status = now.hosts().get(host);
+            if (status != null && !status.isDraining()) {
+                throw new RaftException.Rejected("The drain of " + host + " was cancelled", null);
+            }
+            return status == null || status.replicaCount() == 0;
+        }));
+    }
+
+    @Override
+    public Mono<Void> cancelDrain(NodeId host) {
+        return requireHost(host).then(submit("undrain", host));
+    }
+
+    private Mono<Void> requireHost(NodeId host) {
+        return read(CATALOG_GROUP)
+                .filter(now -> !now.hosts().containsKey(host))
+                .flatMap(now -> Mono.error(new RaftException.Rejected(
+                        "There is no host " + host + ": name one of "
+                                + now.hosts().keySet(),
+                        null)));
+    }
+
+    @Override
+    public Mono<Void> removeHost(NodeId host) {
+        return read(CATALOG_GROUP)
+                .filter(now -> now.hosts().containsKey(host))
+                .flatMap(before -> submit("remove", host)
+                        .then(await(CATALOG_GROUP, now -> now.hosts().containsKey(host) ? 1 : 0)));
+    }
+
+    @Override
+    public Mono<Void> pauseBalancing() {
+        return submit("pause", true);
+    }
+
+    @Override
+    public Mono<Void> resumeBalancing() {
+        return submit("pause", false);
+    }
+
+    @Override
+    public Flux<Placement> awaitBalance() {
+        return progress(Placement::isBalanced);
+    }
+
+    private Mono<Void> submit(Object... command) {
+        return Mono.defer(() -> catalog.submit(Fields.line(command)))
+                .filter(result -> !result.equals(CatalogCodecs.DONE))
+                .flatMap(reason -> Mono.error(new RaftException.Rejected(reason, null)));
+    }
+
+    private Mono<Placement> read(String name) {
+        return catalog.read(CatalogCodecs.PLACEMENT + name).map(PlacementReport::decode);
+    }
+
+    private Flux<Placement> polls(String name) {
+        return read(name)
+                .concatWith(read(name)
+                        .delaySubscription(POLL_INTERVAL, connector.timers())
+                        .repeat());
+    }
+
+    private Flux<Placement> progress(Predicate<Placement> isDone) {
+        return polls("").distinctUntilChanged().takeUntil(isDone);
+    }
+
+    /** Completes when nothing is left. If that number stays the same for too long, fails with the problems. */
+    private Mono<Void> await(String name, ToLongFunction<Placement> left) {
+        Mono<Long> stalled = read(name)
+                .flatMap(now -> Mono.error(new RaftException.Unavailable(
+                        "No progress for " + PROGRESS_TIMEOUT.toSeconds() + " s; repeat the call to wait longer"
+                                + now.problems().stream()
+                                        .limit(5)
+                                        .map(problem -> ". " + problem)
+                                        .collect(Collectors.joining()))));
+        return polls(name)
+                .map(left::applyAsLong)
+                .distinctUntilChanged()
+                .takeUntil(count -> count == 0)
+                .timeout(PROGRESS_TIMEOUT, stalled, connector.timers())
+                .then();
+    }
+
+    private static <T> long count(Collection<T> all, Predicate<T> condition) {
+        return all.stream().filter(condition).count();
+    }
+}

@@ -1,0 +1,146 @@
+package io.github.reactiveraft.api.host.internal;
+
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.LeaderChange;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.host.GroupId;
+import io.github.reactiveraft.api.host.GroupSpec;
+import io.github.reactiveraft.api.host.GroupStatus;
+import io.github.reactiveraft.api.host.HostStatus;
+import io.github.reactiveraft.api.host.Placement;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** A placement, and its form as text. Readers ignore the lines and trailing fields of later releases. */
+public record PlacementReport(
+        SortedMap<NodeId, HostStatus> hosts,
+        SortedMap<String, GroupStatus> groups,
+        boolean isBalanced,
+        boolean isBalancingPaused)
+        implements Placement {
+    public PlacementReport {
+        hosts = Collections.unmodifiableSortedMap(hosts);
+        groups = Collections.unmodifiableSortedMap(groups);
+    }
+
+    /** The status of a host. */
+    public record Host(
+            NodeId id,
+            String address,
+            String zone,
+            SortedSet<String> kinds,
+            boolean isUp,
+            boolean isDraining,
+            int replicaCount,
+            int leaderCount,
+            Optional<String> problem)
+            implements HostStatus {}
+
+    /** The status of a group. */
+    public record Group(
+            GroupId id,
+            GroupSpec spec,
+            Optional<ClusterId> clusterId,
+            SortedSet<NodeId> hosts,
+            SortedSet<NodeId> targetHosts,
+            SortedSet<NodeId> readyHosts,
+            LeaderChange leader,
+            Optional<String> problem)
+            implements GroupStatus {}
+
+    public String encode() {
+        List<String> lines = new ArrayList<>(List.of(Fields.line("placement", isBalanced, isBalancingPaused)));
+        for (HostStatus host : hosts.values()) {
+            lines.add(Fields.line(
+                    "host",
+                    host.id(),
+                    escape(host.address()),
+                    host.zone(),
+                    host.kinds(),
+                    host.isUp(),
+                    host.isDraining(),
+                    host.replicaCount(),
+                    host.leaderCount(),
+                    host.problem().map(PlacementReport::escape)));
+        }
+        for (GroupStatus group : groups.values()) {
+            lines.add(Fields.line(
+                    "group",
+                    group.id(),
+                    group.spec(),
+                    group.clusterId(),
+                    group.hosts(),
+                    group.targetHosts(),
+                    group.readyHosts(),
+                    group.leader().term(),
+                    group.leader().leader(),
+                    group.problem().map(PlacementReport::escape)));
+        }
+        return String.join("\n", lines);
+    }
+
+    public static Placement decode(String text) {
+        SortedMap<NodeId, HostStatus> hosts = new TreeMap<>();
+        SortedMap<String, GroupStatus> groups = new TreeMap<>();
+        List<Fields> lines = text.lines().map(Fields::new).toList();
+        for (Fields in : lines) {
+            String type = in.text();
+            if (type.equals("host")) {
+                Host host = new Host(
+                        in.host(),
+                        unescape(in.text()),
+                        in.text(),
+                        in.set(kind -> kind),
+                        in.flag(),
+                        in.flag(),
+                        (int) in.number(),
+                        (int) in.number(),
+                        in.optional().map(PlacementReport::unescape));
+                hosts.put(host.id(), host);
+            } else if (type.equals("group")) {
+                Group group = new Group(
+                        GroupId.parse(in.text()),
+                        GroupSpec.parse(in.text()),
+                        in.optional().map(ClusterId::parse),
+                        in.hosts(),
+                        in.hosts(),
+                        in.hosts(),
+                        new LeaderChange(in.number(), in.optional().map(NodeId::of)),
+                        in.optional().map(PlacementReport::unescape));
+                groups.put(group.id().name(), group);
+            }
+        }
+        Fields first = lines.get(0);
+        return new PlacementReport(hosts, groups, first.flag(), first.flag());
+    }
+
+    private static String escape(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    private static String unescape(String text) {
+        return URLDecoder.decode(text, StandardCharsets.UTF_8);
+    }
+
+    /** One line of progress, for people. */
+    @Override
+    public String toString() {
+        long moving = groups.values().stream()
+                .filter(group -> !group.hosts().equals(group.targetHosts()))
+                .count();
+        return hosts.values().stream()
+                        .map(host -> host.id() + " leads " + host.leaderCount() + " of " + host.replicaCount())
+                        .collect(Collectors.joining(", "))
+                + "; " + (isBalanced ? "balanced" : moving + " moving")
+                + problems().stream().findFirst().map(problem -> "; " + problem).orElse("");
+    }
+}

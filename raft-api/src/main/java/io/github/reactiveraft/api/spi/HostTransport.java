@@ -1,0 +1,15 @@
+package io.github.reactiveraft.api.spi;
+
+import io.github.reactiveraft.api.NodeId;
+
+/** A transport whose listener and connections many groups can share. A host starts it with a {@link HostHandler}. */
+public interface HostTransport extends RaftTransport {
+    /**
+     * Like {@link #peer(NodeId)}, but the requests come from this replica, and are for its group. The result stays
+     * usable when the host's address changes. Its calls fail while no address is known.
+     */
+    RaftPeer peer(LocalNode replica, NodeId host);
+
+    /** Connects this host as a client of all groups, with the rights of a member. Usable after the start. */
+    GroupConnector connector();
+}
