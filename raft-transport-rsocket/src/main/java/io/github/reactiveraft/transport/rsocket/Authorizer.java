@@ -49,8 +49,19 @@ public interface Authorizer {
         private final @Nullable ByteBuffer data;
         private final @Nullable String topic;
         private final boolean isWatchOfAll;
+        private final @Nullable String group;
 
         private Request(Access access, @Nullable ByteBuffer data, @Nullable String topic, boolean isWatchOfAll) {
+            this(access, data, topic, isWatchOfAll, null);
+        }
+
+        private Request(
+                Access access,
+                @Nullable ByteBuffer data,
+                @Nullable String topic,
+                boolean isWatchOfAll,
+                @Nullable String group) {
+            this.group = group;
             this.access = access;
             this.data = data;
             this.topic = topic;
@@ -80,6 +91,19 @@ public interface Authorizer {
         /** A watch of all changes. */
         public static Request ofAllChanges() {
             return new Request(Access.READ, null, null, true);
+        }
+
+        /** The same request, for one group of a host. */
+        public Request inGroup(String name) {
+            return new Request(access, data, topic, isWatchOfAll, name);
+        }
+
+        /**
+         * The group that it is for; empty unless this member is a host. The calls of {@code HostAdmin} name the group
+         * {@code _hosts}. They need {@link Access#READ}, and those that change anything also {@link Access#ADMIN}.
+         */
+        public Optional<String> group() {
+            return Optional.ofNullable(group);
         }
 
         /** What it takes if its contents do not matter. */

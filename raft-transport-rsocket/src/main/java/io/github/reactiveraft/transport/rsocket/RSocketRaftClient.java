@@ -4,10 +4,14 @@ import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.api.session.GatewayClient;
-import io.github.reactiveraft.transport.rsocket.internal.client.ClientCalls;
+import io.github.reactiveraft.api.host.HostAdmin;
+import io.github.reactiveraft.api.host.HostClient;
+import io.github.reactiveraft.api.host.internal.CatalogClient;
+import io.github.reactiveraft.api.host.internal.CatalogCodecs;
+import io.github.reactiveraft.transport.rsocket.internal.client.ClientConnections;
 import io.github.reactiveraft.transport.rsocket.internal.client.ClientSettings;
 import io.github.reactiveraft.transport.rsocket.internal.client.ClusterLinks;
+import io.github.reactiveraft.transport.rsocket.internal.client.SharedConnector;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import io.github.reactiveraft.transport.rsocket.internal.connection.EventLoops;
 import io.github.reactiveraft.transport.rsocket.internal.tls.DenialLog;
@@ -19,6 +23,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +75,11 @@ public final class RSocketRaftClient<C, Q, R> {
         ClientSettings settings = ClientSettings.of(cluster);
         ClientRequest.prefix(settings.cluster(), settings.group());
         return new RSocketRaftClient<>(codecs, settings, null, null);
+    }
+
+    /** Starts a configuration for {@link #connectToHosts}. */
+    public static RSocketRaftClient<?, ?, ?> ofHosts(String cluster) {
+        return of(new CatalogCodecs(), cluster).group(HostAdmin.CATALOG_GROUP);
     }
 
     /** Sets the consensus group; only needed when one cluster runs several. */
@@ -172,6 +182,23 @@ public final class RSocketRaftClient<C, Q, R> {
      * {@link #tls}, it reads the files first and emits on an event loop, or fails with {@link RaftException.Fatal}.
      */
     public Mono<RaftClient<C, Q, R>> connect() {
+        return connect(dialer -> new ClusterLinks(settings, dialer).client(codecs, () -> {}));
+    }
+
+    /**
+     * Like {@link #connect}, for a client of all groups of a cluster of hosts. The timeout and the limits apply to each
+     * group's client; the codecs and the group of this configuration are not used.
+     */
+    public Mono<HostClient> connectToHosts() {
+        if (settings.clusterId() != null) {
+            return Mono.error(
+                    new IllegalStateException("Each group has its own cluster id: pin a client of one group instead"));
+        }
+        return connect(
+                dialer -> new CatalogClient(new SharedConnector(settings, ClientConnections.of(settings, dialer))));
+    }
+
+    private <T> Mono<T> connect(Function<@Nullable TlsDialer, T> create) {
         return Mono.defer(() -> {
             if (settings.seeds().isEmpty()) {
                 throw new IllegalStateException("No members are known: call seeds(…) before connect()");
@@ -179,35 +206,24 @@ public final class RSocketRaftClient<C, Q, R> {
             if (tls == null && token != null) {
                 throw new IllegalStateException("Anybody on the way could read the token: call tls(…), too");
             }
-            return tls == null ? Mono.fromSupplier(() -> create(null)) : createSecured(tls);
+            return tls == null ? Mono.fromSupplier(() -> create.apply(null)) : createSecured(tls, create);
         });
     }
 
-    private Mono<RaftClient<C, Q, R>> createSecured(Tls files) {
+    private <T> Mono<T> createSecured(Tls files, Function<@Nullable TlsDialer, T> create) {
         TlsReloader watch = new TlsReloader(files.source(), "client", any -> {});
         AtomicBoolean isCreated = new AtomicBoolean();
         return watch.start()
                 .thenReturn(new TlsDialer(watch, new DenialLog("client"), settings.cluster(), null, token))
                 // The subscriber must not hold up the thread that watches the files.
                 .publishOn(EventLoops.shared().scheduler())
-                .map(this::create)
+                .map(create::apply)
                 .doOnNext(client -> isCreated.set(true))
                 .doFinally(end -> {
                     if (!isCreated.get()) {
                         watch.close();
                     }
                 });
-    }
-
-    private RaftClient<C, Q, R> create(@Nullable TlsDialer dialer) {
-        ClusterLinks links = new ClusterLinks(settings, dialer);
-        return new GatewayClient<>(
-                codecs,
-                links.binding(),
-                pin -> new ClientCalls(links, links.requests(pin), settings),
-                settings.bounds(),
-                links.timers(),
-                links.close());
     }
 
     private RSocketRaftClient<C, Q, R> with(ClientSettings other) {

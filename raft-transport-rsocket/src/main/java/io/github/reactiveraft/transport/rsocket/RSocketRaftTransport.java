@@ -2,16 +2,21 @@ package io.github.reactiveraft.transport.rsocket;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.spi.GroupConnector;
+import io.github.reactiveraft.api.spi.HostTransport;
 import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.RaftPeer;
-import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.api.spi.RequestHandler;
+import io.github.reactiveraft.transport.rsocket.internal.client.ClientConnections;
+import io.github.reactiveraft.transport.rsocket.internal.client.ClientSettings;
+import io.github.reactiveraft.transport.rsocket.internal.client.SharedConnector;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import io.github.reactiveraft.transport.rsocket.internal.connection.EventLoops;
 import io.github.reactiveraft.transport.rsocket.internal.connection.ReconnectBackoff;
 import io.github.reactiveraft.transport.rsocket.internal.server.RequestWarmUp;
 import io.github.reactiveraft.transport.rsocket.internal.server.RunningTransport;
 import io.github.reactiveraft.transport.rsocket.internal.server.TransportSettings;
+import io.github.reactiveraft.transport.rsocket.internal.tls.ConnectionAuthorizer;
 import io.github.reactiveraft.transport.rsocket.internal.tls.SecuritySettings;
 import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
 import java.time.Duration;
@@ -23,6 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -45,7 +51,7 @@ import reactor.netty.tcp.TcpServer;
  * <p>RSocket accepts any number of requests, whether or not the peer keeps up: the caller must limit those in flight. A
  * hostile network needs {@link #tls}. Without it, anybody who reaches the port can pretend to be a member.
  */
-public final class RSocketRaftTransport implements RaftTransport {
+public final class RSocketRaftTransport implements HostTransport {
 
     private final TransportSettings settings;
     private final AtomicReference<Phase> phase = new AtomicReference<>(new Phase(false, null, null));
@@ -241,6 +247,27 @@ public final class RSocketRaftTransport implements RaftTransport {
     @Override
     public RaftPeer peer(NodeId id) {
         return running().peer(id);
+    }
+
+    @Override
+    public RaftPeer peer(LocalNode replica, NodeId host) {
+        return running().peer(replica, host);
+    }
+
+    @Override
+    public GroupConnector connector() {
+        RunningTransport running = running();
+        ConnectionAuthorizer gatekeeper = running.gatekeeper();
+        Endpoint own = running.listenAddress();
+        String advertised = running.advertisedAddress();
+        Endpoint seed = advertised.isEmpty() ? new Endpoint("localhost", own.port()) : Endpoint.toReach(advertised);
+        ClientSettings client = ClientSettings.of(running.cluster())
+                .withTcp(settings.client())
+                .withSeeds(Stream.concat(Stream.of(seed), settings.peers().values().stream())
+                        .distinct()
+                        .toList());
+        return new SharedConnector(
+                client, ClientConnections.ofHost(client, gatekeeper == null ? null : gatekeeper.dialer(null)));
     }
 
     @Override

@@ -87,23 +87,25 @@ public final class ClientCalls implements ClientGateway {
     @Override
     public Mono<Bytes> submit(@Nullable Ticket ticket, Bytes command) {
         BatchItem item = new BatchItem(ticket, command);
-        return links.serving(Mono.deferContextual(context ->
-                ticket != null && Batch.isBatchable(item) && !context.hasKey(TraceContext.class)
-                        ? commands.send(item)
-                        : ask(
-                                leaderRoute,
-                                () -> requests.payload(
-                                        new ClientRequest(Operation.SUBMIT, ticket, -1, command),
-                                        TraceMetadata.encode(context)),
-                                (target, payload) -> answer(payload).data())));
+        return links.connections()
+                .serving(Mono.deferContextual(context ->
+                        ticket != null && Batch.isBatchable(item) && !context.hasKey(TraceContext.class)
+                                ? commands.send(item)
+                                : ask(
+                                        leaderRoute,
+                                        () -> requests.payload(
+                                                new ClientRequest(Operation.SUBMIT, ticket, -1, command),
+                                                TraceMetadata.encode(context)),
+                                        (target, payload) -> answer(payload).data())));
     }
 
     @Override
     public Mono<Bytes> read(Bytes query, ReadMode mode) {
-        return links.serving(
-                mode instanceof ReadMode.Local local
-                        ? local(query, local.token())
-                        : linearizable(new BatchItem(null, query)));
+        return links.connections()
+                .serving(
+                        mode instanceof ReadMode.Local local
+                                ? local(query, local.token())
+                                : linearizable(new BatchItem(null, query)));
     }
 
     private Mono<Bytes> local(Bytes query, ReadToken token) {

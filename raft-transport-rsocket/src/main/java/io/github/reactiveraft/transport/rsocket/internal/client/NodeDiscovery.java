@@ -102,6 +102,9 @@ final class NodeDiscovery implements ClusterBinding.Nodes {
                 .flatMapSequential(seed -> addressesOf(seed).startWith(seed))
                 .concatWith(Flux.defer(
                         () -> Flux.fromIterable(links.tracker().members().all())))
+                // Any host tells where a group is.
+                .concatWith(
+                        Flux.fromIterable(links.isShared() ? links.connections().working() : List.of()))
                 .map(Endpoint::toString)
                 .distinct()
                 .collectList();
@@ -128,7 +131,8 @@ final class NodeDiscovery implements ClusterBinding.Nodes {
         Progress survey = progress;
         return Mono.defer(() -> {
                     Endpoint node = Endpoint.toReach(address);
-                    boolean isLinked = links.isLinked(node)
+                    boolean isLinked = links.isShared()
+                            || links.connections().isLinked(node)
                             || settings.seeds().stream().limit(2).anyMatch(node::equals);
                     return isLinked ? links.connection(node).flatMap(open -> overLink(node, open)) : once(node);
                 })
@@ -148,7 +152,7 @@ final class NodeDiscovery implements ClusterBinding.Nodes {
                 .asMono()
                 .delayElement(LONGEST_IDLE_TURN, links.timers())
                 .filter(first -> !links.binding().isSettled())
-                .doOnNext(links::endTurn)
+                .doOnNext(links.connections()::endTurn)
                 .then(Mono.delay(ANSWER_TIMEOUT.minus(LONGEST_IDLE_TURN), links.timers()));
     }
 
@@ -156,7 +160,7 @@ final class NodeDiscovery implements ClusterBinding.Nodes {
     private Mono<NodeReport> overLink(Endpoint node, PeerLink.Open open) {
         return ask(node, open.socket())
                 .doOnNext(report -> open.answered())
-                .flatMap(report -> isUseful(report)
+                .flatMap(report -> links.isShared() || isUseful(report)
                         ? Mono.just(report)
                         : once(node)
                                 .filter(this::isUseful)
@@ -180,7 +184,9 @@ final class NodeDiscovery implements ClusterBinding.Nodes {
 
     private Mono<NodeReport> once(Endpoint node) {
         return Mono.usingWhen(
-                links.connect(node), socket -> ask(node, socket), socket -> Mono.fromRunnable(socket::dispose));
+                links.connections().connect(node),
+                socket -> ask(node, socket),
+                socket -> Mono.fromRunnable(socket::dispose));
     }
 
     private Mono<NodeReport> ask(Endpoint node, RSocket socket) {
@@ -210,7 +216,7 @@ final class NodeDiscovery implements ClusterBinding.Nodes {
     public void onSurveyed(List<NodeReport> members, List<NodeReport> others) {
         links.tracker().onSurveyed(endpoints(members.stream()), endpoints(others.stream()));
         if (members.isEmpty() && others.isEmpty() && !progress.hasTimedOut) {
-            links.endTurn(EarlyEnd.REFUSED);
+            links.connections().endTurn(EarlyEnd.REFUSED);
         }
     }
 
@@ -220,7 +226,7 @@ final class NodeDiscovery implements ClusterBinding.Nodes {
 
     @Override
     public void onReached() {
-        links.onStarted();
+        links.connections().onStarted();
     }
 
     @Override

@@ -61,7 +61,7 @@ final class ClientRequestHandler implements RSocket {
     private final int maxBytes;
     private final FrameConnection connection;
     private final Permissions<Authorizer.Request> permissions;
-    private final AtomicInteger inFlight = new AtomicInteger();
+    private final AtomicInteger inFlight;
 
     /**
      * @param addresses of members, empty if unknown
@@ -73,6 +73,18 @@ final class ClientRequestHandler implements RSocket {
             Function<NodeId, String> addresses,
             FrameConnection connection,
             Permissions<Authorizer.Request> permissions) {
+        this(local, gateway, addresses, connection, permissions, new AtomicInteger());
+    }
+
+    /** @param inFlight counts the requests of this connection to this group */
+    ClientRequestHandler(
+            LocalNode local,
+            ClientGateway gateway,
+            Function<NodeId, String> addresses,
+            FrameConnection connection,
+            Permissions<Authorizer.Request> permissions,
+            AtomicInteger inFlight) {
+        this.inFlight = inFlight;
         this.permissions = permissions;
         this.gateway = gateway;
         this.addresses = addresses;

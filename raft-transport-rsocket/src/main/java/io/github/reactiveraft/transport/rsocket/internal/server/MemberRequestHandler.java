@@ -11,6 +11,7 @@ import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.RaftResponse.SnapshotPiece;
 import io.github.reactiveraft.api.model.Sender;
+import io.github.reactiveraft.api.spi.HostHandler;
 import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.RequestHandler;
 import io.github.reactiveraft.transport.rsocket.RaftFrames.Received;
@@ -18,6 +19,7 @@ import io.github.reactiveraft.transport.rsocket.internal.connection.FrameConnect
 import io.github.reactiveraft.transport.rsocket.internal.tls.Permissions;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
 import io.github.reactiveraft.transport.rsocket.internal.wire.RequestCodec;
+import io.github.reactiveraft.transport.rsocket.internal.wire.RequestHeader;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ResponseCodec;
 import io.github.reactiveraft.transport.rsocket.internal.wire.TraceMetadata;
 import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
@@ -68,6 +70,17 @@ public final class MemberRequestHandler implements RSocket {
         this.resultBytes = local.entryBytes();
     }
 
+    /** Serves one request for another replica on the connection of a host. */
+    private MemberRequestHandler(MemberRequestHandler host, HostHandler.Route route) {
+        this.permissions = host.permissions;
+        this.local = route.local();
+        this.handler = route.handler();
+        this.refusals = host.refusals;
+        this.connection = host.connection;
+        this.remoteAddress = host.remoteAddress;
+        this.resultBytes = host.resultBytes;
+    }
+
     /** @param acceptsAll whether the caller accepts what any member may send; else assumes the limits of this node */
     MemberRequestHandler withCaller(boolean acceptsAll) {
         resultBytes = acceptsAll ? RaftLimits.MOST_ENTRY_BYTES : local.entryBytes();
@@ -115,6 +128,11 @@ public final class MemberRequestHandler implements RSocket {
 
     @Override
     public Mono<Payload> requestResponse(Payload payload) {
+        HostHandler.Route route =
+                handler instanceof HostHandler host ? host.route(RequestHeader.groupOf(payload.data())) : null;
+        if (route != null) {
+            return new MemberRequestHandler(this, route).requestResponse(payload);
+        }
         return answer(payload)
                 .map(response ->
                         ByteBufPayload.create(ResponseCodec.encode(WireFormat.BUFFERS, local.self(), response)));
@@ -138,7 +156,10 @@ public final class MemberRequestHandler implements RSocket {
 
     private Mono<RaftResponse> refuse(Received.Refusal refusal) {
         Sender from = refusal.from();
-        refusals.log(refusal.refused(), from == null ? remoteAddress : from.node() + " at " + remoteAddress);
+        // On a host, replicas come and go.
+        if (!(handler instanceof HostHandler) || refusal.refused().reason() != Refused.Reason.GROUP) {
+            refusals.log(refusal.refused(), from == null ? remoteAddress : from.node() + " at " + remoteAddress);
+        }
         return Mono.just(refusal.refused());
     }
 

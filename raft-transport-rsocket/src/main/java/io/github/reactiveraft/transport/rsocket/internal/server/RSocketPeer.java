@@ -53,6 +53,15 @@ final class RSocketPeer implements RaftPeer {
         this.addresses = addresses;
     }
 
+    /** The same connection for another replica of this host. */
+    RSocketPeer from(LocalNode replica) {
+        return new RSocketPeer(id, replica, isCertified, addresses);
+    }
+
+    boolean sharesConnectionWith(RSocketPeer other) {
+        return addresses.equals(other.addresses);
+    }
+
     @Override
     public NodeId id() {
         return id;

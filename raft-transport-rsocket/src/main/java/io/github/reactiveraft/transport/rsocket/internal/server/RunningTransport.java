@@ -2,6 +2,7 @@ package io.github.reactiveraft.transport.rsocket.internal.server;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.spi.HostHandler;
 import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.RaftPeer;
 import io.github.reactiveraft.api.spi.RequestHandler;
@@ -142,7 +143,7 @@ public final class RunningTransport {
     }
 
     private Mono<RSocket> admit(Channel channel, FrameConnection connection, ConnectionSetupPayload setup) {
-        if (!SETUP_MIMES.contains(setup.metadataMimeType())) {
+        if (!SETUP_MIMES.contains(setup.metadataMimeType()) && !isHostAsClient(setup)) {
             return Mono.error(new RejectedSetupException(LegacyCaller.advice()));
         }
         return gatekeeper == null
@@ -150,13 +151,27 @@ public final class RunningTransport {
                 : gatekeeper.admit(channel, () -> responder(channel, connection, setup));
     }
 
+    private boolean isHostAsClient(ConnectionSetupPayload setup) {
+        return handler instanceof HostHandler && ClientRequest.HOST_SETUP_MIME.equals(setup.metadataMimeType());
+    }
+
+    private RSocket clientResponder(FrameConnection connection, Permissions<Authorizer.Request> permissions) {
+        return handler instanceof HostHandler host
+                ? new ClientGroupRouter(local, host, this::addressOf, connection, permissions)
+                : new ClientRequestHandler(local, handler.clients(), this::addressOf, connection, permissions);
+    }
+
     private RSocket responder(Channel channel, FrameConnection connection, ConnectionSetupPayload setup) {
         if (ClientRequest.SETUP_MIME.equals(setup.metadataMimeType())) {
             Permissions<Authorizer.Request> permissions =
                     gatekeeper == null ? Permissions.all() : gatekeeper.client(channel, setup);
-            return new ClientRequestHandler(local, handler.clients(), this::addressOf, connection, permissions);
+            return clientResponder(connection, permissions);
         }
         Permissions<NodeId> permissions = gatekeeper == null ? Permissions.all() : gatekeeper.member(channel);
+        if (isHostAsClient(setup)) {
+            acceptedConnections.markMember(channel);
+            return clientResponder(connection, Permissions.all());
+        }
         MemberRequestHandler members = new MemberRequestHandler(local, handler, refusals, connection, permissions);
         connection.onClose().subscribe(none -> {}, failure -> {}, members::disconnected);
         acceptedConnections.markMember(channel);
@@ -212,6 +227,14 @@ public final class RunningTransport {
             }
             return newPeer(id, endpoint);
         });
+    }
+
+    public RaftPeer peer(LocalNode replica, NodeId host) {
+        return new ReplicaPeer(replica, host, peers::get);
+    }
+
+    public String cluster() {
+        return local.cluster();
     }
 
     /** Adds an address to those of a node. */

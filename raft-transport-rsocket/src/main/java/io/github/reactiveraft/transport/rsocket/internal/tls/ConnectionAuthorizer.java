@@ -73,9 +73,9 @@ public final class ConnectionAuthorizer {
         return plainCount.get();
     }
 
-    /** For connections to a peer; null if they are plain. */
+    /** For connections to a peer, or to any member; null if they are plain. */
     @Nullable
-    public TlsDialer dialer(NodeId peer) {
+    public TlsDialer dialer(@Nullable NodeId peer) {
         return settings.connectsPlain() ? null : new TlsDialer(watch, denials, cluster, peer, null);
     }
 

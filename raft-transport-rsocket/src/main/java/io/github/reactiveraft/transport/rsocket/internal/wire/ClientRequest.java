@@ -21,6 +21,7 @@ import io.rsocket.util.ByteBufPayload;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -47,6 +48,10 @@ public record ClientRequest(
         Bytes data) {
 
     public static final String SETUP_MIME = WellKnownMimeType.MESSAGE_RSOCKET_COMPOSITE_METADATA.getString();
+
+    /** Takes its place when a host connects as a client, and so with the rights of a member. */
+    public static final String HOST_SETUP_MIME = "application/vnd.reactive-raft.host-client";
+
     static final String TICKET_MIME = "application/x.reactive-raft.ticket.v1";
     static final String INDEX_MIME = "application/x.reactive-raft.index.v1";
     static final String POSITION_MIME = "application/x.reactive-raft.position.v1";
@@ -255,6 +260,28 @@ public record ClientRequest(
         }
     }
 
+    /** The group that the route of an untrusted request names; null if it has no route to a group of this cluster. */
+    public static @Nullable String groupOf(Payload payload, String cluster) {
+        try {
+            for (CompositeMetadata.Entry entry : new CompositeMetadata(payload.sliceMetadata(), false)) {
+                if (ROUTE_MIME.equals(entry.getMimeType())) {
+                    String[] parts = firstTag(entry.getContent()).split("/", 5);
+                    return parts.length == 5 && parts[2].equals(cluster)
+                            ? NodeId.of(parts[3]).value()
+                            : null;
+                }
+            }
+            return null;
+        } catch (IllegalArgumentException | IllegalStateException | IndexOutOfBoundsException malformed) {
+            throw new RaftException.Rejected("Malformed metadata: " + malformed.getMessage(), malformed);
+        }
+    }
+
+    private static String firstTag(ByteBuf routes) {
+        Iterator<String> tags = new RoutingMetadata(routes).iterator();
+        return tags.hasNext() ? tags.next() : "";
+    }
+
     private static ClientRequest readMetadata(Payload payload, String prefix, int maxBytes, PinCheck pin) {
         Operation operation = null;
         Ticket ticket = null;
@@ -305,11 +332,7 @@ public record ClientRequest(
     }
 
     private static Operation operation(ByteBuf content, String prefix, PinCheck pin) {
-        String route = "";
-        for (String tag : new RoutingMetadata(content)) {
-            route = tag;
-            break;
-        }
+        String route = firstTag(content);
         int afterId = prefix.length() + ID_LENGTH;
         boolean hasId = route.length() > afterId && route.charAt(afterId - 1) == '/';
         for (Operation operation : Operation.values()) {

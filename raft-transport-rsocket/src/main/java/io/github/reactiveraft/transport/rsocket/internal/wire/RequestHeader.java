@@ -25,6 +25,16 @@ public record RequestHeader(String cluster, String group, Sender sender, NodeId 
         return new RequestHeader(cluster, group, new Sender(in.node("sender"), incarnation), in.node("target"));
     }
 
+    /** The group that an unchecked request names; empty if it is too short for that. */
+    public static String groupOf(ByteBuf frame) {
+        int clusterAt = frame.readerIndex() + WireFormat.START_BYTES;
+        int end = frame.writerIndex();
+        int groupAt = clusterAt < end ? clusterAt + 1 + frame.getUnsignedByte(clusterAt) : end;
+        return groupAt < end && groupAt + frame.getUnsignedByte(groupAt) < end
+                ? frame.toString(groupAt + 1, frame.getUnsignedByte(groupAt), StandardCharsets.UTF_8)
+                : "";
+    }
+
     /** Encodes the header once per peer; each request fills in type, lengths and checksum. */
     public byte[] bytes() {
         byte[] clusterName = cluster.getBytes(StandardCharsets.UTF_8);

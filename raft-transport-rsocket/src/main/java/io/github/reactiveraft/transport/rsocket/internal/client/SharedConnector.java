@@ -1,0 +1,59 @@
+package io.github.reactiveraft.transport.rsocket.internal.client;
+
+import io.github.reactiveraft.api.Codecs;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.spi.GroupConnector;
+import io.github.reactiveraft.transport.rsocket.internal.connection.HostResolver;
+import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+
+/** Creates the clients of groups over one set of connections. */
+public final class SharedConnector implements GroupConnector {
+    private final ClientSettings settings;
+    private final ClientConnections connections;
+    private final Map<ClusterLinks, RaftClient<?, ?, ?>> open = new ConcurrentHashMap<>();
+    private final Mono<Void> close;
+    private boolean isClosed;
+
+    public SharedConnector(ClientSettings settings, ClientConnections connections) {
+        this.settings = settings;
+        this.connections = connections;
+        this.close = Mono.fromSupplier(this::lastClients)
+                .flatMapIterable(all -> all)
+                .flatMap(RaftClient::close)
+                .then(connections.close())
+                .cache();
+    }
+
+    @Override
+    public synchronized <C, Q, R> RaftClient<C, Q, R> connect(String group, Codecs<C, Q, R> codecs) {
+        ClientRequest.prefix(settings.cluster(), group);
+        if (isClosed) {
+            throw new RaftException.Closed("This client is closed: make another one");
+        }
+        ClusterLinks links = new ClusterLinks(settings.withGroup(group), connections, true, HostResolver::addressesOf);
+        RaftClient<C, Q, R> client = links.client(codecs, () -> open.remove(links));
+        open.put(links, client);
+        return client;
+    }
+
+    private synchronized List<RaftClient<?, ?, ?>> lastClients() {
+        isClosed = true;
+        return List.copyOf(open.values());
+    }
+
+    @Override
+    public Scheduler timers() {
+        return connections.timers();
+    }
+
+    @Override
+    public Mono<Void> close() {
+        return close;
+    }
+}
