@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.core.runtime.StepObserver;
+import io.github.reactiveraft.core.runtime.internal.group.GroupHost;
 import io.github.reactiveraft.core.runtime.internal.identity.ClusterOptions;
 import java.nio.file.Path;
 import java.util.function.Supplier;
@@ -40,6 +41,7 @@ final class NodeSetup {
 
     NodeTime time = new SystemNodeTime();
     StepObserver observer = StepObserver.NONE;
+    GroupHost host = GroupHost.ALONE;
     ClusterOptions options = ClusterOptions.DEFAULTS;
 
     NodeSetup copy() {
@@ -53,6 +55,7 @@ final class NodeSetup {
         copy.codec = codec;
         copy.temporary = temporary;
         copy.time = time;
+        copy.host = host;
         copy.observer = observer;
         copy.options = options;
         return copy;

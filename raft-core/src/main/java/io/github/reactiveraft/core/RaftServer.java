@@ -66,7 +66,7 @@ public final class RaftServer<C, Q, R> {
     private final RaftSettings settings;
     private final NodeSetup setup;
 
-    private RaftServer(StateMachine<C, Q, R> machine, RaftSettings settings, NodeSetup setup) {
+    RaftServer(StateMachine<C, Q, R> machine, RaftSettings settings, NodeSetup setup) {
         this.machine = machine;
         this.settings = settings;
         this.setup = setup;
@@ -221,7 +221,7 @@ public final class RaftServer<C, Q, R> {
             if (!(machine instanceof BlockingStateMachine)) {
                 return start(
                         parts,
-                        GroupContext.of(parts, MachineThreads.LOOP),
+                        GroupContext.of(parts, MachineThreads.LOOP, setup.host),
                         new MachineFiles.Places(parts.loop(), parts.io(), setup.temporary),
                         Mono.defer(schedulers::end));
             }
@@ -230,7 +230,7 @@ public final class RaftServer<C, Q, R> {
             MachineThreads threads = new BlockingThreads(parts.loop(), own.state(), own.queries(), parts.time());
             return start(
                     parts,
-                    GroupContext.of(parts, threads),
+                    GroupContext.of(parts, threads, setup.host),
                     new MachineFiles.Places(own.state(), own.files(), setup.temporary),
                     own.end().then(Mono.defer(schedulers::end)));
         }));

@@ -26,6 +26,7 @@ import io.github.reactiveraft.core.runtime.internal.group.MachineThreads;
 import io.github.reactiveraft.core.runtime.internal.identity.ClusterOptions;
 import io.github.reactiveraft.core.runtime.internal.identity.StoredBinding;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
+import io.github.reactiveraft.core.runtime.internal.node.GroupControl;
 import io.github.reactiveraft.core.runtime.internal.node.NodeAdmin;
 import io.github.reactiveraft.core.runtime.internal.node.NodeHost;
 import io.github.reactiveraft.core.runtime.internal.node.NodeRuntime;
@@ -70,6 +71,12 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
     /** Starts the transport, then the node. If the transport cannot start, this fails and nothing runs. */
     public Mono<RaftNode<C, Q, R>> start() {
         return host.start().thenReturn(this);
+    }
+
+    /** For the host of this node. */
+    @SuppressWarnings("exports")
+    public GroupControl control() {
+        return runtime.control();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import io.github.reactiveraft.core.storage.internal.inspect.DirectoryInspector;
 import io.github.reactiveraft.core.storage.internal.inspect.EntryStream;
+import io.github.reactiveraft.core.storage.internal.log.SegmentSizes;
 import io.github.reactiveraft.core.storage.internal.recovery.FileLogStorage;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,7 +58,15 @@ public final class RaftStorage {
 
     /** A log in this directory, not open yet. Only one can be open at a time. */
     public LogStorage log() {
-        return new FileLogStorage(disk, settings);
+        return new FileLogStorage(disk, SegmentSizes.of(settings.segmentBytes(), false));
+    }
+
+    /**
+     * Like {@link #log}, for one of many groups: segments start at 32 KiB and double, and buffers exist only while it
+     * is busy.
+     */
+    public LogStorage growingLog() {
+        return new FileLogStorage(disk, SegmentSizes.of(settings.segmentBytes(), true));
     }
 
     /**

@@ -35,11 +35,17 @@ public final class SystemDisk implements Disk {
     };
 
     private final Path root;
-    private final Executor background = oneThread();
+    private final Executor background;
     /** Null while nobody has locked the directory. */
     private volatile @Nullable DirectoryLock lock;
 
     public SystemDisk(Path root) {
+        this(root, oneThread());
+    }
+
+    /** A directory whose {@link #background} work shares an executor with that of others. */
+    public SystemDisk(Path root, Executor background) {
+        this.background = background;
         this.root = root.toAbsolutePath().normalize();
     }
 

@@ -13,6 +13,7 @@ import io.github.reactiveraft.api.spi.RequestHandler;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.files.MachineFiles;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.group.GroupHost;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.group.MachineThreads;
 import io.github.reactiveraft.core.runtime.internal.log.LogCache;
@@ -68,7 +69,8 @@ public final class Bench {
     public GroupContext group() {
         RaftSettings settings = Words.settings(
                 spec -> spec.limits(limits).snapshots(policy).digests(digestEntryCount), "n1", "n1", "n2", "n3");
-        return new GroupContext(settings, loop, time, random, observer, MachineThreads.LOOP, new MachineFiles());
+        return new GroupContext(
+                settings, loop, time, random, observer, MachineThreads.LOOP, new MachineFiles(), GroupHost.ALONE);
     }
 
     public GroupStorage groupStorage() {

@@ -182,7 +182,7 @@ public final class ForcedRecovery {
                 .write(List.of(new LogWrite(state, new SnapshotAdoption(first, last, true), 0, EntryBatch.empty())));
         LOG.warn(
                 "node={} has completed a forced recovery: cluster {} begins at index={} with the state of index={}",
-                group.self(),
+                group.logName(),
                 identity,
                 last.index(),
                 old.lastIndex());

@@ -29,7 +29,7 @@ import reactor.util.retry.RetryBackoffSpec;
 class HabitsTest {
 
     /** The two that own their subscriptions and end them; a subscription made elsewhere outlives its role. */
-    private static final Set<String> SUBSCRIBERS = Set.of("RaftLoop", "RaftServer");
+    private static final Set<String> SUBSCRIBERS = Set.of("RaftLoop", "RaftServer", "HostRuntime");
 
     @ArchTest
     static final ArchRule staticFieldsAreFinal = fields().that()

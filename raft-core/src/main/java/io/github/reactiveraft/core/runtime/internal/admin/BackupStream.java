@@ -112,7 +112,7 @@ final class BackupStream {
 
     /** The node goes on: its next snapshot replaces a damaged stream, and its next start repairs damaged files. */
     private RaftException unreadable(StorageException cause) {
-        LOG.warn("node={} cannot read its snapshot for a backup, and goes on", group.self(), cause);
+        LOG.warn("node={} cannot read its snapshot for a backup, and goes on", group.logName(), cause);
         return new RaftException.Rejected(
                 group.self() + " cannot read its snapshot " + snapshot.lastIncluded() + " (" + cause.reason()
                         + "): check its disk, and take the backup from another member",

@@ -134,7 +134,7 @@ final class BlockingQueries<Q, R> {
         try {
             view.close();
         } catch (Throwable thrown) {
-            LOG.warn("node={} could not close a view of its state", group.self(), thrown);
+            LOG.warn("node={} could not close a view of its state", group.logName(), thrown);
         }
     }
 

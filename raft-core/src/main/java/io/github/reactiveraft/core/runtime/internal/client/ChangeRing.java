@@ -26,7 +26,8 @@ public final class ChangeRing<R> {
     private static final int MIN_GAP = 64;
 
     private final Codec<R> codec;
-    private final int maxBytes;
+    private final int ownMaxBytes;
+    private int maxBytes;
     /** Dropped changes are null until the front is removed. */
     private final List<@Nullable Kept<R>> slots = new ArrayList<>();
 
@@ -45,6 +46,7 @@ public final class ChangeRing<R> {
     /** @param index of the state that the replica starts with */
     public ChangeRing(Codec<R> codec, int maxBytes, long index) {
         this.codec = codec;
+        this.ownMaxBytes = maxBytes;
         this.maxBytes = maxBytes;
         this.lastIndex = index;
         this.availableFrom = index + 1;
@@ -142,6 +144,16 @@ public final class ChangeRing<R> {
             slots.add(new Kept<>(change, size));
             bytes += size;
         }
+        trim();
+    }
+
+    /** Keeps no more than this share of a host's memory, nor more than its own limit. */
+    void limit(int share) {
+        maxBytes = Math.min(ownMaxBytes, share);
+        trim();
+    }
+
+    private void trim() {
         while (bytes > maxBytes && at(firstPlace).index() < at(endPlace() - 1).index()) {
             dropOldest();
         }

@@ -100,7 +100,7 @@ public final class ClientFrontend<C, Q, R> {
         this.loop = loop;
         this.publisher = publisher;
         this.payloads = new PayloadCodec(settings.limits().entryBytes());
-        this.admission = new Admission(settings.node(), settings.limits());
+        this.admission = group.newAdmission();
         int reserveCount = settings.limits().pendingCount() / 4;
         this.reserve = new Admission(settings.node().value(), reserveCount, Long.MAX_VALUE);
         this.proposals = new ProposalQueue<>(loop, settings.node(), settings.limits(), logTime);

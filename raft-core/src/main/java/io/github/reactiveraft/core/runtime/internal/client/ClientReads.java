@@ -80,8 +80,8 @@ public final class ClientReads<Q, R> {
         this.forwarding = forwarding;
         this.retries = retries;
         this.refusal = refusal;
-        this.admission = new Admission(group.self(), group.limits());
-        this.attempts = new Admission(group.self(), group.limits());
+        this.admission = group.newAdmission();
+        this.attempts = group.newAdmission();
         this.release = () -> admission.release(0);
         this.waiters = blocking == null ? new AppliedIndexWaiters(group, PendingRead::answer) : blocking.waiters();
         this.requests = new ReadIndexRequests(loop, group.self(), leaderToAsk, waiters);

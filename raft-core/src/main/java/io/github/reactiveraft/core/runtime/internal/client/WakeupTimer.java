@@ -128,9 +128,9 @@ public final class WakeupTimer<C> {
     private void report(Throwable failure) {
         if (failure instanceof RaftException.Rejected && !hasWarned) {
             hasWarned = true;
-            LOG.warn("node={} cannot submit the command of nextWakeup(): {}", group.self(), failure.getMessage());
+            LOG.warn("node={} cannot submit the command of nextWakeup(): {}", group.logName(), failure.getMessage());
         } else {
-            LOG.debug("node={} wakeup failed: {}", group.self(), failure.getMessage());
+            LOG.debug("node={} wakeup failed: {}", group.logName(), failure.getMessage());
         }
     }
 }

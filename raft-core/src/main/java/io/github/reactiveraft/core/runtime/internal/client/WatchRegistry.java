@@ -35,6 +35,7 @@ public final class WatchRegistry<R> {
     private final Set<WatchCursor<R>> cursors = new LinkedHashSet<>();
     private final TopicWatchers<R> topics;
     private long lastWithTopic;
+    private volatile long keptBytes;
     private @Nullable RaftException closed;
     private volatile int cursorCount;
     /** Read on any thread, by watches that begin with the next change. */
@@ -170,7 +171,21 @@ public final class WatchRegistry<R> {
             endAll(WatchCursor::hasMissedChanges, this::compacted);
             cursors.forEach(cursor -> cursor.added(firstNew));
             topics.added(withTopics, ring.addedBytes() - bytesBefore);
+            keptBytes = ring.bytes();
         }
+    }
+
+    /** Keeps no more changes than this share of a host's memory. On the loop only. */
+    public void limit(int share) {
+        ring.limit(share);
+        endAll(WatchCursor::hasMissedChanges, this::compacted);
+        topics.added(List.of(), 0);
+        keptBytes = ring.bytes();
+    }
+
+    /** The size of the kept changes; from any thread. */
+    public long keptBytes() {
+        return keptBytes;
     }
 
     /** The state was replaced by a snapshot. Watchers that wait for later changes stay. On the loop only. */

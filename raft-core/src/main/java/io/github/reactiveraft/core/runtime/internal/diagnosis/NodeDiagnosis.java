@@ -202,7 +202,7 @@ public final class NodeDiagnosis {
         }
         reported = latest;
         reportedAt = now;
-        LOG.warn("node={} term={} {}", group.self(), views.get().term(), latest.sentence());
+        LOG.warn("node={} term={} {}", group.logName(), views.get().term(), latest.sentence());
         return latest;
     }
 }

@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.RaftTiming;
+import io.github.reactiveraft.api.session.Admission;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.StepObserver;
@@ -20,6 +21,7 @@ import reactor.core.scheduler.Scheduler;
  * @param observer sees every step
  * @param threads where the state machine is called
  * @param files its files, if it has any
+ * @param host what it shares with other groups
  */
 public record GroupContext(
         RaftSettings settings,
@@ -28,9 +30,14 @@ public record GroupContext(
         RandomGenerator random,
         StepObserver observer,
         MachineThreads threads,
-        MachineFiles files) {
+        MachineFiles files,
+        GroupHost host) {
 
     public static GroupContext of(NodeParts parts, MachineThreads threads) {
+        return of(parts, threads, GroupHost.ALONE);
+    }
+
+    public static GroupContext of(NodeParts parts, MachineThreads threads, GroupHost host) {
         return new GroupContext(
                 parts.settings(),
                 parts.loop(),
@@ -38,7 +45,37 @@ public record GroupContext(
                 parts.random(),
                 parts.observer(),
                 threads,
-                new MachineFiles());
+                new MachineFiles(),
+                host);
+    }
+
+    /**
+     * The context for parts that watch whether members are alive. Its clock and its timers stand still while the group
+     * is idle, and the hosts watch each other instead (ADR 0056). Never use it for the log's time or a caller's
+     * timeout.
+     */
+    public GroupContext pausable() {
+        return host.pausable(this);
+    }
+
+    public GroupContext with(Scheduler otherLoop, NodeTime otherTime) {
+        return new GroupContext(settings, otherLoop, otherTime, random, observer, threads, files, host);
+    }
+
+    /** A new limit for waiting requests. On a host, the objects around a request count as 256 bytes of its memory. */
+    public Admission newAdmission() {
+        return host.isShared()
+                ? new Admission(
+                        logName(),
+                        limits().pendingCount(),
+                        () -> Math.min(limits().pendingBytes(), host.bufferBytes()),
+                        256)
+                : new Admission(self(), limits());
+    }
+
+    /** What follows {@code node=} in a log line. */
+    public String logName() {
+        return host.isShared() ? self() + " group=" + settings.group() : self().value();
     }
 
     public NodeId self() {

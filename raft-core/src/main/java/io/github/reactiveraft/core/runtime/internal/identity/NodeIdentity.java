@@ -57,7 +57,7 @@ public final class NodeIdentity {
         this.loop = loop;
         this.peers = peers;
         this.publisher = publisher;
-        this.rounds = new PeriodicHandshakes(group, loop, peers);
+        this.rounds = new PeriodicHandshakes(group.pausable(), loop, peers);
     }
 
     /** Runs as long as the node, and tells the core when the storage has the id. */
@@ -78,7 +78,7 @@ public final class NodeIdentity {
                         .scheduler(group.loop())
                         .filter(failure -> failure instanceof StorageException storage
                                 && storage.reason() == StorageException.Reason.FULL))
-                .then(Mono.fromRunnable(() -> logger.info("node={} belongs to cluster {}", group.self(), cluster)))
+                .then(Mono.fromRunnable(() -> logger.info("node={} belongs to cluster {}", group.logName(), cluster)))
                 .thenReturn(new Event.Bound());
     }
 
@@ -91,10 +91,10 @@ public final class NodeIdentity {
                     && (reported == null
                             || reported.diagnosis().cause()
                                     != lasting.diagnosis().cause())) {
-                logger.warn("node={} {}", group.self(), lasting.diagnosis().sentence());
+                logger.warn("node={} {}", group.logName(), lasting.diagnosis().sentence());
             }
             if (lasting == null) {
-                logger.info("node={} no longer has the problem that it has warned of", group.self());
+                logger.info("node={} no longer has the problem that it has warned of", group.logName());
             }
             reported = lasting;
             publisher.identityProblem(
@@ -116,7 +116,7 @@ public final class NodeIdentity {
                 if (!Objects.equals(other, strangers.get(node))) {
                     logger.warn(
                             "node={} of cluster {} ignores {}, which belongs to cluster {}",
-                            group.self(),
+                            group.logName(),
                             own,
                             node,
                             other);

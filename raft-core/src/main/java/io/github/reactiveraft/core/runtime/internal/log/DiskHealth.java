@@ -48,7 +48,7 @@ public final class DiskHealth {
         unfinishedCount -= count;
         progressAt = group.time().nanos();
         if (health != StorageHealth.OK) {
-            LOG.info("node={} storage={}: the disk takes writes again", group.self(), StorageHealth.OK);
+            LOG.info("node={} storage={}: the disk takes writes again", group.logName(), StorageHealth.OK);
             become(StorageHealth.OK);
         }
     }
@@ -59,7 +59,7 @@ public final class DiskHealth {
             become(StorageHealth.FULL);
             LOG.warn(
                     "node={} storage={}: it takes no entries and does not lead until there is room: {}",
-                    group.self(),
+                    group.logName(),
                     health,
                     cause.getMessage());
         }
@@ -73,7 +73,7 @@ public final class DiskHealth {
             LOG.warn(
                     "node={} storage={}: no write was finished for {}, {} wait; it does not lead until the disk works"
                             + " again: check the device and what else uses it",
-                    group.self(),
+                    group.logName(),
                     health,
                     group.timing().diskStall(),
                     unfinishedCount);

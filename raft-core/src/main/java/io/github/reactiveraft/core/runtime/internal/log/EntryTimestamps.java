@@ -120,7 +120,7 @@ public final class EntryTimestamps implements StepObserver {
         if (isFar && !hasWarned) {
             hasWarned = true;
             warnedAt = group.time().nanos();
-            LOG.warn("node={} {}", group.self(), problem());
+            LOG.warn("node={} {}", group.logName(), problem());
         } else if (!isFar && group.time().nanos() - warnedAt > QUIET_NANOS) {
             hasWarned = false;
         }

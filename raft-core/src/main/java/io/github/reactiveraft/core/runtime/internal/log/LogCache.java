@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.log;
 
+import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.SnapshotAdoption;
 import io.github.reactiveraft.core.protocol.Effect.Persist;
@@ -69,7 +70,7 @@ public final class LogCache {
 
     /** Drops the oldest entries until the limit holds, but none that is not on disk yet. */
     public void trim(long durableIndex) {
-        dropOldest(maxBytes, durableIndex);
+        dropOldest(Math.min(maxBytes, group.host().bufferBytes()), durableIndex);
     }
 
     /**
@@ -78,6 +79,16 @@ public final class LogCache {
      */
     public void release(long unneededIndex) {
         dropOldest(RECENT_BYTES, unneededIndex);
+    }
+
+    /** Drops all entries that are on disk. */
+    public void releaseAll(long durableIndex) {
+        dropOldest(0, durableIndex);
+    }
+
+    /** The most bytes that may be read for one peer, or be on their way to it. */
+    public int windowBytes(RaftLimits limits) {
+        return Math.min(limits.windowBytes(), group.host().bufferBytes());
     }
 
     private void dropOldest(long keptBytes, long upToIndex) {

@@ -29,6 +29,7 @@ import reactor.core.publisher.Sinks;
 public final class StatusPublisher {
 
     private final Logger logger;
+    private final String logName;
     private final Sinks.Many<RaftStatus> statuses = Sinks.many().replay().latest();
     private final Sinks.Many<RoleChange> roles = Sinks.many().replay().latest();
     private final Sinks.Many<LeaderChange> leaders = Sinks.many().replay().latest();
@@ -48,6 +49,11 @@ public final class StatusPublisher {
     private LeaderChange leader;
 
     public StatusPublisher(RaftView view, ILoggerFactory loggers) {
+        this(view, loggers, view.self().value());
+    }
+
+    public StatusPublisher(RaftView view, ILoggerFactory loggers, String logName) {
+        this.logName = logName;
         this.logger = loggers.getLogger(StatusPublisher.class.getName());
         this.view = view;
         status = toStatus();
@@ -141,7 +147,7 @@ public final class StatusPublisher {
             if (now.role() != role.role()) {
                 logger.info(
                         "node={} term={} role={} lastIndex={} commitIndex={}",
-                        now.node(),
+                        logName,
                         now.term(),
                         now.role(),
                         now.lastIndex(),

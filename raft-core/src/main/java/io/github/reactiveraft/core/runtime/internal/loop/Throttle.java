@@ -27,7 +27,7 @@ public final class Throttle {
     private final GroupContext group;
     private final GroupStorage storage;
     private final LongSupplier appliedBytes;
-    private final double bytesPerNano;
+    private final double hostBytesPerNano;
 
     private double credit;
     private long seenBytes;
@@ -41,7 +41,7 @@ public final class Throttle {
         this.group = group;
         this.storage = storage;
         this.appliedBytes = appliedBytes;
-        this.bytesPerNano = (double) group.settings().backgroundBytesPerSecond()
+        this.hostBytesPerNano = (double) group.settings().backgroundBytesPerSecond()
                 / Duration.ofSeconds(1).toNanos();
         this.spentAt = group.time().nanos() - REST_NANOS;
         this.pausedAt = spentAt;
@@ -52,14 +52,16 @@ public final class Throttle {
     public Duration spend(long byteCount) {
         long now = group.time().nanos();
         long applied = appliedBytes.getAsLong();
+        int shares = group.host().backgroundShares();
+        double bytesPerNano = hostBytesPerNano / shares;
         if (now - spentAt >= REST_NANOS) {
             appliedAt = now - IDLE_NANOS;
-        } else if (applied > seenBytes) {
+        } else if (applied > seenBytes || group.host().hasOtherBusyGroup()) {
             appliedAt = now;
         }
         double earned = bytesPerNano * (now - spentAt) + LOG_FACTOR * (applied - seenBytes);
         // A debt that no pause pays off is dropped.
-        long maxPause = Math.max(0, resumeAt - now) + IDLE_NANOS;
+        long maxPause = Math.max(0, resumeAt - now) + Math.min(IDLE_NANOS * shares, REST_NANOS / 2);
         credit = now - appliedAt >= IDLE_NANOS ? 0 : Math.max(credit + earned - byteCount, -bytesPerNano * maxPause);
         seenBytes = applied;
         spentAt = now;

@@ -102,7 +102,7 @@ final class AutomaticMembershipChanges {
         if (named == 0 || mayReplace) {
             long next = named != 0 && now.hasVoter(node) ? 0 : directory;
             if (propose(node, member -> member.withData(next)) && named != 0) {
-                LOG.warn("node={} {} has lost its data, and is re-added with its new directory", group.self(), node);
+                LOG.warn("node={} {} has lost its data, and is re-added with its new directory", group.logName(), node);
             }
         }
     }
@@ -129,7 +129,7 @@ final class AutomaticMembershipChanges {
                 .onErrorResume(RaftException.class, refused -> {
                     LOG.debug(
                             "node={} cannot write down that {} has moved: {}",
-                            group.self(),
+                            group.logName(),
                             node,
                             refused.getMessage());
                     return Mono.empty();
@@ -139,7 +139,7 @@ final class AutomaticMembershipChanges {
     private void moveSelf() {
         String address = peers.ownMove();
         if (address != null && propose(group.self(), member -> member.at(address))) {
-            LOG.info("node={} has moved to {}", group.self(), address);
+            LOG.info("node={} has moved to {}", group.logName(), address);
         }
     }
 
@@ -148,7 +148,7 @@ final class AutomaticMembershipChanges {
         if (address == null || !roles.isAnswering(node) || !propose(node, member -> member.at(address))) {
             return null;
         }
-        LOG.info("node={} {} has moved to {}", group.self(), node, address);
+        LOG.info("node={} {} has moved to {}", group.logName(), node, address);
         return node;
     }
 

@@ -34,7 +34,7 @@ public final class MemberParts {
         MembershipProposer proposer = new MembershipProposer(group, loop, peers, roles);
         versions = new VersionSwitch(group, loop, peers, proposer, legacy, replica, frontend);
         NewMemberCheck newcomers = new NewMemberCheck(group, loop, peers, versions);
-        upkeep = new AutomaticMembershipChanges(group, loop, peers, roles, legacy);
+        upkeep = new AutomaticMembershipChanges(group.pausable(), loop, peers, roles, legacy);
         answers = new MembershipRequestHandler(group, loop, proposer, versions, newcomers, legacy);
         requests = new MembershipRequests(group, publisher, peers, answers);
         readmissionsWithoutId = new LegacyReadmission(

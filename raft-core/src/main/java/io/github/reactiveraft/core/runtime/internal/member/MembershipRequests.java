@@ -87,6 +87,9 @@ public final class MembershipRequests {
     }
 
     public Flux<MemberStep> change(Members wanted) {
+        if (group.host().isShared()) {
+            return Flux.error(this::placedByHosts);
+        }
         Mono<MembershipReport> begun = Mono.defer(() -> {
             Bytes request = MembershipRequestHandler.encode(wanted.version(), membership(wanted));
             Forward forward = new Forward(Forward.Kind.CHANGE_MEMBERS, request);
@@ -103,8 +106,26 @@ public final class MembershipRequests {
                 .concatMapIterable(pair -> steps(pair.get(0), pair.get(1), wanted)));
     }
 
+    private RaftException placedByHosts() {
+        return new RaftException.Rejected(
+                "The hosts choose the members of group " + group.settings().group()
+                        + ": use HostAdmin.moveGroup, or drain a host",
+                null);
+    }
+
+    /** For the host of this node, which leads: begins a change, and does not wait for its end. */
+    public Mono<Void> begin(Members wanted) {
+        return publisher
+                .untilEnded(own.change(MembershipRequestHandler.encode(0, membership(wanted)))
+                        .flux())
+                .then();
+    }
+
     /** Takes the steps of a leader whose new members are all ready. Fails if the leader would refuse the change. */
     public Flux<PlannedStep> plan(Members wanted) {
+        if (group.host().isShared()) {
+            return Flux.error(this::placedByHosts);
+        }
         Mono<Bytes> checked = Mono.defer(() -> {
             Bytes request = MembershipRequestHandler.encode(wanted.version(), membership(wanted));
             return ask(

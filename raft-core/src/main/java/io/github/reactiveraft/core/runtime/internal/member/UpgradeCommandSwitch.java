@@ -87,7 +87,8 @@ public final class UpgradeCommandSwitch<C> {
                 .filter(waited -> loop.view().role() == Role.LEADER)
                 .flatMap(waited -> attempt(offer))
                 .onErrorResume(RaftException.class, refused -> {
-                    LOG.debug("node={} cannot submit the upgrade command now: {}", group.self(), refused.getMessage());
+                    LOG.debug(
+                            "node={} cannot submit the upgrade command now: {}", group.logName(), refused.getMessage());
                     return Mono.empty();
                 });
         return hasCommand.asFlux().distinctUntilChanged().switchMap(has -> has ? attempt.repeat() : Flux.empty());
@@ -120,7 +121,7 @@ public final class UpgradeCommandSwitch<C> {
         if (!missing.isEmpty() && !missing.equals(awaited)) {
             LOG.info(
                     "node={} the upgrade of the state machine waits for {}, which do not answer, run another release, or hold the upgrade",
-                    group.self(),
+                    group.logName(),
                     missing);
         }
         awaited = missing;

@@ -67,7 +67,8 @@ final class VersionSwitch {
                 .filter(waited -> loop.view().role() == Role.LEADER)
                 .flatMap(waited -> raise())
                 .onErrorResume(RaftException.class, refused -> {
-                    LOG.debug("node={} cannot switch the command version now: {}", group.self(), refused.getMessage());
+                    LOG.debug(
+                            "node={} cannot switch the command version now: {}", group.logName(), refused.getMessage());
                     return Mono.empty();
                 });
         return isAhead() ? attempt.repeat(this::isAhead) : Flux.empty();
@@ -125,7 +126,7 @@ final class VersionSwitch {
         return frontend.proposals()
                 .append(VersionEntry.of(common), () -> {})
                 .doOnNext(index ->
-                        LOG.info("node={} index={} command version {} is in force", group.self(), index, common))
+                        LOG.info("node={} index={} command version {} is in force", group.logName(), index, common))
                 .onErrorMap(
                         RaftException.OutcomeUnknown.class,
                         lost -> new RaftException.Unavailable(group.self() + " has lost its leadership"));

@@ -81,7 +81,7 @@ public final class NodeHost<C, Q, R> {
         Mono<Void> reminder = Mono.delay(LONG_WAIT, context.loop())
                 .doOnNext(waited -> logger.warn(
                         "node={} cannot stop before its state machine returns: look in a thread dump at the threads raft-state and raft-query",
-                        context.self()))
+                        context.logName()))
                 .onErrorComplete(RejectedExecutionException.class)
                 .then(Mono.never());
         return context.threads().idle().or(reminder);

@@ -94,6 +94,7 @@ public final class NodeRuntime<C, Q, R> {
     private final SnapshotFetcher fetcher;
     private final GracefulShutdown shutdown;
     private final OperatorRequests operators;
+    private final GroupControl control;
     private final Sinks.One<Void> terminated = Sinks.one();
     private boolean isStopping;
 
@@ -121,17 +122,18 @@ public final class NodeRuntime<C, Q, R> {
         peers = base.peers;
         health = base.health;
         meters = base.meters;
-        publisher = new StatusPublisher(loop.view(), loggers);
+        publisher = new StatusPublisher(loop.view(), loggers, group.logName());
         shutdown = new GracefulShutdown(group, loop, publisher, () -> stop(new RaftException.Closed(group.self())));
 
-        disk = new DiskHealth(group);
+        disk = new DiskHealth(group.pausable());
         Stopwatch syncs = meters.stopwatch(NodeMetrics.Listener::synced);
         writer = new LogWriter(storage.log(), new IoLane(storage.io()), group.loop(), syncs, this::full);
         LogCache log = new LogCache(group, storage, group.limits().tailBytes());
         snapshots = new SnapshotCatalog(group, storage, recovered.snapshot(), log.throttle());
         fetcher = new SnapshotFetcher(group, storage, transport);
 
-        roles = new RoleFlows(group, peers, loop::view, loop.views(), loop.milestones(), log, snapshots, disk);
+        roles = new RoleFlows(
+                group.pausable(), peers, loop::view, loop.views(), loop.milestones(), log, snapshots, disk);
         frontend = new ClientFrontend<>(
                 loop, machine, group, transport, publisher, base.logClock::now, Mono.defer(this::versions), meters);
         state = new StateParts<>(group, storage, machine, base, log, snapshots, roles, frontend);
@@ -145,7 +147,7 @@ public final class NodeRuntime<C, Q, R> {
 
         survey = new MemberStatusCollector(group, transport, peers::members, loop::view, publisher);
         NodeDiagnosis.Problems problems = identity.problems(publisher::status, base.logClock::problem);
-        diagnosis = new NodeDiagnosis(group, transport, peers::members, loop::view, base.contacts, problems);
+        diagnosis = new NodeDiagnosis(group.pausable(), transport, peers::members, loop::view, base.contacts, problems);
         operators = newOperatorRequests();
 
         var cluster = new NodeClientGateway.Cluster(members.requests().once(), survey, diagnosis, operators);
@@ -153,6 +155,7 @@ public final class NodeRuntime<C, Q, R> {
         rpcs = new InboundRpcs(loop, publisher, roles::preVoted, group::isMachineBehind, router(log));
         effects = new EffectRunner(
                 group, loop, log, writer, disk, rpcs, roles, frontend, state.applier, state.taker, fetcher);
+        control = new GroupControl(group, storage, loop, roles, log, state.watches, members.requests());
     }
 
     private RequestRouter router(LogCache log) {
@@ -246,7 +249,7 @@ public final class NodeRuntime<C, Q, R> {
         roles.enter(loop.view());
         logger.info(
                 "node={} term={} lastIndex={} started cluster={} id={} members={}",
-                group.self(),
+                group.logName(),
                 loop.view().term(),
                 recovered.lastIndex(),
                 group.settings().cluster(),
@@ -290,7 +293,8 @@ public final class NodeRuntime<C, Q, R> {
 
     private void failed(Throwable cause) {
         if (!isStopping) {
-            logger.error("node={} term={} stops: {}", group.self(), loop.view().term(), cause, cause);
+            logger.error(
+                    "node={} term={} stops: {}", group.logName(), loop.view().term(), cause, cause);
             stop(new RaftException.Fatal(
                     group.self() + " stopped: " + cause.getMessage() + "; restart it once that is fixed", cause));
         }
@@ -313,7 +317,7 @@ public final class NodeRuntime<C, Q, R> {
     }
 
     private void end(RaftException cause) {
-        logger.info("node={} stopped", group.self());
+        logger.info("node={} stopped", group.logName());
         if (cause instanceof RaftException.Closed) {
             terminated.emitEmpty(FAIL_FAST);
         } else {
@@ -332,6 +336,10 @@ public final class NodeRuntime<C, Q, R> {
     /** Completes when the node was closed; fails with the cause if it ended otherwise. */
     public Mono<Void> terminated() {
         return terminated.asMono();
+    }
+
+    public GroupControl control() {
+        return control;
     }
 
     public ClientFrontend<C, Q, R> frontend() {

@@ -67,7 +67,7 @@ public final class MissingTailProbe {
 
     private Mono<Event> settle() {
         return Mono.defer(() -> {
-            LOG.info("node={} lacks no entries any more", group.self());
+            LOG.info("node={} lacks no entries any more", group.logName());
             return storage.runOnIo(storage.log()::settled).then(Mono.empty());
         });
     }

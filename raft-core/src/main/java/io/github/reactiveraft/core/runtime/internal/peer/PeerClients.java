@@ -112,7 +112,7 @@ public final class PeerClients {
         try {
             locating.run();
         } catch (IllegalArgumentException unusable) {
-            LOG.warn("node={} has no usable address of {}: {}", group.self(), node, unusable.getMessage());
+            LOG.warn("node={} has no usable address of {}: {}", group.logName(), node, unusable.getMessage());
         }
     }
 

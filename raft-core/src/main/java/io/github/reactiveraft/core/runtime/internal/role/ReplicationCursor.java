@@ -216,7 +216,7 @@ public final class ReplicationCursor {
     private boolean hasRoom() {
         return isProbing
                 ? inFlightCount == 0
-                : inFlightCount < limits.windowCount() && inFlightBytes < limits.windowBytes();
+                : inFlightCount < limits.windowCount() && inFlightBytes < log.windowBytes(limits);
     }
 
     private @Nullable EntryBatch available(RaftView view) {

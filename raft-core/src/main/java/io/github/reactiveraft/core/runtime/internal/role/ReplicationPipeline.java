@@ -169,7 +169,8 @@ final class ReplicationPipeline {
         }
         // Writes of the log wait for this read, so it is large only if small ones do not keep up.
         RaftLimits limits = group.limits();
-        int byteCount = (int) Math.min(limits.windowBytes(), Math.max(limits.batchBytes(), throttle.credit()));
+        int byteCount =
+                (int) Math.min(leadership.log().windowBytes(limits), Math.max(limits.batchBytes(), throttle.credit()));
         return leadership
                 .log()
                 .fromDisk(cursor.nextIndex(), byteCount)
@@ -259,7 +260,7 @@ final class ReplicationPipeline {
             LOG.warn(
                     "node={} term={} peer={} index={} is gone from its log, though it was on its disk; it is sent again."
                             + " Was an older copy of its directory put back?",
-                    group.self(),
+                    group.logName(),
                     leadership.view().term(),
                     peer.id(),
                     cut.request().previous().index());
@@ -338,7 +339,7 @@ final class ReplicationPipeline {
             hasWarned = true;
             LOG.warn(
                     "node={} term={} peer={} {}",
-                    group.self(),
+                    group.logName(),
                     leadership.view().term(),
                     peer.id(),
                     problem);

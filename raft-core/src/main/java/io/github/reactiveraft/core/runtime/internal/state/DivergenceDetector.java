@@ -106,7 +106,7 @@ public final class DivergenceDetector {
             LOG.warn(
                     "node={} index={} replicas have different states, by digests {}: their state machine is not deterministic;"
                             + " this node goes on, for the majority has what it has, or there is none",
-                    group.self(),
+                    group.logName(),
                     tally.own().index(),
                     tally.describe());
             warned.next(tally);

@@ -91,7 +91,7 @@ public final class SnapshotCatalog {
                                 .open(snapshot.lastIncluded())
                                 .orElseThrow(() -> new IllegalStateException(snapshot + " is in force, but not there")),
                         group.loop(),
-                        full -> LOG.warn("node={} waits to restore its state: {}", group.self(), full.getMessage()));
+                        full -> LOG.warn("node={} waits to restore its state: {}", group.logName(), full.getMessage()));
         return Mono.usingWhen(
                         opened,
                         reader -> Mono.defer(() -> restore(reader, replica))
@@ -184,7 +184,7 @@ public final class SnapshotCatalog {
     private void warn(Throwable unreadable) {
         if (!hasWarned) {
             hasWarned = true;
-            LOG.warn("node={} cannot read a snapshot for a peer", group.self(), unreadable);
+            LOG.warn("node={} cannot read a snapshot for a peer", group.logName(), unreadable);
         }
     }
 

@@ -88,7 +88,7 @@ public final class SnapshotFetcher {
 
     /** Emits every snapshot that has arrived completely; on the loop. */
     public Flux<SnapshotStaged> staged() {
-        return wanted.asFlux().switchMap(this::stage);
+        return wanted.asFlux().switchMap(fetch -> group.host().admitFetch(Mono.defer(() -> stage(fetch))));
     }
 
     /** Emits whenever the disk has no room for a snapshot; on the loop. */
@@ -102,7 +102,7 @@ public final class SnapshotFetcher {
     }
 
     private Mono<SnapshotStaged> stage(Fetch fetch) {
-        LOG.info("node={} fetches {} from {}", group.self(), fetch.snapshot(), fetch.from());
+        LOG.info("node={} fetches {} from {}", group.logName(), fetch.snapshot(), fetch.from());
         return storage.onIo(() -> storage.log().snapshots().receive(fetch.snapshot(), fetch.byteCount()))
                 .publishOn(group.loop())
                 .flatMap(receiver -> Flux.defer(() -> untilSkipped(fetch, receiver))
@@ -140,7 +140,7 @@ public final class SnapshotFetcher {
         if (StorageFailures.costsOneSnapshot(failure) && !StorageFailures.isDamage(failure)) {
             pause(fetch, failure);
         } else {
-            LOG.info("node={} goes on later with {}: {}", group.self(), fetch, failure.toString());
+            LOG.info("node={} goes on later with {}: {}", group.logName(), fetch, failure.toString());
         }
         return Mono.empty();
     }
@@ -153,7 +153,7 @@ public final class SnapshotFetcher {
         }
         if (!hasWarned) {
             hasWarned = true;
-            LOG.warn("node={} cannot keep {}; it tries again every {}", group.self(), fetch, PAUSE, failure);
+            LOG.warn("node={} cannot keep {}; it tries again every {}", group.logName(), fetch, PAUSE, failure);
         }
     }
 
@@ -169,7 +169,7 @@ public final class SnapshotFetcher {
         if (receiver.offset() / PROGRESS_BYTES > chunk.offset() / PROGRESS_BYTES) {
             LOG.info(
                     "node={} has {} of {} MiB of the snapshot",
-                    group.self(),
+                    group.logName(),
                     receiver.offset() >> 20,
                     fetch.byteCount() >> 20);
         }

@@ -183,7 +183,7 @@ public final class SnapshotTaker {
     private Mono<SnapshotTaken> giveUp(Capture capture, String what, @Nullable Throwable cause) {
         LOG.warn(
                 "node={} could not {} its state at {}; it tries again later, and the log grows until then",
-                group.self(),
+                group.logName(),
                 what,
                 capture.meta().lastIncluded(),
                 cause);

@@ -74,7 +74,7 @@ public final class StateDigests<R> {
         } catch (Throwable thrown) {
             LOG.warn(
                     "node={} index={} has no digest of its state, and cannot tell whether it is that of the others",
-                    group.self(),
+                    group.logName(),
                     entry.index(),
                     thrown);
             return null;

@@ -5,10 +5,10 @@ import io.github.reactiveraft.api.model.EntryBatch;
 /**
  * Divides the log into frames and segments.
  *
- * @param segmentBytes the length of a segment, unless one frame needs more
+ * @param segments the lengths of segments, unless one frame needs more
  * @param dataStart the length of a segment's header, which is the same for all, because they have the same owner
  */
-record FrameSizes(int segmentBytes, int dataStart) {
+record FrameSizes(SegmentSizes segments, int dataStart) {
 
     /** Larger batches are split, so that every frame fits into one buffer. */
     private static final int FRAME_BYTES = 4 * 1024 * 1024;
@@ -20,12 +20,12 @@ record FrameSizes(int segmentBytes, int dataStart) {
 
     /** The entries that fit into the first frame. */
     EntryBatch first(EntryBatch entries) {
-        int largestPayload = Math.min(FRAME_BYTES, Math.max(0, segmentBytes - dataStart - Frame.OVERHEAD));
+        int largestPayload = Math.min(FRAME_BYTES, Math.max(0, segments.largest() - dataStart - Frame.OVERHEAD));
         return entries.limit(Integer.MAX_VALUE, largestPayload);
     }
 
-    /** The length of a segment that begins with a frame of this length. */
-    long fileFor(long needed) {
-        return Math.max(segmentBytes, dataStart + needed);
+    /** The length of a segment that begins with a frame of this length, after one of another length. */
+    long fileFor(long needed, long previous) {
+        return Math.max(segments.after(previous), dataStart + needed);
     }
 }

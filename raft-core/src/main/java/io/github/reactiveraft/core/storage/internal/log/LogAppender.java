@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * Writes the log. Frames are collected in one direct buffer, and normally written and synced once for each group.
+ * Writes the log. Frames are collected in one buffer, and normally written and synced once for each group.
  *
  * <p>Nothing that was synced is ever overwritten. A truncation is a frame, too, which removes the entries before it
  * from an index on. The same sync makes it and the entries that replace them durable, so a power cut leaves the log as
@@ -44,14 +44,15 @@ public final class LogAppender {
             LogIndex index,
             List<Segment> segments,
             SegmentScan.End end,
-            int segmentBytes) {
+            SegmentSizes lengths) {
         this.disk = disk;
         this.index = index;
         this.segments = segments;
-        this.spares = new SpareSegments(disk, background, segmentBytes);
-        this.buffer = buffer(Math.min(BUFFER_BYTES, segmentBytes));
+        this.spares = new SpareSegments(disk, background, lengths.largest());
+
         this.segment = segments.get(segments.size() - 1);
-        this.sizes = new FrameSizes(segmentBytes, segment.dataStart());
+        this.sizes = new FrameSizes(lengths, segment.dataStart());
+        this.buffer = buffer(lengths.isGrowing() ? 0 : Math.min(BUFFER_BYTES, lengths.largest()));
         this.position = end.position();
         this.groupStart = end.position();
         this.isMarkedSynced = end.isMarkedSynced();
@@ -59,7 +60,7 @@ public final class LogAppender {
 
     /** An empty plan of the next writes, for {@link #prepare}. */
     public SegmentPlan plan() {
-        return new SegmentPlan(sizes, segment.size() - position);
+        return new SegmentPlan(sizes, segment.size(), segment.size() - position);
     }
 
     /**
@@ -122,7 +123,7 @@ public final class LogAppender {
      * must have been synced before.
      */
     public void startNewLog(EntryId last) throws IOException {
-        switchTo(segment.header().newLogBehind(last, sizes.segmentBytes()));
+        switchTo(segment.header().newLogBehind(last, sizes.segments().first()));
         index.startBehind(last.index(), last.term());
     }
 
@@ -171,15 +172,31 @@ public final class LogAppender {
         }
         if (buffer.remaining() < needed) {
             flush();
-        }
-        if (buffer.remaining() < needed) {
-            buffer = buffer(Math.toIntExact(needed));
+            long wanted = sizes.segments().isGrowing()
+                    ? Math.max(needed, Math.min(BUFFER_BYTES, 2L * buffer.limit()))
+                    : needed;
+            if (buffer.remaining() < wanted) {
+                buffer = buffer(Math.toIntExact(wanted));
+            }
         }
     }
 
-    /** Has extra room for the zeros behind the frames. */
-    private static ByteBuffer buffer(int bytes) {
-        return ByteBuffer.allocateDirect(bytes + SegmentHeader.MAX_BLANK_BYTES).limit(bytes);
+    /**
+     * Has extra room for the zeros behind the frames. A buffer that comes and goes is on the heap, where it is freed
+     * sooner.
+     */
+    private ByteBuffer buffer(int bytes) {
+        int limit = Math.max(bytes, Frame.OVERHEAD);
+        int capacity = limit + SegmentHeader.MAX_BLANK_BYTES;
+        return (sizes.segments().isGrowing() ? ByteBuffer.allocate(capacity) : ByteBuffer.allocateDirect(capacity))
+                .limit(limit);
+    }
+
+    /** Frees the buffer between two groups of writes. */
+    public void releaseBuffer() {
+        if (sizes.segments().isGrowing() && buffer.position() == 0) {
+            buffer = buffer(0);
+        }
     }
 
     /**
@@ -190,7 +207,7 @@ public final class LogAppender {
     private void roll(long needed) throws IOException {
         syncAll();
         SegmentHeader before = segment.header();
-        long size = sizes.fileFor(needed);
+        long size = sizes.fileFor(needed, segment.size());
         switchTo(new SegmentHeader(
                 before.number() + 1, index.lastIndex() + 1, index.lastTerm(), size, false, before.owner()));
     }

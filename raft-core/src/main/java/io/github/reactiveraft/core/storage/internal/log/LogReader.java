@@ -22,6 +22,10 @@ public final class LogReader {
         this.entryBytes = entryBytes;
     }
 
+    public void releaseBuffer() {
+        buffer.release();
+    }
+
     /** Reads entries from an index on: whole frames while they fit, but at least one entry. */
     public EntryBatch read(LogIndex log, long fromIndex, int maxBytes) throws IOException {
         List<EntryBatch> parts = new ArrayList<>();

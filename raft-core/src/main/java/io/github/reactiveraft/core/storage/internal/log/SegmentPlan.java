@@ -9,10 +9,12 @@ public final class SegmentPlan {
 
     private final FrameSizes sizes;
     private final List<Long> files = new ArrayList<>();
+    private long current;
     private long left;
 
     /** @param left the room in the current segment */
-    SegmentPlan(FrameSizes sizes, long left) {
+    SegmentPlan(FrameSizes sizes, long current, long left) {
+        this.current = current;
         this.sizes = sizes;
         this.left = left;
     }
@@ -31,7 +33,7 @@ public final class SegmentPlan {
     }
 
     public void startNewLog() {
-        switchTo(sizes.segmentBytes());
+        switchTo(sizes.segments().first());
     }
 
     /** The lengths of the segments that will be needed, in order. */
@@ -42,13 +44,14 @@ public final class SegmentPlan {
     private void reserve(int payloadBytes) {
         long needed = FrameSizes.needed(payloadBytes);
         if (left < needed) {
-            switchTo(sizes.fileFor(needed));
+            switchTo(sizes.fileFor(needed, current));
         }
         left -= needed;
     }
 
     private void switchTo(long fileBytes) {
         files.add(fileBytes);
+        current = fileBytes;
         left = fileBytes - sizes.dataStart();
     }
 }

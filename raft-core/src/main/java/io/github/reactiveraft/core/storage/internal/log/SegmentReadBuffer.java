@@ -24,6 +24,11 @@ public final class SegmentReadBuffer {
         filled = 0;
     }
 
+    void release() {
+        bytes = new byte[0];
+        filled = 0;
+    }
+
     Segment segment() {
         return segment;
     }

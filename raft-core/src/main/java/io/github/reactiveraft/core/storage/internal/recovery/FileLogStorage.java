@@ -21,10 +21,10 @@ import io.github.reactiveraft.core.internal.files.FileSnapshotStorage;
 import io.github.reactiveraft.core.internal.files.FileSnapshotWriter;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.DiskFullException;
-import io.github.reactiveraft.core.storage.StorageSettings;
 import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
 import io.github.reactiveraft.core.storage.internal.file.MissingTailFile;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
+import io.github.reactiveraft.core.storage.internal.log.SegmentSizes;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,16 +46,16 @@ public final class FileLogStorage implements LogStorage {
     private static final Logger LOG = LoggerFactory.getLogger(FileLogStorage.class);
 
     private final Disk disk;
-    private final StorageSettings settings;
+    private final SegmentSizes sizes;
     private @Nullable Closeable lock;
     private @Nullable OpenDirectoryFiles files;
     private @Nullable OpenLog log;
     private final SnapshotStorage openSnapshots = new OpenSnapshots();
     private boolean failed;
 
-    public FileLogStorage(Disk disk, StorageSettings settings) {
+    public FileLogStorage(Disk disk, SegmentSizes sizes) {
         this.disk = disk;
-        this.settings = settings;
+        this.sizes = sizes;
     }
 
     @Override
@@ -84,12 +84,12 @@ public final class FileLogStorage implements LogStorage {
         List<String> names = disk.list("");
         RestoredDirectory.requireFinished(disk, names);
         if (!names.contains(IdentityFile.NAME)) {
-            new DirectoryInitializer(disk, identity, settings.segmentBytes()).run(names);
+            new DirectoryInitializer(disk, identity, sizes.first()).run(names);
         }
         OpenDirectoryFiles found = OpenDirectoryFiles.open(disk, identity);
         files = found;
         ForcedRecoveryWriter era = ForcedRecoveryWriter.read(disk, found);
-        OpenLog recovering = new OpenLog(disk, found, identity, settings);
+        OpenLog recovering = new OpenLog(disk, found, identity, sizes);
         log = recovering;
         return era.begin(recovering);
     }
@@ -128,6 +128,13 @@ public final class FileLogStorage implements LogStorage {
             throw StorageErrors.io(directory(), "Writing to", e);
         }
         failed = false;
+    }
+
+    @Override
+    public void releaseBuffers() {
+        if (log != null) {
+            log.releaseBuffers();
+        }
     }
 
     @Override

@@ -11,7 +11,6 @@ import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.api.spi.StorageIdentity;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.DiskFullException;
-import io.github.reactiveraft.core.storage.StorageSettings;
 import io.github.reactiveraft.core.storage.internal.file.BackgroundWork;
 import io.github.reactiveraft.core.storage.internal.log.AppendChecks;
 import io.github.reactiveraft.core.storage.internal.log.LogAppender;
@@ -19,6 +18,7 @@ import io.github.reactiveraft.core.storage.internal.log.LogIndex;
 import io.github.reactiveraft.core.storage.internal.log.LogReader;
 import io.github.reactiveraft.core.storage.internal.log.SegmentPlan;
 import io.github.reactiveraft.core.storage.internal.log.SegmentScan;
+import io.github.reactiveraft.core.storage.internal.log.SegmentSizes;
 import io.github.reactiveraft.core.storage.internal.snapshot.SnapshotFiles;
 import java.io.IOException;
 import java.util.List;
@@ -38,17 +38,16 @@ final class OpenLog {
     private final List<LogIndex> stranded;
 
     /** Recovers the log and stores the new opening number. Refuses unusable directories before any change. */
-    OpenLog(Disk disk, OpenDirectoryFiles files, StorageIdentity identity, StorageSettings settings)
-            throws IOException {
+    OpenLog(Disk disk, OpenDirectoryFiles files, StorageIdentity identity, SegmentSizes sizes) throws IOException {
         this.background = new BackgroundWork(disk);
         this.files = files;
         this.identityFile = new OpenIdentityFile(disk, files.identity());
         this.entryBytes = identity.entryBytes();
         LogRecovery recovery = new LogRecovery(disk, files, index, entryBytes);
-        SegmentScan.End end = recovery.run(settings.segmentBytes());
+        SegmentScan.End end = recovery.run(sizes.first());
         this.lastKnown = recovery.lastKnown();
         this.stranded = recovery.stranded();
-        this.appender = new LogAppender(disk, background, index, files.segments(), end, settings.segmentBytes());
+        this.appender = new LogAppender(disk, background, index, files.segments(), end, sizes);
         appender.markSynced();
         this.reader = new LogReader(files.lastSegment(), entryBytes);
         this.snapshots = new SnapshotFiles(
@@ -133,6 +132,11 @@ final class OpenLog {
         appender.markSynced();
         appender.prepareAhead();
         background.check();
+    }
+
+    void releaseBuffers() {
+        appender.releaseBuffer();
+        reader.releaseBuffer();
     }
 
     /** Waits for background work. Afterwards nothing uses the disk. */

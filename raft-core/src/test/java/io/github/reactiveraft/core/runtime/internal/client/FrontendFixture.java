@@ -53,7 +53,14 @@ class FrontendFixture {
                 isForwarding,
                 settings.digestEntryCount());
         GroupContext group = new GroupContext(
-                wanted, given.loop(), given.time(), given.random(), given.observer(), given.threads(), given.files());
+                wanted,
+                given.loop(),
+                given.time(),
+                given.random(),
+                given.observer(),
+                given.threads(),
+                given.files(),
+                given.host());
         ClientFrontend<Long, Long, Long> frontend = new ClientFrontend<>(
                 lab.loop,
                 machine,

@@ -1,0 +1,258 @@
+package io.github.reactiveraft.core;
+
+import io.github.reactiveraft.api.CheckpointCodec;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftSettings;
+import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.host.GroupId;
+import io.github.reactiveraft.api.host.GroupSpec;
+import io.github.reactiveraft.api.host.RaftHost;
+import io.github.reactiveraft.api.session.UserCodeGuard;
+import io.github.reactiveraft.api.spi.HostTransport;
+import io.github.reactiveraft.api.spi.NodeTime;
+import io.github.reactiveraft.core.internal.host.CatalogTransport;
+import io.github.reactiveraft.core.internal.host.HostDirectory;
+import io.github.reactiveraft.core.internal.host.HostParts;
+import io.github.reactiveraft.core.internal.host.HostRuntime;
+import io.github.reactiveraft.core.internal.host.HostThreads;
+import io.github.reactiveraft.core.internal.host.catalog.CatalogMachine;
+import io.github.reactiveraft.core.internal.host.replica.HostedReplica;
+import io.github.reactiveraft.core.internal.host.replica.SerialScheduler;
+import io.github.reactiveraft.core.runtime.IoLane;
+import io.github.reactiveraft.core.runtime.RunningNode;
+import io.github.reactiveraft.core.runtime.StepObserver;
+import io.github.reactiveraft.core.storage.HostStorage;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+
+/**
+ * Configures and starts a host, which runs the replicas of many groups; see {@code docs/develop/hosts.md}. Immutable:
+ * every method returns a new configuration. Nothing happens until {@link #start} is subscribed to.
+ *
+ * <pre>{@code
+ * HostServer.of(settings)
+ *         .kind("counter", group -> new CounterStateMachine())
+ *         .transport(transport)
+ *         .directory(directory)
+ *         .start()
+ * }</pre>
+ */
+public final class HostServer {
+    private static final int MAX_THREADS = 1_024;
+    private static final long MIN_MEMORY_BYTES = 1 << 20;
+
+    private final RaftSettings settings;
+    private final HostSetup setup;
+
+    private HostServer(RaftSettings settings, HostSetup setup) {
+        this.settings = settings;
+        this.setup = setup;
+    }
+
+    /**
+     * Begins the configuration of a host.
+     *
+     * @param settings its members are the initial hosts, all of which must run for the bootstrap; a later host is set
+     *     to join. Timing, limits and policies apply to each group, the background rate to the host as a whole. A host
+     *     always forwards, and re-adds empty members
+     */
+    public static HostServer of(RaftSettings settings) {
+        return new HostServer(settings, new HostSetup());
+    }
+
+    /**
+     * Lets the host run groups of this kind. At least one is required.
+     *
+     * @param machines creates a new state machine for each start of a replica, on a thread that may block
+     * @throws IllegalArgumentException if the name is not valid, or is used already
+     */
+    public HostServer kind(String name, Function<GroupId, ? extends StateMachine<?, ?, ?>> machines) {
+        if (setup.kinds.containsKey(GroupSpec.requireName("kind", name))) {
+            throw new IllegalArgumentException("The kind " + name + " is defined twice");
+        }
+        return with(next -> next.kinds.put(name, machines));
+    }
+
+    /** Connects the host to the others and to clients. Required. */
+    public HostServer transport(HostTransport transport) {
+        return with(next -> next.transport = transport);
+    }
+
+    /** Stores all groups in this directory, which is created if it is missing. Required. Each host needs its own. */
+    public HostServer directory(Path directory) {
+        return with(next -> next.storage = background -> new HostDirectory(directory, background));
+    }
+
+    /** Replaces the {@link #directory}, as in tests. */
+    public HostServer storage(HostStorage storage) {
+        return with(next -> next.storage = background -> storage);
+    }
+
+    /** Hosts of one zone may fail together, so the replicas of a group are spread over as many zones as possible. */
+    public HostServer zone(String name) {
+        return with(next -> next.zone = GroupSpec.requireName("zone", name));
+    }
+
+    /**
+     * The sizes of the pools that all groups share, 1 to 1,024. A group takes at most one thread of each at a time.
+     *
+     * @param loops for Raft and for ordinary state machines; default: one for each processor, and at least 2
+     * @param blocking for file work, and in each of the three pools of state machines that block; default 8
+     */
+    public HostServer threads(int loops, int blocking) {
+        if (Math.min(loops, blocking) < 1 || Math.max(loops, blocking) > MAX_THREADS) {
+            throw new IllegalArgumentException(
+                    "threads takes 1 to " + MAX_THREADS + " for each pool, but is " + loops + " and " + blocking);
+        }
+        return with(next -> {
+            next.loopCount = loops;
+            next.blockingCount = blocking;
+        });
+    }
+
+    /**
+     * The heap that all groups share for waiting requests, the ends of their logs, and the changes that watchers may
+     * need: 1 MiB or more, by default a quarter of the heap. The states themselves are not part of it.
+     */
+    public HostServer memory(long bytes) {
+        if (bytes < MIN_MEMORY_BYTES) {
+            throw new IllegalArgumentException(
+                    "memory takes " + MIN_MEMORY_BYTES + " (1 MiB) or more, but is " + bytes);
+        }
+        return with(next -> next.memoryBytes = bytes);
+    }
+
+    /** See {@link RaftServer#checkpointCodec}. */
+    public HostServer checkpointCodec(CheckpointCodec codec) {
+        return with(next -> next.node.codec = codec);
+    }
+
+    /** See {@link RaftServer#warmUp}. */
+    public HostServer warmUp(boolean isOn) {
+        return with(next -> next.node.warmsUp = isOn);
+    }
+
+    /** Runs all groups on these two schedulers, as a simulation does; see {@link RaftServer#schedulers}. */
+    public HostServer schedulers(Scheduler loop, Scheduler io) {
+        return with(next -> next.node.schedulers = NodeSchedulers.lent(loop, io));
+    }
+
+    /** Replaces the machine's clocks. */
+    public HostServer time(NodeTime time) {
+        return with(next -> next.node.time = time);
+    }
+
+    /** Replaces the source of randomness; it is used by one thread at a time. */
+    public HostServer random(RandomGenerator random) {
+        return with(next -> next.node.random = random);
+    }
+
+    /** Reports the steps of the catalog, and those of each start of a replica, to a test kit. */
+    public HostServer observe(StepObserver catalog, Function<GroupId, StepObserver> replicas) {
+        return with(next -> {
+            next.node.observer = catalog;
+            next.observers = replicas;
+        });
+    }
+
+    /**
+     * Starts the host, and emits it once it listens. Its replicas start afterwards; see {@link RaftHost#health}.
+     *
+     * @return the running host; or {@link RaftException.Fatal}, as {@link RaftServer#start}
+     */
+    public Mono<RaftHost> start() {
+        return UserCodeGuard.around(Mono.defer(() -> {
+            HostTransport shared = setup.transport;
+            Function<Executor, HostStorage> storages = setup.storage;
+            if (shared == null || storages == null || setup.kinds.isEmpty()) {
+                throw new IllegalStateException("A host needs kind(…), transport(…) and directory(…) before start()");
+            }
+            NodeSchedulers lent = setup.node.schedulers;
+            HostThreads threads = lent == null
+                    ? HostThreads.own(settings.node(), setup.loopCount, setup.blockingCount)
+                    : HostThreads.lent(lent.loop(), lent.io());
+            return start(shared, storages.apply(threads.background()), threads);
+        }));
+    }
+
+    private Mono<RaftHost> start(HostTransport shared, HostStorage storage, HostThreads threads) {
+        SplittableRandom seeds =
+                new SplittableRandom(Objects.requireNonNullElseGet(setup.node.random, SecureRandom::new)
+                        .nextLong());
+        HostParts parts = new HostParts(
+                settings,
+                setup.zone,
+                new TreeSet<>(setup.kinds.keySet()),
+                shared,
+                storage,
+                threads.loops(),
+                threads.io(),
+                setup.node.time,
+                setup.memoryBytes,
+                setup.observers,
+                (replica, own) -> startReplica(replica, own, storage, threads, seeds.split()));
+        CatalogTransport transport = new CatalogTransport(shared);
+        CatalogMachine machine = new CatalogMachine(transport::placement);
+        AtomicBoolean isStarted = new AtomicBoolean();
+        return new RaftServer<>(machine, parts.catalogSettings(), setup.node)
+                .transport(transport)
+                .storage(storage.catalogLog())
+                .strictBootstrap()
+                .start()
+                .doOnNext(node -> isStarted.set(true))
+                .doFinally(end -> {
+                    if (!isStarted.get()) {
+                        threads.end().run();
+                    }
+                })
+                .flatMap(node -> HostRuntime.start(
+                        parts, (RunningNode<String, String, String>) node, machine, transport, threads.end()));
+    }
+
+    private Mono<RunningNode<?, ?, ?>> startReplica(
+            HostedReplica replica, RaftSettings own, HostStorage storage, HostThreads threads, RandomGenerator random) {
+        Function<GroupId, ? extends StateMachine<?, ?, ?>> machines = setup.kinds.get(replica.kind());
+        if (machines == null) {
+            return Mono.error(new IllegalStateException(
+                    "this host does not know the kind " + replica.kind() + ": start it with that kind again"));
+        }
+        UnaryOperator<Scheduler> serial = pool -> SerialScheduler.blocking(pool, threads.loops(), setup.node.time);
+        Scheduler io = serial.apply(threads.io());
+        NodeSetup hosted = setup.node.copy();
+        hosted.host = replica;
+        hosted.ofMachine = () -> new MachineSchedulers(
+                serial.apply(threads.state()),
+                serial.apply(threads.queries()),
+                serial.apply(threads.files()),
+                Mono.empty());
+        return new IoLane(io)
+                .<StateMachine<?, ?, ?>>call(() ->
+                        Objects.requireNonNull(machines.apply(replica.group()), "The kind's function returned null"))
+                .flatMap(machine -> new RaftServer<>(machine, own, hosted)
+                        .transport(replica.transport())
+                        .storage(storage.log(replica.group()))
+                        .schedulers(replica.loop(), io)
+                        .warmUp(false)
+                        .random(random)
+                        .observe(replica.idle())
+                        .start())
+                .map(node -> (RunningNode<?, ?, ?>) node);
+    }
+
+    private HostServer with(Consumer<HostSetup> change) {
+        HostSetup next = setup.copy();
+        change.accept(next);
+        return new HostServer(settings, next);
+    }
+}

@@ -1,0 +1,26 @@
+package io.github.reactiveraft.core.internal.host.plan;
+
+import java.util.Collections;
+import java.util.SortedMap;
+
+/**
+ * What a host tells the others about its replicas.
+ *
+ * @param catalogVersion the catalog that it has acted on; 0 until it has caught up with that since its start
+ * @param isSettled whether it has started its replicas a while ago, and is not stopping
+ * @param replicas by the number of the group; all that have a directory, or are getting one
+ * @param problem of the host itself, or empty
+ */
+public record HostReport(long catalogVersion, boolean isSettled, SortedMap<Long, Replica> replicas, String problem) {
+    public static final HostReport NONE = new HostReport(0, false, Collections.emptySortedMap(), "");
+
+    /**
+     * One replica.
+     *
+     * @param leaderTerm its term if it leads, else 0
+     * @param problem why it has failed or cannot write, or empty
+     */
+    public record Replica(long leaderTerm, boolean isReady, String problem) {
+        public static final Replica NOT_RUNNING = new Replica(0, false, "");
+    }
+}

@@ -1,0 +1,175 @@
+package io.github.reactiveraft.core.internal.host.replica;
+
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.api.RaftTiming;
+import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.host.GroupId;
+import io.github.reactiveraft.api.host.LocalReplica;
+import io.github.reactiveraft.api.spi.HostTransport;
+import io.github.reactiveraft.core.internal.host.catalog.CatalogGroup;
+import io.github.reactiveraft.core.internal.host.plan.HostReport;
+import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.RunningNode;
+import io.github.reactiveraft.core.runtime.StepObserver;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.group.GroupHost;
+import io.github.reactiveraft.core.runtime.internal.node.GroupControl;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+
+/**
+ * One start of a replica, and what it shares with the others. Used on the host's loop, except as a {@link GroupHost}.
+ */
+public final class HostedReplica implements LocalReplica, GroupHost {
+    /** Background work counts for so many heartbeat intervals, because it pauses between its chunks. */
+    private static final int BACKGROUND_TICKS = 10;
+
+    private final GroupId group;
+    private final String kind;
+    private final SerialScheduler loop;
+    private final PausableClock clock;
+    private final IdleTracker idle;
+    private final GroupTransport transport;
+    private final HostBudgets budgets;
+    private final AtomicInteger backgroundTicks = new AtomicInteger();
+    private volatile @Nullable RunningNode<?, ?, ?> node;
+    private volatile boolean isApplying;
+    private long seenApplied;
+    private int watchBytes;
+
+    public HostedReplica(
+            CatalogGroup entry,
+            SerialScheduler loop,
+            HostTransport host,
+            HostBudgets budgets,
+            RaftTiming timing,
+            StepObserver observer) {
+        this.group = entry.id();
+        this.kind = entry.spec().kind();
+        this.loop = loop;
+        this.budgets = budgets;
+        this.clock = new PausableClock(loop);
+        this.idle = new IdleTracker(group.number(), loop, clock, timing, observer);
+        this.transport = new GroupTransport(host, group);
+    }
+
+    public void started(RunningNode<?, ?, ?> running) {
+        node = running;
+        idle.started(running);
+    }
+
+    @Override
+    public GroupId group() {
+        return group;
+    }
+
+    @Override
+    public String kind() {
+        return kind;
+    }
+
+    @Override
+    public RunningNode<?, ?, ?> node() {
+        return Objects.requireNonNull(node, "not started");
+    }
+
+    public GroupControl control() {
+        return node().control();
+    }
+
+    public RaftView view() {
+        return control().loop().view();
+    }
+
+    public Scheduler loop() {
+        return loop;
+    }
+
+    public IdleTracker idle() {
+        return idle;
+    }
+
+    public GroupTransport transport() {
+        return transport;
+    }
+
+    /** The id of the log that it has; from any thread. */
+    public Optional<ClusterId> clusterId() {
+        return node().clusterIdentity().map(ClusterIdentity::id);
+    }
+
+    public HostReport.Replica report() {
+        RaftStatus status = node().status();
+        String problem = "";
+        if (idle.isStuck()) {
+            problem =
+                    "its tasks do not run, because a state machine blocks or the host is overloaded: look at the threads raft-groups in a thread dump";
+        } else if (!status.storage().isWritable()
+                || (status.leader().isEmpty()
+                        && status.problem().isPresent()
+                        && clusterId().isEmpty())) {
+            problem = status.storage().isWritable()
+                    ? "the replica has lost its data, and is refilled when the group has a leader"
+                    : "its disk is " + status.storage() + ": check the device and its free space";
+        }
+        return new HostReport.Replica(
+                status.role() == Role.LEADER ? status.term() : 0,
+                problem.isEmpty() && (idle.isPaused() || node().health().isReady()),
+                problem);
+    }
+
+    boolean sampleBackgroundWork() {
+        return backgroundTicks.get() > 0 && backgroundTicks.getAndDecrement() > 0;
+    }
+
+    boolean sampleApplying() {
+        long applied = node().status().lastApplied();
+        isApplying = applied != seenApplied;
+        seenApplied = applied;
+        return isApplying;
+    }
+
+    void limitChanges(int bytes) {
+        if (bytes != watchBytes) {
+            watchBytes = bytes;
+            control().loop().execute(() -> control().watches().limit(bytes));
+        }
+    }
+
+    @Override
+    public boolean isShared() {
+        return true;
+    }
+
+    @Override
+    public GroupContext pausable(GroupContext context) {
+        return context.with(clock, clock);
+    }
+
+    @Override
+    public int bufferBytes() {
+        return budgets.bufferBytes();
+    }
+
+    @Override
+    public int backgroundShares() {
+        backgroundTicks.set(BACKGROUND_TICKS);
+        return Math.max(1, budgets.backgroundCount());
+    }
+
+    @Override
+    public boolean hasOtherBusyGroup() {
+        return budgets.applyingCount() > (isApplying ? 1 : 0);
+    }
+
+    @Override
+    public <T> Mono<T> admitFetch(Mono<T> fetch) {
+        return budgets.admitFetch(fetch, loop);
+    }
+}

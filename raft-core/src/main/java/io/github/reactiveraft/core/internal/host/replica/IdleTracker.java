@@ -1,0 +1,274 @@
+package io.github.reactiveraft.core.internal.host.replica;
+
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.api.RaftTiming;
+import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.StorageHealth;
+import io.github.reactiveraft.api.model.EntryBatch;
+import io.github.reactiveraft.api.model.Incarnation;
+import io.github.reactiveraft.api.model.Sender;
+import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.core.protocol.Effect;
+import io.github.reactiveraft.core.protocol.Event;
+import io.github.reactiveraft.core.protocol.Event.AppendReceived;
+import io.github.reactiveraft.core.protocol.Quorum;
+import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.RunningNode;
+import io.github.reactiveraft.core.runtime.StepObserver;
+import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Pauses the timers of a replica for as long as the hosts' heartbeats show that it has nothing to do (ADR 0056). Each
+ * replica decides that alone, and anew in each interval. The core sees nothing of it but duplicates of a heartbeat, so
+ * a mistake here can only cost time.
+ *
+ * <p>Used on the host's loop, except where it says otherwise. It counts the host's heartbeat intervals instead of time,
+ * so a pause of the whole process wakes no group.
+ */
+public final class IdleTracker implements StepObserver {
+    private final long group;
+    private final SerialScheduler loop;
+    private final PausableClock clock;
+    private final StepObserver next;
+    private final long timeoutTicks;
+    private final SortedMap<NodeId, Heard> answers = new TreeMap<>();
+
+    // Written on the group's loop.
+    private volatile @Nullable AppendReceived lastHeartbeat;
+    private volatile @Nullable RaftView pausedIn;
+    private volatile List<NodeId> pausedWith = List.of();
+    private volatile long handoverEpoch = -1;
+
+    private @Nullable RunningNode<?, ?, ?> node;
+    private @Nullable IdleBeat beat;
+    private long seenRound;
+    private int seenProgress = -1;
+    private long stuckTicks;
+    private long tick;
+    private long heardAt;
+    private long pausedTicks;
+
+    private record Heard(IdleBeat.Answer answer, long tick) {}
+
+    IdleTracker(long group, SerialScheduler loop, PausableClock clock, RaftTiming timing, StepObserver next) {
+        this.group = group;
+        this.loop = loop;
+        this.clock = clock;
+        this.next = next;
+        this.timeoutTicks = timing.electionTimeoutMin().dividedBy(timing.heartbeat());
+    }
+
+    void started(RunningNode<?, ?, ?> running) {
+        node = running;
+    }
+
+    private RunningNode<?, ?, ?> node() {
+        return Objects.requireNonNull(node, "not started");
+    }
+
+    private RaftLoop raftLoop() {
+        return node().control().loop();
+    }
+
+    public boolean isPaused() {
+        return clock.isPaused();
+    }
+
+    /** Whether the group's tasks have not got on for an election timeout. */
+    boolean isStuck() {
+        return stuckTicks >= timeoutTicks;
+    }
+
+    /** One heartbeat interval has passed. Returns what to send to the other members, if this one leads without news. */
+    public @Nullable IdleBeat tick() {
+        tick++;
+        int progress = loop.progress();
+        stuckTicks = progress >= 0 && progress == seenProgress ? stuckTicks + 1 : 0;
+        seenProgress = progress;
+        pausedTicks = isPaused() ? pausedTicks + 1 : 0;
+        if (pausedTicks == timeoutTicks) {
+            execute(node().control()::releaseBuffers);
+        }
+        RaftView view = raftLoop().view();
+        if (view.role() == Role.LEADER) {
+            return lead(view);
+        }
+        beat = null;
+        if (tick - heardAt > timeoutTicks / 2 + 1) {
+            wake();
+        }
+        return null;
+    }
+
+    private @Nullable IdleBeat lead(RaftView view) {
+        IdleBeat known = beat;
+        if (known == null || !isIdleAt(known, view) || view.readRound() != seenRound || isStuck()) {
+            beat = new IdleBeat(group, view.term(), view.log().lastIndex());
+            seenRound = view.readRound();
+
+            answers.clear();
+            wake();
+            return null;
+        }
+        List<NodeId> followers = idleFollowers(view);
+        if (followers == null || (isPaused() && !pausedWith.containsAll(followers))) {
+            wake();
+        } else if (!isPaused() && stuckTicks == 0) {
+            execute(() -> pauseLeader(known, view.readRound(), followers));
+        }
+        return known;
+    }
+
+    /** Null unless they make a majority, and no other member needs anything. One whose host is silent does not. */
+    private @Nullable List<NodeId> idleFollowers(RaftView view) {
+        List<NodeId> followers = new ArrayList<>(answers.size());
+        for (Map.Entry<NodeId, Heard> each : answers.entrySet()) {
+            IdleBeat.Answer answer = tick - each.getValue().tick() > timeoutTicks
+                    ? IdleBeat.Answer.ABSENT
+                    : each.getValue().answer();
+            if (answer == IdleBeat.Answer.DIFFERENT) {
+                return null;
+            }
+            if (answer == IdleBeat.Answer.SAME) {
+                followers.add(each.getKey());
+            }
+        }
+        return new Quorum(view.membership()).isReached(voter -> voter.equals(view.self()) || followers.contains(voter))
+                ? followers
+                : null;
+    }
+
+    /** Another host has answered a beat of this leader. */
+    public void answered(NodeId host, IdleBeat sent, IdleBeat.Answer answer) {
+        if (sent.equals(beat)) {
+            answers.put(host, new Heard(answer, tick));
+            if (answer == IdleBeat.Answer.DIFFERENT) {
+                wake();
+            }
+        }
+    }
+
+    /** Another host says that it leads this group. */
+    public IdleBeat.Answer answer(NodeId host, IdleBeat received) {
+        if (isStuck()) {
+            return IdleBeat.Answer.ABSENT;
+        }
+        AppendReceived last = lastHeartbeat;
+        if (last == null
+                || !follows(host, received)
+                || last.request().term() != received.term()
+                || last.request().commitIndex() != received.index()) {
+            return IdleBeat.Answer.DIFFERENT;
+        }
+        heardAt = tick;
+        if (!isPaused()) {
+            execute(() -> pauseFollower(host, received, last));
+        }
+        return IdleBeat.Answer.SAME;
+    }
+
+    /** The connection of another host has ended. */
+    public void gone(NodeId host) {
+        RaftView view = raftLoop().view();
+        Incarnation leader = view.incarnations().get(host);
+        if (host.equals(view.leader()) && leader != null) {
+            execute(() -> {
+                clock.resume();
+                node().control().roles().disconnected(new Sender(host, leader));
+            });
+        }
+    }
+
+    private boolean follows(NodeId leader, IdleBeat told) {
+        RaftView view = raftLoop().view();
+        return view.role() == Role.FOLLOWER && leader.equals(view.leader()) && isIdleAt(told, view);
+    }
+
+    /** Whether nothing is left to write, commit, apply or change; from any thread. */
+    private boolean isIdleAt(IdleBeat at, RaftView view) {
+        RaftStatus status = node().status();
+        return view.term() == at.term()
+                && view.log().lastIndex() == at.index()
+                && view.durableIndex() == at.index()
+                && status.lastApplied() == at.index()
+                && status.storage() == StorageHealth.OK
+                && status.problem().isEmpty()
+                && view.membership().target() == null
+                && view.membership().hasVoter(view.self())
+                && view.epoch() != handoverEpoch;
+    }
+
+    private void wake() {
+        if (isPaused() && stuckTicks == 0) {
+            execute(clock::resume);
+        }
+    }
+
+    private void execute(Runnable task) {
+        raftLoop().execute(() -> {
+            if (!node().status().hasEnded()) {
+                task.run();
+            }
+        });
+    }
+
+    /** On the group's loop. */
+    private void pauseLeader(IdleBeat at, long round, List<NodeId> followers) {
+        RaftView view = raftLoop().view();
+        if (view.role() == Role.LEADER
+                && view.readRound() == round
+                && isIdleAt(at, view)
+                && followers.stream().allMatch(node().control().roles()::isReady)) {
+            pausedWith = followers;
+            pausedIn = view;
+            clock.pause();
+        }
+    }
+
+    /** On the group's loop. The duplicate tells every part that the leader was heard just before the pause. */
+    private void pauseFollower(NodeId leader, IdleBeat at, AppendReceived heartbeat) {
+        if (follows(leader, at)) {
+            raftLoop().step(new AppendReceived(0, heartbeat.from(), heartbeat.request()));
+            clock.pause();
+        }
+    }
+
+    /** On the group's loop. Each step ends the pause, except a late answer that changes nothing. */
+    @Override
+    public void onStep(Event event, List<Effect> effects, RaftView view) {
+        if (event instanceof AppendReceived append && append.request().entries().isEmpty()) {
+            lastHeartbeat = append;
+        } else if (event instanceof Event.HandoverAsked) {
+            handoverEpoch = view.epoch();
+        } else if (event instanceof Event.HandoverLapsed) {
+            handoverEpoch = -1;
+        }
+        if (isPaused() && !(event instanceof Event.AppendAnswered && view.equals(pausedIn))) {
+            clock.resume();
+        }
+        next.onStep(event, effects, view);
+    }
+
+    @Override
+    public void onReply(Effect.Reply reply) {
+        next.onReply(reply);
+    }
+
+    @Override
+    public void onApplied(EntryBatch entries) {
+        next.onApplied(entries);
+    }
+
+    @Override
+    public void onRestored(SnapshotMeta snapshot) {
+        next.onRestored(snapshot);
+    }
+}

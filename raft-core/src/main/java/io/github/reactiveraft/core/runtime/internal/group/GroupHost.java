@@ -1,0 +1,40 @@
+package io.github.reactiveraft.core.runtime.internal.group;
+
+import reactor.core.publisher.Mono;
+
+/**
+ * What a group shares with the other groups of its host. The defaults are those of a group that is alone. For any
+ * thread.
+ */
+public interface GroupHost {
+    GroupHost ALONE = new GroupHost() {};
+
+    default boolean isShared() {
+        return false;
+    }
+
+    /** See {@link GroupContext#pausable}. */
+    default GroupContext pausable(GroupContext group) {
+        return group;
+    }
+
+    /** The present limit for each of: waiting commands, the cached end of the log, and entries in flight to a peer. */
+    default int bufferBytes() {
+        return Integer.MAX_VALUE;
+    }
+
+    /** Notes that this group does background work, and returns how many groups share the bandwidth for that. */
+    default int backgroundShares() {
+        return 1;
+    }
+
+    /** Whether another group applies commands, which background work could delay. */
+    default boolean hasOtherBusyGroup() {
+        return false;
+    }
+
+    /** Subscribes to the fetch of a snapshot on the group's loop, when the host has room for one more. */
+    default <T> Mono<T> admitFetch(Mono<T> fetch) {
+        return fetch;
+    }
+}

@@ -1,0 +1,133 @@
+package io.github.reactiveraft.system.hosts;
+
+import static io.github.reactiveraft.system.hosts.LocalHosts.await;
+import static io.github.reactiveraft.system.hosts.LocalHosts.id;
+import static io.github.reactiveraft.system.hosts.LocalHosts.until;
+import static io.github.reactiveraft.system.hosts.LocalHosts.value;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.host.GroupSpec;
+import io.github.reactiveraft.api.host.HostStatus;
+import io.github.reactiveraft.core.Backups;
+import io.github.reactiveraft.core.backup.Backup;
+import io.github.reactiveraft.core.backup.BackupProgress;
+import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.test.StepVerifier;
+
+class HostsTest {
+    @TempDir
+    Path root;
+
+    @Test
+    void hostsComeAndGoUnderLoad() {
+        try (LocalHosts hosts = new LocalHosts(root, server -> server)) {
+            GroupSpec spec = GroupSpec.of("orders", "sum").withShards(10);
+            await(hosts.admin.createGroup(spec));
+            AtomicBoolean isLoaded = new AtomicBoolean(true);
+            CompletableFuture<Void> load = Flux.fromIterable(spec.groupNames())
+                    .map(hosts::group)
+                    .flatMap(shard -> Mono.defer(() -> shard.submit(1L))
+                            .delayElement(Duration.ofMillis(50))
+                            .repeat(isLoaded::get)
+                            .index((count, sum) -> assertThat(sum).isEqualTo(count + 1)))
+                    .then()
+                    .toFuture();
+
+            hosts.start(4);
+            hosts.start(5);
+            await(hosts.admin.addHost(id(4), hosts.address(4)).mergeWith(hosts.admin.addHost(id(5), hosts.address(5))));
+            assertThat(value(hosts.admin.awaitBalance().last()).hosts().values())
+                    .hasSize(5)
+                    .allMatch(host -> host.replicaCount() == 6 && host.leaderCount() == 2);
+
+            await(Flux.just(id(1), id(2))
+                    .flatMap(host -> hosts.admin.drainHost(host).then(hosts.admin.removeHost(host))));
+            assertThat(value(hosts.admin.awaitBalance().last()).hosts().values())
+                    .extracting(HostStatus::leaderCount)
+                    .containsExactlyInAnyOrder(3, 3, 4);
+            until(() -> hosts.groupDirectories(1).isEmpty());
+            isLoaded.set(false);
+            await(Mono.fromFuture(load));
+        }
+    }
+
+    @Test
+    void hostThatWasAwayOrWipedGetsThePresentGroups() throws IOException {
+        try (LocalHosts hosts = new LocalHosts(root, server -> server)) {
+            await(hosts.admin.createGroup(GroupSpec.of("a", "sum")));
+            assertThat(value(hosts.group("a").submit(7L))).isEqualTo(7);
+            hosts.stop(3);
+            await(hosts.admin.deleteGroup("a").then(hosts.admin.createGroup(GroupSpec.of("a", "sum"))));
+            await(hosts.group("a").submitAll(Flux.just(1L).repeat(499)));
+            hosts.start(3);
+            await(hosts.admin.awaitBalance());
+            until(() -> hosts.groupDirectories(3).equals(hosts.groupDirectories(1)));
+
+            hosts.stop(2);
+            Files.move(hosts.directory(2), root.resolve("lost"));
+            hosts.start(2);
+            until(() -> hosts.host(2).health().isReady()
+                    && hosts.host(2).placement().isBalanced());
+            hosts.stop(1);
+
+            assertThat(value(hosts.host(2).group("a", new SumMachine()).submit(1L)))
+                    .isEqualTo(501);
+        }
+    }
+
+    @Test
+    void anyHostShowsTheWayAndGroupsServeWithoutTheCatalog() {
+        try (LocalHosts hosts = new LocalHosts(root, server -> server)) {
+            await(hosts.admin.createGroup(GroupSpec.of("a", "sum").withHosts("h3")));
+            Mono<RaftClient<Long, Long, Long>> ofOneGroup = RSocketRaftClient.of(new SumMachine(), "shop")
+                    .group("a")
+                    .seeds(hosts.address(1))
+                    .connect();
+            StepVerifier.create(Mono.usingWhen(ofOneGroup, client -> client.submit(5L), RaftClient::close))
+                    .expectNext(5L)
+                    .expectComplete()
+                    .verify(LocalHosts.TIMEOUT);
+
+            IntStream.of(1, 2, 3).forEach(hosts::stop);
+            hosts.start(3);
+
+            assertThat(value(hosts.group("a").submit(1L))).isEqualTo(6);
+        }
+    }
+
+    @Test
+    void backupBecomesAnotherGroup() {
+        try (LocalHosts hosts = new LocalHosts(root, server -> server)) {
+            await(hosts.admin.createGroup(GroupSpec.of("a", "sum")));
+            RaftClient<Long, Long, Long> original = hosts.group("a");
+            await(original.submit(7L));
+            Backup backup =
+                    value(Backups.save(original.admin().takeBackup(), root.resolve("a.backup"), BackupProgress.NONE));
+
+            Backups.restore(
+                    backup.forCluster("shop", "b"),
+                    id(2),
+                    Members.of("h2"),
+                    hosts.directory(2).resolve("import/b"),
+                    BackupProgress.NONE);
+            await(hosts.admin.createGroup(GroupSpec.of("b", "sum").withImportFrom(id(2))));
+            hosts.stop(2);
+
+            assertThat(value(hosts.group("b").submit(1L))).isEqualTo(8);
+            assertThat(value(original.read(0L))).isEqualTo(7);
+        }
+    }
+}
