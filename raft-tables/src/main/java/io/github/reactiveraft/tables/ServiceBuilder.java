@@ -63,6 +63,40 @@ public final class ServiceBuilder {
         return this;
     }
 
+    /**
+     * Spreads the service over 1 to 1,024 groups on hosts; see {@code docs/develop/shards.md}. The number can never be
+     * changed. {@link #build} then demands a {@link #shardKey} for each command, and that or a {@link #merge} for each
+     * query that does not return a {@link Page}.
+     */
+    public ServiceBuilder shards(int count) {
+        declarations.sharding().declareCount(count);
+        return this;
+    }
+
+    /**
+     * Names the field whose value selects the shard. A command's shard key is part of the schema, so a release that
+     * changes it refuses to start. It is checked by {@link #build}.
+     *
+     * @param type a command or a query, or an interface that some of them implement
+     * @param field the stored name of a required field whose type can be a table's key, or a path like
+     *     {@code seat.show}
+     */
+    public ServiceBuilder shardKey(Class<?> type, String field) {
+        declarations.sharding().declareKey(type, field);
+        return this;
+    }
+
+    /**
+     * Lets {@link Service#client} send a query to all shards. If one of them fails, the read fails.
+     *
+     * @param merge gets the query, and the answers that are not null in the order of the shards. It runs in the client
+     *     and must not block. What it throws is the read's error
+     */
+    public <Q extends Record & Query<R>, R> ServiceBuilder merge(Class<Q> type, BiFunction<Q, List<R>, R> merge) {
+        declarations.sharding().declareMerge(type, merge);
+        return this;
+    }
+
     /** Declares the reasons of {@link Refusal}s: records, or sealed interfaces of records. */
     public ServiceBuilder refusal(Class<?>... types) {
         List.of(types).forEach(declarations::refusal);

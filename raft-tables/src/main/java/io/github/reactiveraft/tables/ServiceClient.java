@@ -4,9 +4,8 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.tables.internal.client.Calls;
-import io.github.reactiveraft.tables.internal.client.ConsumerWorker;
-import io.github.reactiveraft.tables.internal.client.EventSubscription;
-import io.github.reactiveraft.tables.internal.client.TableFollower;
+import io.github.reactiveraft.tables.internal.client.ShardRouter;
+import io.github.reactiveraft.tables.internal.json.ShardKey;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -21,23 +20,52 @@ import reactor.core.scheduler.Schedulers;
  *
  * <p>Everything is lazy, and signals come on the threads of the {@link RaftClient}, so do not block in a subscriber.
  * Errors are {@link Refusal}, {@link HandlerException} and {@link RaftException}.
+ *
+ * <p>With several {@link #shards}, what the methods say of order and freshness holds for each shard by itself, and
+ * {@link ReadMode#local} needs the client of one {@link #shard}; see {@code docs/develop/shards.md}.
  */
 public final class ServiceClient {
 
-    private final Calls calls;
+    private final ShardRouter router;
 
-    private ServiceClient(Calls calls) {
-        this.calls = calls;
+    ServiceClient(ShardRouter router) {
+        this.router = router;
+    }
+
+    static Scheduler defaultTimers() {
+        return Schedulers.parallel();
     }
 
     /** The caller still owns the node or client, and closes it. */
     public static ServiceClient of(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> raft) {
-        return of(raft, Schedulers.parallel());
+        return of(raft, defaultTimers());
     }
 
     /** A client that measures pauses and leases on this scheduler, such as that of a simulated cluster. */
     public static ServiceClient of(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> raft, Scheduler timers) {
-        return new ServiceClient(new Calls(raft, timers));
+        return new ServiceClient(ShardRouter.of(new Calls(raft, timers, "")));
+    }
+
+    /**
+     * The number of groups that this client reaches; 1 unless it is the {@link Service#client} of a sharded service.
+     */
+    public int shards() {
+        return router.count();
+    }
+
+    /**
+     * A client of one shard, which shares this one's session. It merges nothing, its positions and read tokens belong
+     * to that shard, and a request with another shard's key fails with {@link RaftException.Rejected}.
+     *
+     * @throws IllegalArgumentException unless the number is from 0 and below {@link #shards}
+     */
+    public ServiceClient shard(int number) {
+        return new ServiceClient(router.shard(number));
+    }
+
+    /** The {@link #shard} that has this value of a shard key; see {@link Service#shardOf}. */
+    public ServiceClient shardFor(Object key) {
+        return shard(ShardKey.shardOfKey(key, shards()));
     }
 
     /**
@@ -46,7 +74,7 @@ public final class ServiceClient {
      * @return the result; empty for {@link Void}
      */
     public <R> Mono<R> submit(Command<R> command) {
-        return calls.submit(command);
+        return router.submit(command);
     }
 
     /** A linearizable read. */
@@ -56,7 +84,7 @@ public final class ServiceClient {
 
     /** Reads a state that is as fresh as the mode demands. Each subscription reads anew. */
     public <R> Mono<R> read(Query<R> query, ReadMode mode) {
-        return calls.read(query, mode);
+        return router.read(query, mode);
     }
 
     /**
@@ -77,7 +105,7 @@ public final class ServiceClient {
      *     the stream begins with {@link Update.Kind#RESET}
      */
     public <K, V> Flux<Update<K, V>> follow(Table<K, V> table, Range range, @Nullable String position) {
-        return Flux.defer(() -> new TableFollower<>(calls, table, range).follow(position));
+        return Flux.defer(() -> router.follow(table, range, position));
     }
 
     /** The events of a {@link ServiceBuilder#event declared type} from now on; see {@link #events(Class, String)}. */
@@ -87,7 +115,7 @@ public final class ServiceClient {
 
     /** The position after the latest event of a type. A subscription from there misses none that is emitted later. */
     public Mono<String> eventPosition(Class<?> type) {
-        return Mono.defer(() -> new EventSubscription<>(calls, type).position());
+        return Mono.defer(() -> router.eventPosition(type));
     }
 
     /**
@@ -99,7 +127,7 @@ public final class ServiceClient {
      *     {@link #consume}
      */
     public <E> Flux<Event<E>> events(Class<E> type, @Nullable String position) {
-        return Flux.defer(() -> new EventSubscription<>(calls, type).after(position));
+        return Flux.defer(() -> router.events(type, position));
     }
 
     /**
@@ -111,6 +139,6 @@ public final class ServiceClient {
      * @return runs until it is cancelled, and completes when the node or client is closed
      */
     public <E> Mono<Void> consume(DurableConsumer<E> consumer, Function<Delivery<E>, ? extends Publisher<?>> effect) {
-        return Mono.defer(() -> new ConsumerWorker<>(calls, consumer, effect).run());
+        return Mono.defer(() -> router.consume(consumer, effect));
     }
 }

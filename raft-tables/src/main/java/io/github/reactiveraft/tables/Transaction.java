@@ -39,6 +39,8 @@ public interface Transaction extends View {
     /**
      * Sets a timer that executes a command once, after a delay in log time. It replaces a timer of the same name. If
      * that command throws, it is rolled back and not repeated, and the members log it.
+     *
+     * @throws IllegalArgumentException if the command's shard key belongs to another shard
      */
     void schedule(String timer, Duration delay, Command<?> command);
 

@@ -19,7 +19,7 @@ public interface Update<K, V> {
         PUT,
         /** Remove a row. */
         REMOVE,
-        /** The copy is complete: it is now what the range was at one moment. */
+        /** The copy is complete: it is now what the range was at one moment; with shards, at one moment for each. */
         SYNCED
     }
 

@@ -31,7 +31,12 @@ public final class Calls {
     final RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> raft;
     final Scheduler timers;
 
-    public Calls(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> raft, Scheduler timers) {
+    /** Ends the id of each delivery, because two shards may give an event the same time, index and number. */
+    final String deliverySuffix;
+
+    public Calls(
+            RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> raft, Scheduler timers, String deliverySuffix) {
+        this.deliverySuffix = deliverySuffix;
         this.raft = Objects.requireNonNull(raft, "raft");
         this.timers = Objects.requireNonNull(timers, "timers");
     }
@@ -121,7 +126,7 @@ public final class Calls {
                 : failure;
     }
 
-    private static RaftException rejected(IllegalArgumentException invalid) {
+    static RaftException rejected(IllegalArgumentException invalid) {
         return new RaftException.Rejected(String.valueOf(invalid.getMessage()), invalid);
     }
 

@@ -129,7 +129,8 @@ public final class ConsumerWorker<E> {
     /** A cluster that is bootstrapped again repeats indexes and numbers, so the id also has the time. */
     private Mono<Void> deliver(BuiltIn.Waiting event) {
         return Mono.fromSupplier(() -> new Delivery<>(
-                        consumer.name() + "-" + event.time() + "-" + event.index() + "-" + event.number(),
+                        consumer.name() + "-" + event.time() + "-" + event.index() + "-" + event.number()
+                                + calls.deliverySuffix,
                         consumer.eventType().cast(type.decode(Json.utf8(event.json())))))
                 .flatMap(delivery -> Flux.defer(() -> Flux.<Object>from(effect.apply(delivery)))
                         .then()

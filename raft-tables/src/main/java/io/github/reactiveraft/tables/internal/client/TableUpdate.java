@@ -17,23 +17,24 @@ final class TableUpdate<K, V> implements Update<K, V> {
     private final @Nullable K key;
     private final @Nullable V value;
     private final boolean isExpired;
-    private final @Nullable StreamPosition position;
+
+    /** A {@link StreamPosition} or {@link ShardPositions}. Its text is made only on demand. */
+    private final @Nullable Object position;
 
     record Types(KeyType keys, JsonType values) {}
 
     TableUpdate(
-            Types types,
-            Kind kind,
-            @Nullable K key,
-            @Nullable V value,
-            boolean isExpired,
-            @Nullable StreamPosition position) {
+            Types types, Kind kind, @Nullable K key, @Nullable V value, boolean isExpired, @Nullable Object position) {
         this.types = types;
         this.kind = kind;
         this.key = key;
         this.value = value;
         this.isExpired = isExpired;
         this.position = position;
+    }
+
+    Update<K, V> at(@Nullable ShardPositions positions) {
+        return new TableUpdate<>(types, kind, key, value, isExpired, positions);
     }
 
     @Override
@@ -64,7 +65,7 @@ final class TableUpdate<K, V> implements Update<K, V> {
 
     @Override
     public Optional<String> position() {
-        return Optional.ofNullable(position).map(StreamPosition::toString);
+        return Optional.ofNullable(position).map(Object::toString);
     }
 
     @Override

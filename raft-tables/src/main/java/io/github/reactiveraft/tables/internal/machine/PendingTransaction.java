@@ -246,6 +246,8 @@ final class PendingTransaction extends StateView implements Transaction {
             throw Definition.undeclared("command " + command.getClass().getName(), "command()");
         }
         if (!state.binding().scope().hides(handler.element())) {
+            // The schema in force has this command's shard key, so every release decides alike.
+            state.definition().requireOwnShard(command);
             put(
                     Definition.TIMERS,
                     timer,

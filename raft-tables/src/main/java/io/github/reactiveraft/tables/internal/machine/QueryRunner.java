@@ -62,6 +62,7 @@ final class QueryRunner {
             } else if (query instanceof BuiltIn.GetBacklog asked) {
                 return result(backlog(asked.consumer()));
             }
+            state.definition().requireOwnShard(query);
             return run(query);
         } catch (InvalidValueException invalid) {
             return Outcomes.rejected(invalid.getMessage());

@@ -83,7 +83,7 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
 
     /** For the test kit: an object that is the same for all state machines of one {@code Service}. */
     public Object release() {
-        return definition;
+        return definition.release();
     }
 
     @Override
@@ -101,6 +101,7 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
             }
             binding.scope().require(handler.element());
             Object command = handler.signature().read(bytes, binding.scope());
+            definition.requireOwnShard(command);
             definition.validators().forEach(check -> check.accept(command));
         } catch (RuntimeException invalid) {
             if (invalid instanceof InvalidValueException value

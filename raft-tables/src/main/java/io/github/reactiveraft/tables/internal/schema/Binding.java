@@ -53,6 +53,11 @@ public final class Binding {
         if (!service.equals(definition.name())) {
             return List.of("it belongs to the service '" + service + "'");
         }
+        String storedShard = schema.elements().getOrDefault(Schema.SHARD, "0 of 1");
+        String ownShard = definition.all().getOrDefault(Schema.SHARD, "0 of 1");
+        if (schema.revision() > 0 && !storedShard.equals(ownShard)) {
+            return List.of("it belongs to shard " + storedShard + ", but this is shard " + ownShard);
+        }
         List<String> conflicts = new ArrayList<>();
         schema.elements().forEach((name, theirs) -> {
             String own = definition.all().get(name);

@@ -44,6 +44,7 @@ public final class Declarations {
     final Set<String> retired = new TreeSet<>();
     long quota = DEFAULT_QUOTA;
     boolean isHeld;
+    Sharding sharding = new Sharding();
 
     private final List<Class<?>> validated = new ArrayList<>();
 
@@ -167,6 +168,10 @@ public final class Declarations {
         this.isHeld = isHeld;
     }
 
+    public Sharding sharding() {
+        return sharding;
+    }
+
     private static String usersName(String name) {
         if (name.startsWith(BuiltIn.PREFIX)) {
             throw new IllegalArgumentException(
@@ -200,6 +205,7 @@ public final class Declarations {
         copy.retired.addAll(retired);
         copy.quota = quota;
         copy.isHeld = isHeld;
-        return new Definition(copy);
+        copy.sharding = sharding.build(copy);
+        return new Definition(copy, Definition.ALL_SHARDS);
     }
 }

@@ -6,6 +6,7 @@ import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.Transaction;
 import io.github.reactiveraft.tables.View;
 import io.github.reactiveraft.tables.internal.json.Elements;
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.JsonType;
 import io.github.reactiveraft.tables.internal.json.RecordType;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
@@ -28,7 +29,11 @@ public final class Definition {
     /** For each durable consumer that somebody works for, the index of the command that took it. */
     public static final Table<String, Long> LEASES = Table.of("raft-leases", String.class, Long.class);
 
+    /** In place of a shard's number, for a group that takes all keys. */
+    static final int ALL_SHARDS = -1;
+
     private final Declarations declared;
+    private final int shard;
     private final Map<Index<?, ?>, Integer> indexPositions = new HashMap<>();
     private final SortedMap<String, String> all;
     private final SortedMap<String, String> wanted;
@@ -48,7 +53,8 @@ public final class Definition {
     public record Migration(Table<?, ?> table, Object source, BiConsumer<Row<?, ?>, Transaction> code) {}
 
     /** @param declared must not change any more */
-    Definition(Declarations declared) {
+    Definition(Declarations declared, int shard) {
+        this.shard = shard;
         this.declared = declared;
         declared.indexes.forEach(
                 index -> indexPositions.put(index, table(index.table()).positionOf(index)));
@@ -97,6 +103,12 @@ public final class Definition {
     SortedMap<String, String> describe(Set<String> retired) {
         Elements elements = new Elements(retired);
         elements.add(Schema.SERVICE, declared.name);
+        if (sharding().count() > 1) {
+            elements.add(
+                    Schema.SHARD,
+                    (shard == ALL_SHARDS ? "all" : String.valueOf(shard)) + " of "
+                            + sharding().count());
+        }
         for (TableDefinition table : tables()) {
             if (table.topic() != null
                     && add(
@@ -115,7 +127,8 @@ public final class Definition {
             if (add(
                             elements,
                             command.element(),
-                            result == null ? "Void" : result.name(),
+                            (result == null ? "Void" : result.name())
+                                    + sharding().describeKey(command),
                             command.signature().request())
                     && result != null) {
                 result.describe(elements);
@@ -141,6 +154,30 @@ public final class Definition {
 
     public String name() {
         return declared.name;
+    }
+
+    /** An object that all shards of this release have in common. */
+    public Object release() {
+        return declared;
+    }
+
+    public Sharding sharding() {
+        return declared.sharding;
+    }
+
+    /** This release in one of its shards. */
+    public Definition inShard(int number) {
+        return sharding().count() == 1 ? this : new Definition(declared, number);
+    }
+
+    /** Throws {@link InvalidValueException} if the key of a command or query belongs to another shard. */
+    public void requireOwnShard(Object request) {
+        int owner = shard == ALL_SHARDS ? shard : sharding().shardOf(request).orElse(shard);
+        if (owner != shard) {
+            throw new InvalidValueException("The key of this "
+                    + request.getClass().getSimpleName() + " belongs to shard " + owner + ", but this is shard " + shard
+                    + " of " + sharding().count());
+        }
     }
 
     /** Every element that this release can work with. */

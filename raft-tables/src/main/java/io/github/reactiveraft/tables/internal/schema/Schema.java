@@ -21,6 +21,9 @@ public record Schema(long revision, Map<String, String> elements, Set<String> re
     /** The element that every schema has. Its description is the name of the service. */
     public static final String SERVICE = "service";
 
+    /** The element that says which keys the data has, such as {@code 2 of 4}. Only a sharded service has it. */
+    static final String SHARD = "raft-shard";
+
     public boolean has(String element) {
         return elements.containsKey(element);
     }

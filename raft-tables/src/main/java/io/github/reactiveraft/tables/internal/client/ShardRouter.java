@@ -1,0 +1,152 @@
+package io.github.reactiveraft.tables.internal.client;
+
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.tables.Command;
+import io.github.reactiveraft.tables.Delivery;
+import io.github.reactiveraft.tables.DurableConsumer;
+import io.github.reactiveraft.tables.Event;
+import io.github.reactiveraft.tables.Query;
+import io.github.reactiveraft.tables.Range;
+import io.github.reactiveraft.tables.Table;
+import io.github.reactiveraft.tables.Update;
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
+import io.github.reactiveraft.tables.internal.schema.Sharding;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Sends each call to the shard of its key, or to all shards. A service without shards counts as one shard. */
+public final class ShardRouter {
+
+    private final List<Calls> shards;
+    private final Sharding sharding;
+
+    private record ShardEvent<E>(Event<E> event, ShardPositions positions) implements Event<E> {
+
+        @Override
+        public E value() {
+            return event.value();
+        }
+
+        @Override
+        public String position() {
+            return positions.toString();
+        }
+
+        @Override
+        public String json() {
+            return event.json();
+        }
+
+        @Override
+        public String toString() {
+            return event.toString();
+        }
+    }
+
+    public ShardRouter(List<Calls> shards, Sharding sharding) {
+        this.shards = shards;
+        this.sharding = sharding;
+    }
+
+    /** Sends everything to one group, and merges nothing. */
+    public static ShardRouter of(Calls group) {
+        return new ShardRouter(List.of(group), new Sharding());
+    }
+
+    public int count() {
+        return shards.size();
+    }
+
+    public ShardRouter shard(int number) {
+        if (number < 0 || number >= count()) {
+            throw new IllegalArgumentException("The shards are 0 to " + (count() - 1) + ", not " + number);
+        }
+        return of(shards.get(number));
+    }
+
+    public <R> Mono<R> submit(Command<R> command) {
+        try {
+            return ownerOf(command).submit(command);
+        } catch (IllegalArgumentException invalid) {
+            return Mono.error(Calls.rejected(invalid));
+        }
+    }
+
+    public <R> Mono<R> read(Query<R> query, ReadMode mode) {
+        if (count() > 1 && mode instanceof ReadMode.Local) {
+            return Mono.error(new RaftException.Rejected(
+                    "A read token belongs to one shard: read through shard() or shardFor(), with a token for each shard",
+                    null));
+        }
+        BiFunction<Object, List<R>, R> merge = sharding.mergeOf(query.getClass());
+        if (merge != null) {
+            return FromShard.<R>collect(count(), shard -> shards.get(shard).read(query, mode))
+                    .mapNotNull(answers -> merge.apply(query, answers));
+        }
+        try {
+            return ownerOf(query).read(query, mode);
+        } catch (IllegalArgumentException invalid) {
+            return Mono.error(Calls.rejected(invalid));
+        }
+    }
+
+    private Calls ownerOf(Object request) {
+        if (count() == 1) {
+            return shards.get(0);
+        }
+        return shards.get(sharding.shardOf(request)
+                .orElseThrow(() -> new IllegalArgumentException("The service declares no shard key for "
+                        + request.getClass().getName() + ": declare one, or choose a shard with shard()")));
+    }
+
+    public <K, V> Flux<Update<K, V>> follow(Table<K, V> table, Range range, @Nullable String position) {
+        List<TableFollower<K, V>> followers = shards.stream()
+                .map(shard -> new TableFollower<>(shard, table, range))
+                .toList();
+        return count() == 1 ? followers.get(0).follow(position) : ShardFollower.follow(followers, position);
+    }
+
+    public Mono<String> eventPosition(Class<?> type) {
+        return FromShard.<String>collect(count(), shard -> new EventSubscription<>(shards.get(shard), type).position())
+                .map(positions -> new ShardPositions(positions).toString());
+    }
+
+    public <E> Flux<Event<E>> events(Class<E> type, @Nullable String position) {
+        if (count() == 1) {
+            return new EventSubscription<>(shards.get(0), type).after(position);
+        }
+        // Even the first event's position must say where every other shard is.
+        Mono<String> start = position == null || position.isEmpty() ? eventPosition(type) : Mono.just(position);
+        return start.flatMapMany(text -> eventsAfter(type, text));
+    }
+
+    private <E> Flux<Event<E>> eventsAfter(Class<E> type, String position) {
+        ShardPositions start = ShardPositions.parse(position, count())
+                .orElseThrow(() -> new RaftException.ForeignPosition(InvalidValueException.quoted(position)
+                        + " is not the position of an event of " + count() + " shards"));
+        AtomicReference<ShardPositions> latest = new AtomicReference<>(start);
+        return FromShard.<Event<E>>merge(
+                        count(),
+                        shard -> new EventSubscription<>(shards.get(shard), type)
+                                .after(start.byShard().get(shard)))
+                .handle((next, sink) -> {
+                    ShardPositions after = Objects.requireNonNull(latest.get())
+                            .with(next.shard(), next.value().position());
+                    latest.set(after);
+                    sink.next(new ShardEvent<>(next.value(), after));
+                });
+    }
+
+    public <E> Mono<Void> consume(DurableConsumer<E> consumer, Function<Delivery<E>, ? extends Publisher<?>> effect) {
+        return FromShard.<Void>merge(count(), shard -> new ConsumerWorker<>(shards.get(shard), consumer, effect).run())
+                .then();
+    }
+}
