@@ -6,6 +6,8 @@ import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
+import io.github.reactiveraft.core.storage.RaftStorage;
+import io.github.reactiveraft.core.storage.StorageSettings;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +25,7 @@ class PowerCutTest {
 
     @Test
     void everyOperationOfAScriptMayBeTheLast() {
-        for (long script = 1; script <= 8; script++) {
+        for (long script = -3; script <= 8; script++) {
             cutEverywhere(script, 3);
         }
     }
@@ -32,7 +34,7 @@ class PowerCutTest {
     @Tag("sweep")
     void everyOperationOfManyScriptsMayBeTheLast() {
         for (long script = 100; script < 600; script++) {
-            cutEverywhere(script, 6);
+            cutEverywhere(script % 4 == 0 ? -script : script, 6);
         }
     }
 
@@ -53,23 +55,33 @@ class PowerCutTest {
         }
     }
 
-    /** One script on one disk, and what must be found on it. */
+    /** One script on one disk, and what must be found on it. Scripts up to number 0 use segments that grow. */
     private static final class Run {
         private final SplittableRandom fate;
         private final RandomWrites writes;
+        private final boolean isGrowing;
         private final SplittableRandom script;
         private List<StorageModel> possible = List.of(StorageModel.NOTHING);
         private CrashDisk disk = new CrashDisk();
 
         Run(long script, SplittableRandom fate) {
             this.fate = fate;
+            this.isGrowing = script <= 0;
             this.script = new SplittableRandom(script);
             this.writes = new RandomWrites(this.script);
         }
 
+        private LogStorage storage() {
+            return isGrowing
+                    ? RaftStorage.on(disk)
+                            .with(new StorageSettings(StorageModel.SMALLEST_FILE))
+                            .growingLog()
+                    : StorageModel.storage(disk);
+        }
+
         CrashDisk run(long cut) {
             disk.stopAfter(cut);
-            LogStorage storage = StorageModel.storage(disk);
+            LogStorage storage = storage();
             open(storage);
             for (int call = 0; call < CALL_COUNT; call++) {
                 StorageModel before = possible.get(possible.size() - 1);
@@ -78,9 +90,10 @@ class PowerCutTest {
                 storage.write(next);
                 possible = List.of(before.after(next));
                 storage.prepareAhead();
+                storage.releaseBuffers();
                 if (script.nextInt(5) == 0) {
                     storage.close();
-                    storage = StorageModel.storage(disk);
+                    storage = storage();
                     open(storage);
                 }
             }
@@ -99,7 +112,7 @@ class PowerCutTest {
                 cutRecovery();
             }
             disk = fate.nextInt(3) == 0 ? disk.kill() : disk.crash(fate);
-            LogStorage storage = StorageModel.storage(disk);
+            LogStorage storage = storage();
             StorageModel found = open(storage);
             if (fate.nextBoolean()) {
                 List<LogWrite> next = new RandomWrites(fate).next(found);
@@ -108,12 +121,12 @@ class PowerCutTest {
                 found = found.after(next);
             }
             disk = disk.crash(fate);
-            assertThat(StorageModel.in(StorageModel.storage(disk))).isEqualTo(found);
+            assertThat(StorageModel.in(storage())).isEqualTo(found);
         }
 
         private void cutRecovery() {
             try {
-                open(StorageModel.storage(disk));
+                open(storage());
             } catch (StorageException e) {
                 assertThat(e.reason()).isEqualTo(Reason.IO);
             }

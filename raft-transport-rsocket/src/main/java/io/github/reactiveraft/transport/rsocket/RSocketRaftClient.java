@@ -217,7 +217,7 @@ public final class RSocketRaftClient<C, Q, R> {
                 .thenReturn(new TlsDialer(watch, new DenialLog("client"), settings.cluster(), null, token))
                 // The subscriber must not hold up the thread that watches the files.
                 .publishOn(EventLoops.shared().scheduler())
-                .map(create::apply)
+                .map(create)
                 .doOnNext(client -> isCreated.set(true))
                 .doFinally(end -> {
                     if (!isCreated.get()) {

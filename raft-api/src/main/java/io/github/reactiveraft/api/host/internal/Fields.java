@@ -66,7 +66,9 @@ public final class Fields {
 
     public <T extends Comparable<T>> SortedSet<T> set(Function<String, T> element) {
         SortedSet<T> set = new TreeSet<>();
-        optional().ifPresent(text -> Stream.of(text.split(",", -1)).map(element).forEach(set::add));
+        optional()
+                .ifPresent(text ->
+                        set.addAll(Stream.of(text.split(",", -1)).map(element).toList()));
         return Collections.unmodifiableSortedSet(set);
     }
 }

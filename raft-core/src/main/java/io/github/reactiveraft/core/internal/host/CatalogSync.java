@@ -1,6 +1,7 @@
 package io.github.reactiveraft.core.internal.host;
 
 import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.host.internal.CatalogCodecs;
@@ -21,7 +22,9 @@ import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.member.MembershipRequests;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -41,6 +44,9 @@ final class CatalogSync {
     /** In election timeouts: the longest wait for transfers to show in the reports. */
     private static final int TRANSFER_TIMEOUTS = 10;
 
+    /** In election timeouts: for so long after the loss of a host, the others keep the leaders that they have got. */
+    private static final int RESTART_TIMEOUTS = 60;
+
     private final HostParts parts;
     private final HostLoop loop;
     private final RaftNode<String, String, String> node;
@@ -49,6 +55,8 @@ final class CatalogSync {
     private long transfersAt;
     private ClusterView withoutWork = ClusterView.EMPTY;
     private boolean isCurrent;
+    private Set<NodeId> upHosts = Collections.emptySet();
+    private long lostHostAt = Integer.MIN_VALUE;
 
     CatalogSync(HostParts parts, HostLoop loop, RaftNode<String, String, String> node, Supplier<Catalog> catalog) {
         this.parts = parts;
@@ -119,6 +127,10 @@ final class CatalogSync {
 
     /** For the leader of the catalog. Returns the transfers to order now. */
     List<LeaderPlanner.Transfer> plan(ClusterView view) {
+        if (!view.reports().keySet().containsAll(upHosts)) {
+            lostHostAt = loop.tick();
+        }
+        upHosts = view.reports().keySet();
         if (view.equals(withoutWork)) {
             return List.of();
         }
@@ -145,6 +157,10 @@ final class CatalogSync {
         if (planned.isEmpty()) {
             withoutWork = commands.isEmpty() && !changesVoters ? view : withoutWork;
             return planned;
+        }
+        // A host that is restarting takes its leaders back soon.
+        if (loop.tick() - lostHostAt < parts.ticks(RESTART_TIMEOUTS) && !view.isComplete()) {
+            return List.of();
         }
         if (loop.tick() - transfersAt < parts.ticks(haveArrived(view) ? 1 : TRANSFER_TIMEOUTS)) {
             return List.of();

@@ -21,6 +21,12 @@ final class HeartbeatCodec {
     /** Its type as a {@link PeerMessage} of the catalog's group. */
     static final int TYPE = 'H';
 
+    // The positions in these lists are on the wire.
+    private static final List<IdleBeat.Answer> ANSWERS =
+            List.of(IdleBeat.Answer.SAME, IdleBeat.Answer.DIFFERENT, IdleBeat.Answer.ABSENT);
+    private static final List<HostReport.State> STATES =
+            List.of(HostReport.State.STOPPED, HostReport.State.RUNNING, HostReport.State.READY);
+
     private static final int MAX_TEXT_LENGTH = 600;
     private static final int MAX_NUMBER_BYTES = 10;
 
@@ -57,7 +63,7 @@ final class HeartbeatCodec {
 
     static Bytes encode(Reply reply) {
         HeartbeatCodec codec = new HeartbeatCodec().put(reply.answers().size());
-        reply.answers().forEach(answer -> codec.put(answer.ordinal()));
+        reply.answers().forEach(answer -> codec.put(ANSWERS.indexOf(answer)));
         HostReport report = reply.report();
         codec.put(reply.reportNumber()).put(report == null ? 0 : 1);
         if (report != null) {
@@ -67,7 +73,7 @@ final class HeartbeatCodec {
             report.replicas()
                     .forEach((group, replica) -> codec.putGroup(group)
                             .put(replica.leaderTerm())
-                            .put(replica.isReady() ? 1 : 0)
+                            .put(STATES.indexOf(replica.state()))
                             .put(replica.problem()));
             codec.put(report.problem());
         }
@@ -87,17 +93,18 @@ final class HeartbeatCodec {
 
     static Reply reply(Bytes bytes) {
         Input in = new Input(bytes.buffer());
-        IdleBeat.Answer[] answers = IdleBeat.Answer.values();
+
         return new Reply(
-                in.list(() -> answers[in.atMost(answers.length - 1)]),
+                in.list(() -> in.oneOf(ANSWERS)),
                 in.number(),
                 in.number() == 0 ? null : new HostReport(in.number(), in.number() != 0, replicas(in), in.text()));
     }
 
     private static SortedMap<Long, HostReport.Replica> replicas(Input in) {
         SortedMap<Long, HostReport.Replica> replicas = new TreeMap<>();
+
         for (long left = in.number(); left > 0; left--) {
-            replicas.put(in.group(), new HostReport.Replica(in.number(), in.number() != 0, in.text()));
+            replicas.put(in.group(), new HostReport.Replica(in.number(), in.oneOf(STATES), in.text()));
         }
         return replicas;
     }
@@ -160,6 +167,10 @@ final class HeartbeatCodec {
                         "A host's heartbeat has " + number + " where at most " + limit + " fits");
             }
             return (int) number;
+        }
+
+        <T> T oneOf(List<T> codes) {
+            return codes.get(atMost(codes.size() - 1));
         }
 
         long group() {

@@ -140,9 +140,12 @@ public final class HostRuntime implements RaftHost {
         if (hasNews
                 || replicas.isStarting()
                 || !replicas.running().stream()
-                        .allMatch(replica -> replica.idle().isPaused())) {
+                        .allMatch(replica -> replica.idle().isIdle())) {
             awakeAt = loop.tick();
             budgets.divide(replicas.running());
+            replicas.running()
+                    .forEach(replica ->
+                            replica.idle().lacksMajority(!replica.idle().isIdle() && !replica.hasMajority(view)));
         }
         if (hasNews || loop.tick() % (loop.tick() - awakeAt <= SYNC_TICKS ? SYNC_TICKS : parts.ticks(1)) == 0) {
             synchronize();

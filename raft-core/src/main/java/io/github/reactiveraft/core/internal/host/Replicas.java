@@ -245,7 +245,9 @@ final class Replicas {
             } else {
                 reports.put(
                         slot.id.number(),
-                        slot.replica == null ? new HostReport.Replica(0, false, slot.problem) : slot.replica.report());
+                        slot.replica == null
+                                ? new HostReport.Replica(0, HostReport.State.STOPPED, slot.problem)
+                                : slot.replica.report());
             }
         }
         String problem = unknown.isEmpty()

@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.internal.host.plan;
 
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.core.internal.host.catalog.Catalog;
 import io.github.reactiveraft.core.internal.host.catalog.CatalogGroup;
@@ -38,7 +39,7 @@ public record ClusterView(Catalog catalog, Membership members, SortedMap<NodeId,
     }
 
     /** Whether all hosts that stay have reported. Balancing with less would soon have to be undone. */
-    boolean isComplete() {
+    public boolean isComplete() {
         return hosts().stream()
                 .allMatch(host -> !host.isActive()
                         || (report(host.id()).isSettled() && !host.kinds().isEmpty()));
@@ -59,6 +60,15 @@ public record ClusterView(Catalog catalog, Membership members, SortedMap<NodeId,
             }
         }
         return new LeaderChange(term, Optional.ofNullable(leader));
+    }
+
+    /** Whether a host is known to run a replica of a group. */
+    public boolean runs(NodeId host, GroupId group) {
+        return report(host)
+                        .replicas()
+                        .getOrDefault(group.number(), HostReport.Replica.NOT_RUNNING)
+                        .state()
+                != HostReport.State.STOPPED;
     }
 
     boolean hasLeader(CatalogGroup group) {

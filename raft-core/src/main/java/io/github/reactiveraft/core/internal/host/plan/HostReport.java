@@ -14,13 +14,24 @@ import java.util.SortedMap;
 public record HostReport(long catalogVersion, boolean isSettled, SortedMap<Long, Replica> replicas, String problem) {
     public static final HostReport NONE = new HostReport(0, false, Collections.emptySortedMap(), "");
 
+    /** How far a replica is. */
+    public enum State {
+        STOPPED,
+        RUNNING,
+        READY
+    }
+
     /**
      * One replica.
      *
      * @param leaderTerm its term if it leads, else 0
      * @param problem why it has failed or cannot write, or empty
      */
-    public record Replica(long leaderTerm, boolean isReady, String problem) {
-        public static final Replica NOT_RUNNING = new Replica(0, false, "");
+    public record Replica(long leaderTerm, State state, String problem) {
+        public static final Replica NOT_RUNNING = new Replica(0, State.STOPPED, "");
+
+        public boolean isReady() {
+            return state == State.READY;
+        }
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class Placements {
     private Placements() {}
 
-    /** @param name of the groups to list, or empty for all; only then the counts and the balance are told */
+    /** Lists and counts the groups of one name, or all if it is empty. Only then it tells whether they are balanced. */
     public static PlacementReport of(ClusterView view, String name) {
         Collection<CatalogGroup> listed = name.isEmpty()
                 ? view.catalog().groups().values()

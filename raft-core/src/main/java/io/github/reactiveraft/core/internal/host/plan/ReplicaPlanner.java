@@ -45,7 +45,7 @@ public final class ReplicaPlanner {
         this.hosts = view.hosts();
     }
 
-    /** @param balances false for only those that are needed */
+    /** The next moves; without balancing, only those that are needed. */
     public static List<Move> plan(ClusterView view, boolean balances) {
         ReplicaPlanner planner = new ReplicaPlanner(view);
         List<CatalogGroup> groups = view.catalog().groups().values().stream()

@@ -13,6 +13,7 @@ import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftPeer;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.api.spi.RequestHandler;
+import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -100,7 +101,9 @@ public final class GroupTransport implements RaftTransport {
         }
 
         private PeerReply ofReplica(PeerReply reply) {
-            if (reply.response() instanceof Refused refused && refused.reason() == Refused.Reason.GROUP) {
+            if (reply.response() instanceof Refused refused
+                    && (refused.reason() == Refused.Reason.GROUP || refused.reason() == Refused.Reason.NOT_RUNNING)
+                    && !ClusterBindingState.asksForHandshake(refused)) {
                 throw new PeerException("host " + id() + " runs no replica of this group", false, null);
             }
             return reply;

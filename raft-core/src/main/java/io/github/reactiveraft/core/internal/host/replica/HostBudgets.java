@@ -42,7 +42,7 @@ public final class HostBudgets {
         int applying = 0;
         int watched = 0;
         for (HostedReplica replica : replicas) {
-            awake += replica.idle().isPaused() ? 0 : 1;
+            awake += replica.idle().isIdle() ? 0 : 1;
             background += replica.sampleBackgroundWork() ? 1 : 0;
             applying += replica.sampleApplying() ? 1 : 0;
             watched += replica.control().watches().keptBytes() > fewChanges / 4 ? 1 : 0;

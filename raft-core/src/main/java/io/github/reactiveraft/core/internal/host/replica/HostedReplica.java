@@ -9,7 +9,9 @@ import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.LocalReplica;
 import io.github.reactiveraft.api.spi.HostTransport;
 import io.github.reactiveraft.core.internal.host.catalog.CatalogGroup;
+import io.github.reactiveraft.core.internal.host.plan.ClusterView;
 import io.github.reactiveraft.core.internal.host.plan.HostReport;
+import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.runtime.StepObserver;
@@ -110,18 +112,23 @@ public final class HostedReplica implements LocalReplica, GroupHost {
         if (idle.isStuck()) {
             problem =
                     "its tasks do not run, because a state machine blocks or the host is overloaded: look at the threads raft-groups in a thread dump";
-        } else if (!status.storage().isWritable()
-                || (status.leader().isEmpty()
-                        && status.problem().isPresent()
-                        && clusterId().isEmpty())) {
-            problem = status.storage().isWritable()
-                    ? "the replica has lost its data, and is refilled when the group has a leader"
-                    : "its disk is " + status.storage() + ": check the device and its free space";
+        } else if (!status.storage().isWritable()) {
+            problem = "its disk is " + status.storage() + ": check the device and its free space";
         }
+        boolean isReady =
+                problem.isEmpty() && (idle.isIdle() || control().isReady().getAsBoolean());
         return new HostReport.Replica(
                 status.role() == Role.LEADER ? status.term() : 0,
-                problem.isEmpty() && (idle.isPaused() || node().health().isReady()),
+                isReady ? HostReport.State.READY : HostReport.State.RUNNING,
                 problem);
+    }
+
+    /**
+     * Whether a majority of its voters is known to run. One that joins has no voters yet, and nothing to do by itself.
+     */
+    public boolean hasMajority(ClusterView cluster) {
+        RaftView own = view();
+        return new Quorum(own.membership()).isReached(voter -> voter.equals(own.self()) || cluster.runs(voter, group));
     }
 
     boolean sampleBackgroundWork() {

@@ -2,7 +2,7 @@ package io.github.reactiveraft.core.internal.host.replica;
 
 /** The heartbeat of a group without news: its leader's log ends at this index, and all of it is committed. */
 public record IdleBeat(long group, long term, long index) {
-    /** What the other host says to it. The order is on the wire. */
+    /** What the other host says to it. */
     public enum Answer {
         /** Its replica follows that leader, and has applied all of that. */
         SAME,

@@ -34,6 +34,11 @@ import org.jspecify.annotations.Nullable;
  * so a pause of the whole process wakes no group.
  */
 public final class IdleTracker implements StepObserver {
+    /**
+     * Without a majority, the clock runs in one of so many intervals. It never stops, because the host may be wrong.
+     */
+    private static final int SLOWDOWN = 10;
+
     private final long group;
     private final SerialScheduler loop;
     private final PausableClock clock;
@@ -43,6 +48,7 @@ public final class IdleTracker implements StepObserver {
 
     // Written on the group's loop.
     private volatile @Nullable AppendReceived lastHeartbeat;
+    private volatile @Nullable IdleBeat idleAt;
     private volatile @Nullable RaftView pausedIn;
     private volatile List<NodeId> pausedWith = List.of();
     private volatile long handoverEpoch = -1;
@@ -55,6 +61,7 @@ public final class IdleTracker implements StepObserver {
     private long tick;
     private long heardAt;
     private long pausedTicks;
+    private boolean lacksMajority;
 
     private record Heard(IdleBeat.Answer answer, long tick) {}
 
@@ -78,8 +85,14 @@ public final class IdleTracker implements StepObserver {
         return node().control().loop();
     }
 
-    public boolean isPaused() {
-        return clock.isPaused();
+    /** Whether it has everything that its leader has, and its timers are paused. */
+    public boolean isIdle() {
+        return idleAt != null;
+    }
+
+    /** Tells whether too few replicas run for an election. Thousands of attempts would only delay their start. */
+    public void lacksMajority(boolean isLacking) {
+        lacksMajority = isLacking;
     }
 
     /** Whether the group's tasks have not got on for an election timeout. */
@@ -93,24 +106,32 @@ public final class IdleTracker implements StepObserver {
         int progress = loop.progress();
         stuckTicks = progress >= 0 && progress == seenProgress ? stuckTicks + 1 : 0;
         seenProgress = progress;
-        pausedTicks = isPaused() ? pausedTicks + 1 : 0;
+        pausedTicks = isIdle() ? pausedTicks + 1 : 0;
         if (pausedTicks == timeoutTicks) {
             execute(node().control()::releaseBuffers);
+        }
+        if (beat == null && isIdle() && tick - heardAt <= timeoutTicks / 2 + 1) {
+            return null;
         }
         RaftView view = raftLoop().view();
         if (view.role() == Role.LEADER) {
             return lead(view);
         }
         beat = null;
-        if (tick - heardAt > timeoutTicks / 2 + 1) {
+        if (!lacksMajority || view.leader() != null || (tick + group) % SLOWDOWN == 0) {
             wake();
+        } else if (!clock.isPaused() && stuckTicks == 0) {
+            execute(clock::pause);
         }
         return null;
     }
 
     private @Nullable IdleBeat lead(RaftView view) {
         IdleBeat known = beat;
-        if (known == null || !isIdleAt(known, view) || view.readRound() != seenRound || isStuck()) {
+        if (known == null
+                || !(known.equals(idleAt) || isIdleAt(known, view))
+                || view.readRound() != seenRound
+                || isStuck()) {
             beat = new IdleBeat(group, view.term(), view.log().lastIndex());
             seenRound = view.readRound();
 
@@ -119,9 +140,9 @@ public final class IdleTracker implements StepObserver {
             return null;
         }
         List<NodeId> followers = idleFollowers(view);
-        if (followers == null || (isPaused() && !pausedWith.containsAll(followers))) {
+        if (followers == null || (isIdle() && !pausedWith.containsAll(followers))) {
             wake();
-        } else if (!isPaused() && stuckTicks == 0) {
+        } else if (!isIdle() && stuckTicks == 0) {
             execute(() -> pauseLeader(known, view.readRound(), followers));
         }
         return known;
@@ -161,6 +182,10 @@ public final class IdleTracker implements StepObserver {
         if (isStuck()) {
             return IdleBeat.Answer.ABSENT;
         }
+        if (beat == null && received.equals(idleAt)) {
+            heardAt = tick;
+            return IdleBeat.Answer.SAME;
+        }
         AppendReceived last = lastHeartbeat;
         if (last == null
                 || !follows(host, received)
@@ -169,9 +194,7 @@ public final class IdleTracker implements StepObserver {
             return IdleBeat.Answer.DIFFERENT;
         }
         heardAt = tick;
-        if (!isPaused()) {
-            execute(() -> pauseFollower(host, received, last));
-        }
+        execute(() -> pauseFollower(host, received, last));
         return IdleBeat.Answer.SAME;
     }
 
@@ -181,7 +204,7 @@ public final class IdleTracker implements StepObserver {
         Incarnation leader = view.incarnations().get(host);
         if (host.equals(view.leader()) && leader != null) {
             execute(() -> {
-                clock.resume();
+                resume();
                 node().control().roles().disconnected(new Sender(host, leader));
             });
         }
@@ -207,9 +230,15 @@ public final class IdleTracker implements StepObserver {
     }
 
     private void wake() {
-        if (isPaused() && stuckTicks == 0) {
-            execute(clock::resume);
+        if (clock.isPaused() && stuckTicks == 0) {
+            execute(this::resume);
         }
+    }
+
+    /** On the group's loop. */
+    private void resume() {
+        idleAt = null;
+        clock.resume();
     }
 
     private void execute(Runnable task) {
@@ -229,6 +258,7 @@ public final class IdleTracker implements StepObserver {
                 && followers.stream().allMatch(node().control().roles()::isReady)) {
             pausedWith = followers;
             pausedIn = view;
+            idleAt = at;
             clock.pause();
         }
     }
@@ -237,6 +267,7 @@ public final class IdleTracker implements StepObserver {
     private void pauseFollower(NodeId leader, IdleBeat at, AppendReceived heartbeat) {
         if (follows(leader, at)) {
             raftLoop().step(new AppendReceived(0, heartbeat.from(), heartbeat.request()));
+            idleAt = at;
             clock.pause();
         }
     }
@@ -251,8 +282,8 @@ public final class IdleTracker implements StepObserver {
         } else if (event instanceof Event.HandoverLapsed) {
             handoverEpoch = -1;
         }
-        if (isPaused() && !(event instanceof Event.AppendAnswered && view.equals(pausedIn))) {
-            clock.resume();
+        if (clock.isPaused() && !(event instanceof Event.AppendAnswered && view.equals(pausedIn))) {
+            resume();
         }
         next.onStep(event, effects, view);
     }

@@ -87,13 +87,16 @@ public final class NodeIdentity {
         IdentityProblem problem = problem(view);
         IdentityProblem lasting = problem != null && problem.isLasting() ? problem : null;
         if (!Objects.equals(lasting, reported)) {
-            if (lasting != null
+            // Hosts remove and refill their replicas by themselves, so the advice would mislead.
+            boolean isLogged = !group.host().isShared();
+            if (isLogged
+                    && lasting != null
                     && (reported == null
                             || reported.diagnosis().cause()
                                     != lasting.diagnosis().cause())) {
                 logger.warn("node={} {}", group.logName(), lasting.diagnosis().sentence());
             }
-            if (lasting == null) {
+            if (isLogged && lasting == null) {
                 logger.info("node={} no longer has the problem that it has warned of", group.logName());
             }
             reported = lasting;

@@ -26,6 +26,8 @@ public final class NodeHealth implements StepObserver {
     /** Longer than pauses that end by themselves, because a restart costs more than they do. */
     private static final Duration DEAD_AFTER = Duration.ofSeconds(30);
 
+    private static final Diagnosis NO_REASON = new Diagnosis(Diagnosis.Cause.UNEXPLAINED, List.of(), "Not diagnosed");
+
     private final NodeId self;
 
     private final Duration timeout;
@@ -109,6 +111,11 @@ public final class NodeHealth implements StepObserver {
                             : diagnosis.sentence());
         }
         return withLeader(view, diagnosis);
+    }
+
+    /** Like {@link #conclude}, without the cost of finding a reason. */
+    public boolean isReady(RaftStatus status, RaftView view, Duration idle) {
+        return view.leader() != null && conclude(status, view, NO_REASON, idle).isReady();
     }
 
     private Health withLeader(RaftView view, Diagnosis diagnosis) {

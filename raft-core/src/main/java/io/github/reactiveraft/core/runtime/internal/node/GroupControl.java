@@ -7,6 +7,7 @@ import io.github.reactiveraft.core.runtime.internal.log.LogCache;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.member.MembershipRequests;
 import io.github.reactiveraft.core.runtime.internal.role.RoleFlows;
+import java.util.function.BooleanSupplier;
 
 /** The parts of a group that its host works with. */
 public record GroupControl(
@@ -16,7 +17,8 @@ public record GroupControl(
         RoleFlows roles,
         LogCache log,
         WatchRegistry<?> watches,
-        MembershipRequests memberships) {
+        MembershipRequests memberships,
+        BooleanSupplier isReady) {
     /** Frees what only a busy group needs; on the loop only. */
     public void releaseBuffers() {
         log.releaseAll(loop.view().durableIndex());

@@ -155,7 +155,7 @@ public final class NodeRuntime<C, Q, R> {
         rpcs = new InboundRpcs(loop, publisher, roles::preVoted, group::isMachineBehind, router(log));
         effects = new EffectRunner(
                 group, loop, log, writer, disk, rpcs, roles, frontend, state.applier, state.taker, fetcher);
-        control = new GroupControl(group, storage, loop, roles, log, state.watches, members.requests());
+        control = new GroupControl(group, storage, loop, roles, log, state.watches, members.requests(), this::isReady);
     }
 
     private RequestRouter router(LogCache log) {
@@ -376,6 +376,10 @@ public final class NodeRuntime<C, Q, R> {
 
     public Health health() {
         return health.conclude(publisher.status(), loop.view(), diagnosis.diagnose(), disk.sinceCheck());
+    }
+
+    private boolean isReady() {
+        return health.isReady(publisher.status(), loop.view(), disk.sinceCheck());
     }
 
     public NodeMeters meters() {

@@ -23,7 +23,6 @@ import io.github.reactiveraft.core.runtime.internal.state.StateDigests;
 final class StateParts<C, R> {
 
     final WatchRegistry<R> watches;
-
     final Replica<C, R> replica;
     final StateDigests<R> digests;
     final Applier<C, R> applier;
@@ -49,7 +48,6 @@ final class StateParts<C, R> {
         // The changes before this state are not told to anybody.
         ChangeRing<R> changes = new ChangeRing<>(
                 machine.resultCodec(), group.limits().watchBytes(), snapshot == null ? 0 : snapshot.index());
-
         watches = new WatchRegistry<>(
                 group.self(), changes, loop::execute, frontend.reads().caughtUp(), machine::topicOf, group.loop());
         replica = new Replica<>(machine);

@@ -7,7 +7,7 @@ public record SegmentSizes(int first, int largest) {
     private static final int SMALL_BYTES = 32 * 1024;
 
     public static SegmentSizes of(int largest, boolean isGrowing) {
-        return new SegmentSizes(isGrowing ? Math.min(SMALL_BYTES, largest) : largest, largest);
+        return new SegmentSizes(isGrowing ? Math.min(SMALL_BYTES, largest / 4) : largest, largest);
     }
 
     boolean isGrowing() {

@@ -70,7 +70,7 @@ public final class ClientConnections {
         this.subscription = leaveWaitingRooms().subscribe();
     }
 
-    /** @param dialer null for plain connections; its watch is closed with them */
+    /** Plain connections if the dialer is null. Its watch is closed with them. */
     public static ClientConnections of(ClientSettings settings, @Nullable TlsDialer dialer) {
         return new ClientConnections(settings, dialer, ClientRequest.SETUP_MIME);
     }
