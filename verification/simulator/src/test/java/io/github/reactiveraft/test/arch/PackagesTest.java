@@ -26,6 +26,7 @@ class PackagesTest {
     private static final String FACADE = PROJECT + ".api";
     private static final String MODEL = PROJECT + ".api.model..";
     private static final String SPI = PROJECT + ".api.spi..";
+    private static final String HOST = PROJECT + ".api.host..";
     private static final String SESSION = PROJECT + ".api.session..";
     private static final String CORE = PROJECT + ".core..";
     private static final String PROTOCOL = PROJECT + ".core.protocol..";
@@ -78,6 +79,13 @@ class PackagesTest {
             .resideInAPackage(SESSION)
             .should()
             .onlyDependOnClassesThat(allowed(REACTOR, "java..", JSPECIFY, FACADE, MODEL, SPI, SESSION));
+
+    @ArchTest
+    static final ArchRule hostsNeedOnlyTheSpi = classes()
+            .that()
+            .resideInAPackage(HOST)
+            .should()
+            .onlyDependOnClassesThat(allowed(REACTOR, "java..", JSPECIFY, FACADE, SPI, HOST));
 
     @ArchTest
     static final ArchRule protocolKnowsTheVocabularyOnly = classes()
