@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.Chunks;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.tables.internal.machine.ServiceMachine;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -37,14 +39,25 @@ final class Member {
     private Instant now = Instant.parse("2030-01-01T00:00:00Z");
 
     private Member(Service service) {
-        machine = service.machine();
-        twin = (ServiceMachine) service.machine();
+        this(service::machine);
+    }
+
+    private Member(Supplier<StateMachine<ServiceMessage, ServiceMessage, ServiceMessage>> machines) {
+        machine = machines.get();
+        twin = (ServiceMachine) machines.get();
         twin.storedState().open(store);
     }
 
     /** The leader of a new cluster. */
     static Member of(Service service) {
-        Member member = new Member(service);
+        return bootstrapped(new Member(service));
+    }
+
+    static Member of(Service service, GroupId group) {
+        return bootstrapped(new Member(() -> service.machineFor(group)));
+    }
+
+    private static Member bootstrapped(Member member) {
         member.apply(member.machine.nextWakeup().orElseThrow().command());
         member.upgrade();
         return member;
