@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -19,17 +21,29 @@ final class ClusterRun {
     private static final Duration POLL = Duration.ofMillis(10);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
 
-    private final SimCluster<?, ?, ?> cluster;
-    private final NodeProcesses processes;
+    private final Simulation simulation;
+    private final Runnable comparison;
+    private final Supplier<Stream<String>> states;
     private final String reproduction;
     private final Scheduler clients;
     private final Thread owner = Thread.currentThread();
 
     ClusterRun(SimCluster<?, ?, ?> cluster, NodeProcesses processes, String reproduction) {
-        this.cluster = cluster;
-        this.processes = processes;
+        this(
+                cluster.simulation(),
+                cluster::compareReplicas,
+                () -> IntStream.range(0, cluster.size())
+                        .mapToObj(node -> cluster.id(node) + " " + state(cluster, processes, node)),
+                reproduction);
+    }
+
+    /** @param states a line for each node, which failures show */
+    ClusterRun(Simulation simulation, Runnable comparison, Supplier<Stream<String>> states, String reproduction) {
+        this.simulation = simulation;
+        this.comparison = comparison;
+        this.states = states;
         this.reproduction = reproduction;
-        this.clients = cluster.simulation().scheduler();
+        this.clients = simulation.scheduler();
     }
 
     /** The scheduler of everybody outside the nodes: what a test does there is never in the middle of a node's step. */
@@ -38,27 +52,27 @@ final class ClusterRun {
     }
 
     Duration elapsed() {
-        return cluster.simulation().elapsed();
+        return simulation.elapsed();
     }
 
     void advance(Duration duration) {
-        cluster.advance(duration);
+        simulation.advance(duration);
     }
 
     boolean runUntil(BooleanSupplier condition, Duration limit) {
-        return cluster.runUntil(condition, limit);
+        return simulation.runUntil(condition, limit);
     }
 
     /** Throws if the run has failed or replicas differ. */
     void check() {
-        cluster.compareReplicas();
+        comparison.run();
         simulation().failure().ifPresent(failure -> {
             throw failure;
         });
     }
 
     Simulation simulation() {
-        return cluster.simulation();
+        return simulation;
     }
 
     /**
@@ -97,21 +111,18 @@ final class ClusterRun {
     /** A failure of the test rather than of the run, which can go on. */
     AssertionError failure(String what) {
         StringBuilder text = new StringBuilder("Seed ")
-                .append(cluster.simulation().seed())
+                .append(simulation.seed())
                 .append(" at ")
-                .append(cluster.simulation().elapsed())
+                .append(simulation.elapsed())
                 .append(": ")
                 .append(what)
                 .append("; to repeat: ")
                 .append(reproduction);
-        for (int node = 0; node < cluster.size(); node++) {
-            text.append("\n  ").append(cluster.id(node)).append(' ').append(state(node));
-        }
-        return new AssertionError(
-                text.append(cluster.simulation().lastLogLines()).toString());
+        states.get().forEach(line -> text.append("\n  ").append(line));
+        return new AssertionError(text.append(simulation.lastLogLines()).toString());
     }
 
-    private String state(int node) {
+    private static String state(SimCluster<?, ?, ?> cluster, NodeProcesses processes, int node) {
         if (!processes.isUp(node)) {
             return processes
                     .failure(node)
@@ -125,7 +136,7 @@ final class ClusterRun {
     void requireOwner() {
         if (!isOwner()) {
             throw new IllegalStateException("This cluster, seed "
-                    + cluster.simulation().seed() + ", belongs to thread " + owner.getName()
+                    + simulation.seed() + ", belongs to thread " + owner.getName()
                     + ", which made it; thread " + Thread.currentThread().getName()
                     + " cannot use it: make one there, or give the operator that went there the cluster's scheduler()");
         }

@@ -1,9 +1,12 @@
 package io.github.reactiveraft.test;
 
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.host.GroupId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -16,6 +19,7 @@ public final class RaftClusters {
     private final long seed;
     private final String reproduction;
     private final List<RaftCluster<?, ?, ?>> made = new ArrayList<>();
+    private final List<HostCluster> hostClusters = new ArrayList<>();
 
     RaftClusters(long seed, String reproduction) {
         this.seed = seed;
@@ -43,10 +47,20 @@ public final class RaftClusters {
         return cluster;
     }
 
+    /** Like {@link HostCluster#simulated}, with the seed of the test and how to repeat it. */
+    public HostCluster hosts(
+            Map<String, Function<GroupId, StateMachine<?, ?, ?>>> kinds, Consumer<RaftClusterSpec> spec) {
+        HostCluster cluster = HostCluster.simulated(
+                kinds, described -> spec.accept(described.seed(seed).reproduction(reproduction)));
+        hostClusters.add(cluster);
+        return cluster;
+    }
+
     /** Fails if the run of any cluster has failed, and closes all of them. */
     void checkAndClose() {
         try {
             made.forEach(RaftCluster::check);
+            hostClusters.forEach(HostCluster::check);
         } finally {
             made.forEach(RaftCluster::close);
         }

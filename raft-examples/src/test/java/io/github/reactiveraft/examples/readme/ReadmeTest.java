@@ -73,7 +73,8 @@ class ReadmeTest {
                         "drive",
                         "no-majority",
                         "service-tester",
-                        "service-releases");
+                        "service-releases",
+                        "hosts");
         assertThat(snippets(DOCS.resolve("develop/state-machine.md")))
                 .containsExactly(
                         "state-machine", "use", "chunks", "digest", "wakeup", "command", "versions", "upgrade");

@@ -48,8 +48,7 @@ final class ClientCall<T> extends SimCall {
     @Override
     Mono<Reply> ask(SimTransport server) {
         network.note(from(), to(), question.what(), Fingerprint.of(question.what()));
-        return question.asking()
-                .apply(server)
+        return Mono.defer(() -> question.asking().apply(server))
                 .map(answer -> {
                     isDone = !(answer instanceof SimBatch.Answer batch)
                             || batch.failures().stream().noneMatch(RaftException::isDefinitelyNotDone);

@@ -1,7 +1,6 @@
 package io.github.reactiveraft.test.sim;
 
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.api.spi.ClientGateway;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscription;
@@ -18,12 +17,12 @@ import reactor.core.publisher.MonoSink;
  */
 final class ClientSubscription<T> extends BaseSubscriber<T> {
 
-    private final Function<ClientGateway, Flux<T>> source;
+    private final Function<SimTransport, Flux<T>> source;
     private @Nullable SimTransport member;
     private @Nullable MonoSink<T> waiting;
     private @Nullable Throwable failure;
 
-    ClientSubscription(Function<ClientGateway, Flux<T>> source) {
+    ClientSubscription(Function<SimTransport, Flux<T>> source) {
         this.source = source;
     }
 
@@ -33,7 +32,7 @@ final class ClientSubscription<T> extends BaseSubscriber<T> {
             waiting = sink;
             if (member == null) {
                 member = server;
-                source.apply(server.clients()).subscribe(this);
+                source.apply(server).subscribe(this);
             }
             if (member != server) {
                 sink.error(new RaftException.Unavailable("Another process told what came before"));

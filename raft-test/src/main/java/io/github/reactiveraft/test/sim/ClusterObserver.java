@@ -26,26 +26,33 @@ final class ClusterObserver implements NetworkObserver {
 
     private final Simulation simulation;
     private final SafetyChecks checks;
+    private final String prefix;
     private final CommitAtOnce commitAtOnce = new CommitAtOnce();
     private final List<NodeObserver> observers = new ArrayList<>();
 
-    private record Step(NodeId node, Event event, RaftView view) {
+    private record Step(String prefix, NodeId node, Event event, RaftView view) {
         @Override
         public String toString() {
-            return node + " " + event + " makes it " + view.role() + " of term " + view.term() + ", log "
+            return prefix + node + " " + event + " makes it " + view.role() + " of term " + view.term() + ", log "
                     + view.log().lastEntry() + ", durable " + view.durableIndex() + ", committed "
                     + view.commitIndex();
         }
     }
 
-    private record Wrote(NodeId node, LogWrite write) {
+    private record Wrote(String prefix, NodeId node, LogWrite write) {
         @Override
         public String toString() {
-            return node + " writes " + write;
+            return prefix + node + " writes " + write;
         }
     }
 
     ClusterObserver(Simulation simulation, SafetyChecks checks) {
+        this(simulation, checks, "");
+    }
+
+    /** @param prefix names the group in events and violations, if there are several */
+    ClusterObserver(Simulation simulation, SafetyChecks checks, String prefix) {
+        this.prefix = prefix;
         this.simulation = simulation;
         this.checks = checks;
     }
@@ -75,7 +82,7 @@ final class ClusterObserver implements NetworkObserver {
     /** What was being written is durable. */
     void onWritten(NodeId node, List<LogWrite> writes) {
         for (LogWrite write : writes) {
-            note(node, new Wrote(node, write), write.entries().byteCount());
+            note(node, new Wrote(prefix, node, write), write.entries().byteCount());
         }
         check(node, () -> checks.onWritten(node));
     }
@@ -97,7 +104,7 @@ final class ClusterObserver implements NetworkObserver {
 
     void onStep(NodeId node, Event event, List<Effect> effects, RaftView view) {
         long where = Fingerprint.combine(view.term(), view.log().lastIndex());
-        note(node, new Step(node, event, view), Fingerprint.combine(where, view.commitIndex()));
+        note(node, new Step(prefix, node, event, view), Fingerprint.combine(where, view.commitIndex()));
         check(node, () -> {
             checks.onStep(node, effects, view);
             commitAtOnce.onStep(node, event, view, checks.disk(node));
@@ -113,7 +120,7 @@ final class ClusterObserver implements NetworkObserver {
         try {
             return checks.onApplied(node, id, payload);
         } catch (Violation violation) {
-            simulation.fail(violation);
+            fail(violation);
             return 0;
         }
     }
@@ -127,7 +134,7 @@ final class ClusterObserver implements NetworkObserver {
         try {
             return checks.onRestored(node, snapshot);
         } catch (Violation violation) {
-            simulation.fail(violation);
+            fail(violation);
             return 0;
         }
     }
@@ -139,11 +146,15 @@ final class ClusterObserver implements NetworkObserver {
         try {
             check.run();
         } catch (Violation violation) {
-            simulation.fail(violation);
+            fail(violation);
         }
     }
 
     private void note(NodeId node, Object what, long fingerprint) {
         simulation.note(what, Fingerprint.combine(Fingerprint.of(node.value()), fingerprint));
+    }
+
+    void fail(Throwable cause) {
+        simulation.fail(prefix.isEmpty() ? cause : new AssertionError(prefix + cause.getMessage(), cause));
     }
 }

@@ -66,6 +66,11 @@ abstract class ForwardingStorage implements LogStorage {
     }
 
     @Override
+    public void releaseBuffers() {
+        storage.releaseBuffers();
+    }
+
+    @Override
     public void close() {
         storage.close();
     }

@@ -98,7 +98,7 @@ final class LegacyClientGateway implements ClientGateway {
         Flux<T> told = Flux.defer(() -> {
             NodeId chosen = links.choose();
             SimLink there = links.linkTo(chosen);
-            ClientSubscription<T> subscription = new ClientSubscription<>(source);
+            ClientSubscription<T> subscription = new ClientSubscription<>(source.compose(links::gateway));
             return links.call(chosen, new Question<>(what, false, subscription::next))
                     .repeat()
                     .doFinally(end -> there.carry(subscription::leave, 0, there.latency()))

@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.model.RaftRequest.Forward;
 import io.github.reactiveraft.api.model.RaftResponse;
+import io.github.reactiveraft.api.spi.HostHandler;
 import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.PeerException;
 import io.github.reactiveraft.api.spi.PeerReply;
@@ -30,10 +31,10 @@ final class PeerCall extends SimCall {
      *
      * @throws PeerException if it cannot be sent
      */
-    PeerCall(SimTransport caller, NodeId to, SimCallTransport route, RaftRequest request, MonoSink<PeerReply> sink) {
-        super(caller.network(), caller.node(), to, route);
+    PeerCall(SimTransport caller, LocalNode local, NodeId to, RaftRequest request, MonoSink<PeerReply> sink) {
+        super(caller.network(), caller.node(), to, caller.routeTo(to));
         this.caller = caller;
-        this.local = caller.local();
+        this.local = local;
         this.request = request;
         this.packed = network.framing().pack(local, to, request);
         this.sink = sink;
@@ -44,6 +45,7 @@ final class PeerCall extends SimCall {
         caller.onMade(this);
         sink.onCancel(this::cancel);
         network.onRequestLeaves(from(), to(), request, packed.byteCount());
+        network.observerOf(local.group()).onRequest(from(), to(), request);
         super.start();
     }
 
@@ -61,11 +63,22 @@ final class PeerCall extends SimCall {
     @Override
     Mono<Reply> ask(SimTransport server) {
         network.onRequestArrives(from(), to(), request);
-        return server.handle(packed).map(response -> {
+        HostHandler.Route replica = server.replica(local.group());
+        return handle(replica).map(response -> {
+            network.observerOf(replica.local().group()).onReply(to(), from(), request, response);
             network.onReplyLeaves(to(), from(), request, response);
-            Packed<PeerReply> reply = network.framing().pack(server.local(), from(), response);
+            Packed<PeerReply> reply = network.framing().pack(replica.local(), from(), response);
             return new Reply(reply.byteCount(), () -> open(response, reply));
         });
+    }
+
+    /** Hands the request to the node, unless it is to be refused by the transport. */
+    private Mono<RaftResponse> handle(HostHandler.Route replica) {
+        Incoming incoming = packed.open(replica.local());
+        if (incoming instanceof Incoming.Accepted accepted) {
+            return replica.handler().handle(accepted.from(), accepted.request());
+        }
+        return Mono.just(((Incoming.Rejected) incoming).refusal());
     }
 
     private void open(RaftResponse response, Packed<PeerReply> reply) {

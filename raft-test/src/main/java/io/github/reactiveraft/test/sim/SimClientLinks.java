@@ -24,19 +24,27 @@ final class SimClientLinks implements ClusterBinding.Nodes {
 
     private final SimNetwork network;
     private final NodeId client;
+    private final String group;
     private final List<NodeId> members;
     private final RandomGenerator random;
     private final ClusterBinding binding;
     private int turn;
 
-    SimClientLinks(SimNetwork network, NodeId client, List<NodeId> members) {
+    /** @param group empty unless the nodes are hosts */
+    SimClientLinks(SimNetwork network, NodeId client, List<NodeId> members, String group) {
+        this.group = group;
         this.network = network;
         this.client = client;
         this.members = members;
-        this.random = network.simulation().random("links of " + client);
+        this.random = network.simulation().random("links of " + client + group);
         this.turn = random.nextInt(members.size());
         this.binding = new ClusterBinding(this, null, network.simulation().scheduler());
         network.join(client, members);
+    }
+
+    /** At the node's end. Throws if a host does not serve the group. */
+    ClientGateway gateway(SimTransport server) {
+        return server.clients(group);
     }
 
     ClusterBinding binding() {
@@ -51,7 +59,7 @@ final class SimClientLinks implements ClusterBinding.Nodes {
     @Override
     public Mono<NodeReport> report(String address) {
         NodeId node = NodeId.of(address);
-        return call(node, new Question<>("identity", true, server -> NodeReport.of(node, server.clients())))
+        return call(node, new Question<>("identity", true, server -> NodeReport.of(node, gateway(server))))
                 .timeout(ANSWER_TIMEOUT, Mono.empty(), network.simulation().scheduler())
                 .onErrorComplete(RaftException.class);
     }

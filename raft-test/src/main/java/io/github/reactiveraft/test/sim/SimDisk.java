@@ -79,6 +79,11 @@ public final class SimDisk implements MemberDisk {
         return RaftStorage.on(disk).with(settings).log();
     }
 
+    /** The same with files that start small, as on a host. */
+    LogStorage growingStorage() {
+        return RaftStorage.on(disk).with(settings).growingLog();
+    }
+
     @Override
     public void interrupt() {
         boolean isWrite = random.nextInt(4) > 0;

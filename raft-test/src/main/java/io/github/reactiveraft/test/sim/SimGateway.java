@@ -65,7 +65,11 @@ final class SimGateway implements ClientGateway {
     static <C, Q, R> RaftClient<C, Q, R> client(
             Codecs<C, Q, R> codecs, SimNetwork network, NodeId client, List<NodeId> members, ClientBounds bounds) {
         Scheduler world = network.simulation().scheduler();
-        SimClientLinks links = new SimClientLinks(network, client, members);
+        return client(codecs, new SimClientLinks(network, client, members, ""), world, bounds);
+    }
+
+    static <C, Q, R> RaftClient<C, Q, R> client(
+            Codecs<C, Q, R> codecs, SimClientLinks links, Scheduler world, ClientBounds bounds) {
         return new GatewayClient<>(
                 codecs, links.binding(), pin -> new SimGateway(links, pin, world), bounds, world, Mono.empty());
     }
@@ -239,7 +243,7 @@ final class SimGateway implements ClientGateway {
 
     /** Asks one node once. If no answer comes, the outcome is unknown. */
     private <T> Mono<T> ask(NodeId chosen, String what, Function<ClientGateway, Mono<T>> asking) {
-        return links.call(chosen, new Question<>(what, true, server -> asking.apply(server.clients())))
+        return links.call(chosen, new Question<>(what, true, server -> asking.apply(links.gateway(server))))
                 .timeout(SILENCE, world)
                 .onErrorMap(
                         TimeoutException.class,
@@ -263,7 +267,7 @@ final class SimGateway implements ClientGateway {
             ClusterId id = pin.id();
             SimLink there = links.linkTo(chosen);
             ClientSubscription<T> subscription = new ClientSubscription<>(
-                    gateway -> Flux.defer(() -> source.apply(links.admitted(chosen, gateway, id))));
+                    server -> Flux.defer(() -> source.apply(links.admitted(chosen, links.gateway(server), id))));
             return links.call(chosen, new Question<>(what, false, subscription::next))
                     .repeat()
                     .doFinally(end -> there.carry(subscription::leave, 0, there.latency()))

@@ -27,6 +27,8 @@ import reactor.core.scheduler.Scheduler;
  */
 public final class SimNetwork {
 
+    private static final NetworkObserver NOBODY = new NetworkObserver() {};
+
     private final Simulation simulation;
     private final NetworkRandomness chance;
     private final FaultLog faults;
@@ -40,6 +42,9 @@ public final class SimNetwork {
 
     private final List<NetworkObserver> observers = new ArrayList<>();
 
+    private final SortedMap<String, NetworkObserver> groupObservers = new TreeMap<>();
+    private final List<NodeId> nodes;
+
     private record Passed(NodeId from, NodeId to, Object message) {
         @Override
         public String toString() {
@@ -50,6 +55,7 @@ public final class SimNetwork {
     /** A network that connects these nodes. */
     public SimNetwork(Simulation simulation, Collection<NodeId> nodes) {
         this.simulation = simulation;
+        this.nodes = List.copyOf(nodes);
         this.chance = new NetworkRandomness(simulation.random("network"));
         this.faults = new FaultLog(simulation);
         this.framing = new MessageFraming(chance, faults);
@@ -85,7 +91,7 @@ public final class SimNetwork {
     /** Like {@link #client}, but it knows no cluster ids, as the clients of releases 0.1 and 0.2. */
     public <C, Q, R> RaftClient<C, Q, R> clientWithoutIds(Codecs<C, Q, R> codecs, NodeId name, List<NodeId> nodes) {
         Scheduler world = simulation.scheduler();
-        ClientGateway gateway = new LegacyClientGateway(new SimClientLinks(this, name, nodes), world);
+        ClientGateway gateway = new LegacyClientGateway(new SimClientLinks(this, name, nodes, ""), world);
         return new GatewayClient<>(codecs, gateway, ClientBounds.defaults(), world, Mono.empty());
     }
 
@@ -110,6 +116,20 @@ public final class SimNetwork {
     /** Adds an observer for all messages between members. */
     public void observe(NetworkObserver observer) {
         observers.add(observer);
+    }
+
+    /** Sets who is told when a request or a reply leaves a replica of one group. */
+    void observe(String group, NetworkObserver observer) {
+        groupObservers.put(group, observer);
+    }
+
+    NetworkObserver observerOf(String group) {
+        return groupObservers.getOrDefault(group, NOBODY);
+    }
+
+    /** Without the clients. */
+    List<NodeId> nodes() {
+        return nodes;
     }
 
     /** Repairs or cuts the link from one node to another. The opposite direction stays as it is. */

@@ -2,17 +2,16 @@ package io.github.reactiveraft.test.sim;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.RaftRequest;
-import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.ClientGateway;
+import io.github.reactiveraft.api.spi.GroupConnector;
+import io.github.reactiveraft.api.spi.HostHandler;
+import io.github.reactiveraft.api.spi.HostTransport;
 import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.PeerException;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftPeer;
-import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.api.spi.RequestHandler;
-import io.github.reactiveraft.test.sim.FrameCodec.Incoming;
-import io.github.reactiveraft.test.sim.MessageFraming.Packed;
 import io.github.reactiveraft.test.sim.NetworkModel.Carriage;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,11 +19,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /** A process' end of the simulated network. */
-final class SimTransport implements RaftTransport {
+final class SimTransport implements HostTransport {
 
     private final SimNetwork network;
     private final SimProcess process;
@@ -109,6 +109,18 @@ final class SimTransport implements RaftTransport {
     }
 
     @Override
+    public RaftPeer peer(LocalNode replica, NodeId host) {
+        return new ReplicaPeer(this, replica, host);
+    }
+
+    @Override
+    public GroupConnector connector() {
+        GroupConnector connector = new SimConnector(network, node);
+        process.onKill(() -> connector.close().subscribe(none -> {}, network.simulation()::fail));
+        return connector;
+    }
+
+    @Override
     public Mono<Void> stop() {
         return Mono.fromRunnable(this::close);
     }
@@ -134,13 +146,26 @@ final class SimTransport implements RaftTransport {
         return Objects.requireNonNull(local, "not started");
     }
 
-    /** Hands a request to the node, unless it is to be refused by the transport. */
-    Mono<RaftResponse> handle(Packed<Incoming> packed) {
-        Incoming incoming = packed.open(local());
-        if (incoming instanceof Incoming.Accepted accepted) {
-            return Objects.requireNonNull(handler, "not started").handle(accepted.from(), accepted.request());
-        }
-        return Mono.just(((Incoming.Rejected) incoming).refusal());
+    /** Who gets the requests for a group. If no such replica runs here, the node itself does, and refuses them. */
+    HostHandler.Route replica(String group) {
+        HostHandler.Route hosted =
+                handler instanceof HostHandler host && !group.equals(local().group()) ? host.route(group) : null;
+        return hosted == null ? new OwnRoute(local(), Objects.requireNonNull(handler, "not started")) : hosted;
+    }
+
+    /** What carries the next call to a node. All groups share it. */
+    SimCallTransport routeTo(NodeId id) {
+        return peers.computeIfAbsent(id, Peer::new).route();
+    }
+
+    private Mono<PeerReply> call(Supplier<LocalNode> from, NodeId to, RaftRequest request) {
+        return Mono.create(sink -> {
+            if (isOpen()) {
+                new PeerCall(this, from.get(), to, request, sink).start();
+            } else {
+                sink.error(new PeerException(node + " is not started, or stopped", false, null));
+            }
+        });
     }
 
     /** A connection has ended over which a node sent requests. */
@@ -153,6 +178,11 @@ final class SimTransport implements RaftTransport {
     /** The node's gateway for clients in other processes. */
     ClientGateway clients() {
         return Objects.requireNonNull(handler, "not started").clients();
+    }
+
+    /** The same for a group of a host; a single node ignores the name. */
+    ClientGateway clients(String group) {
+        return handler instanceof HostHandler host && !group.equals(local().group()) ? host.clients(group) : clients();
     }
 
     /** Breaks the connection to a node, if there is one. */
@@ -200,6 +230,20 @@ final class SimTransport implements RaftTransport {
         List.copyOf(made).forEach(call -> call.fail(node + " is stopped", true));
     }
 
+    private record OwnRoute(LocalNode local, RequestHandler handler) implements HostHandler.Route {}
+
+    private record ReplicaPeer(SimTransport host, LocalNode replica, NodeId id) implements RaftPeer {
+        @Override
+        public String address() {
+            return host.addressOf(id);
+        }
+
+        @Override
+        public Mono<PeerReply> call(RaftRequest request) {
+            return host.call(() -> replica, id, request);
+        }
+    }
+
     private final class Peer implements RaftPeer {
         private final NodeId id;
         private @Nullable SimConnection connection;
@@ -220,13 +264,7 @@ final class SimTransport implements RaftTransport {
 
         @Override
         public Mono<PeerReply> call(RaftRequest request) {
-            return Mono.create(sink -> {
-                if (isOpen()) {
-                    new PeerCall(SimTransport.this, id, route(), request, sink).start();
-                } else {
-                    sink.error(new PeerException(node + " is not started, or stopped", false, null));
-                }
-            });
+            return SimTransport.this.call(SimTransport.this::local, id, request);
         }
 
         private SimCallTransport route() {

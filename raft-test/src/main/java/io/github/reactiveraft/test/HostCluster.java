@@ -1,0 +1,179 @@
+package io.github.reactiveraft.test;
+
+import io.github.reactiveraft.api.Codecs;
+import io.github.reactiveraft.api.FileStateMachine;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.host.GroupId;
+import io.github.reactiveraft.api.host.GroupSpec;
+import io.github.reactiveraft.api.host.HostAdmin;
+import io.github.reactiveraft.api.host.HostClient;
+import io.github.reactiveraft.api.host.Placement;
+import io.github.reactiveraft.api.host.RaftHost;
+import io.github.reactiveraft.core.HostServer;
+import io.github.reactiveraft.test.sim.Partitions;
+import io.github.reactiveraft.test.sim.SimHost;
+import io.github.reactiveraft.test.sim.SimHosts;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+
+/**
+ * A simulated cluster of hosts, named h1, h2 and so on, in virtual time. Time, threads and failures are as in a
+ * {@link RaftCluster}. The safety rules of Raft are checked and the replicas are compared for each group. A method
+ * throws {@link IllegalArgumentException} for the name of a host that does not exist.
+ *
+ * <pre>{@code
+ * HostCluster hosts = HostCluster.simulated(Map.of("tally", group -> new Tally()), spec -> {});
+ * StepVerifier.create(hosts.createGroup(GroupSpec.of("a", "tally"))).verifyComplete();
+ * }</pre>
+ */
+public final class HostCluster {
+    private final SimHosts cluster;
+    private final ClusterRun run;
+    private final TimeDriver driver;
+    private final Partitions partitions;
+    private final HostClient client;
+
+    private HostCluster(SimHosts cluster, RaftClusterSpec spec) {
+        this.cluster = cluster;
+        this.run = new ClusterRun(
+                cluster.simulation(),
+                cluster::compareReplicas,
+                () -> cluster.hosts().stream().map(SimHost::toString),
+                spec.reproduction());
+        this.driver = new TimeDriver(run, spec.limit());
+        this.partitions = new Partitions(
+                cluster.network(), cluster.hosts().stream().map(SimHost::id).toList());
+        this.client = cluster.client("client");
+        cluster.hosts().forEach(SimHost::start);
+    }
+
+    /**
+     * A cluster whose hosts are about to start. Virtual time has not moved yet.
+     *
+     * @param kinds by their names, as for {@link HostServer#kind}; none may be a {@link FileStateMachine}
+     * @param spec its nodes are the initial hosts, and its newcomers wait for {@link #add}
+     * @throws IllegalArgumentException if a value of the spec is out of range, or if it sets a storage
+     */
+    public static HostCluster simulated(
+            Map<String, Function<GroupId, StateMachine<?, ?, ?>>> kinds, Consumer<RaftClusterSpec> spec) {
+        RaftClusterSpec described = new RaftClusterSpec();
+        spec.accept(described);
+        return new HostCluster(new SimHosts(kinds, described::describe), described);
+    }
+
+    /** Calls {@link HostAdmin#createGroup}, and moves time. */
+    public Mono<Void> createGroup(GroupSpec spec) {
+        return drive(client.admin().createGroup(spec));
+    }
+
+    /** A new client of one group, in another process. Its publishers move time. */
+    public <C, Q, R> RaftClient<C, Q, R> group(String name, Codecs<C, Q, R> codecs) {
+        return new TimeDrivingClient<>(client.group(name, codecs), driver, run.clients());
+    }
+
+    /** Adds a newcomer, and moves time until the cluster is balanced. */
+    public Mono<Placement> add(String host) {
+        NodeId id = own(host).id();
+        return drive(client.admin().addHost(id, cluster.network().address(id)).last());
+    }
+
+    /**
+     * Moves time until the catalog's leader finds the cluster balanced. It takes a few heartbeats to notice a fault.
+     */
+    public Mono<Placement> awaitBalance() {
+        return drive(client.admin().awaitBalance().last());
+    }
+
+    /** A client of all groups and of the catalog that moves no time. Wrap its calls in {@link #drive}. */
+    public HostClient backgroundClient() {
+        return client;
+    }
+
+    /** The production host, whose publishers move no time. Empty while it is down or starting. */
+    public Optional<RaftHost> host(String name) {
+        return own(name).running();
+    }
+
+    /** Kills a host, like {@code kill -9}. */
+    public void crash(String host) {
+        own(host).kill(false);
+    }
+
+    /** Kills a host, whose disk can lose what was not synced. */
+    public void powerCut(String host) {
+        own(host).kill(true);
+    }
+
+    /** Kills a host, and deletes its directory. */
+    public void wipe(String host) {
+        crash(host);
+        own(host).directory().wipe();
+    }
+
+    /** Starts a host from its directory. Kills it first if it still runs. */
+    public void restart(String host) {
+        own(host).start();
+    }
+
+    /** Restarts a host with further options, such as its zone, which it keeps from then on. */
+    public void restart(String host, UnaryOperator<HostServer> options) {
+        own(host).configure(options);
+        restart(host);
+    }
+
+    /** Separates these hosts from the others, in place of an earlier partition. Clients still reach all of them. */
+    public void partition(String... hosts) {
+        partitions.split(Stream.of(hosts).map(host -> own(host).id()).toList());
+    }
+
+    /** Ends the partition. */
+    public void heal() {
+        run.requireOwner();
+        partitions.heal();
+    }
+
+    /** The simulation itself: for faults of disks, clocks and links, and to let the run go on when a replica fails. */
+    public SimHosts simulator() {
+        return cluster;
+    }
+
+    /** See {@link RaftCluster#drive(Mono)}. */
+    public <T> Mono<T> drive(Mono<T> whole) {
+        return driver.mono(whole.publishOn(run.clients()));
+    }
+
+    /** See {@link RaftCluster#drive(Flux)}. */
+    public <T> Flux<T> drive(Flux<T> whole) {
+        return driver.flux(whole.publishOn(run.clients(), 1));
+    }
+
+    /** See {@link RaftCluster#scheduler}. */
+    public Scheduler scheduler() {
+        return run.clients();
+    }
+
+    /** See {@link RaftCluster#advance}. */
+    public void advance(Duration duration) {
+        driver.advance(duration);
+    }
+
+    /** See {@link RaftCluster#check}. */
+    public void check() {
+        run.check();
+    }
+
+    private SimHost own(String host) {
+        run.requireOwner();
+        return cluster.host(host);
+    }
+}
