@@ -15,15 +15,18 @@ import picocli.CommandLine.ScopeType;
         description = "Measures replicated systems, three members and a client in processes of their own.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
+            BusyGroupsCommand.class,
             ClusterCommand.class,
             ColdStartCommand.class,
             CompareCommand.class,
             FailoverCommand.class,
             GrowthCommand.class,
+            IdleGroupsCommand.class,
             LocksCommand.class,
             MicroCommand.class,
             RestartCommand.class,
             RowsCommand.class,
+            ScaleHostsCommand.class,
             SnapshotCommand.class,
             SoakCommand.class,
             StoresCommand.class

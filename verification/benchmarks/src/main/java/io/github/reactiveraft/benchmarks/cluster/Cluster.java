@@ -133,11 +133,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     private MeasuredProcess start(String name, Class<?> main, Words arguments, String... options) {
-        List<String> command = new ArrayList<>(spec.javaOptions());
-        command.addAll(List.of(options));
-        command.addAll(List.of("-cp", ClassPaths.of(spec.system()), main.getName()));
-        command.addAll(List.of(arguments.line().split(" ")));
-        return MeasuredProcess.start(name, directory.resolve(name), ChildProcess.java(spec.heap(), command));
+        return MeasuredProcess.start(name, directory.resolve(name), spec.command(main, arguments, options));
     }
 
     /** Waits until a command is done, and returns that time, by {@link System#nanoTime}. */

@@ -1,7 +1,10 @@
 package io.github.reactiveraft.benchmarks.cluster;
 
+import io.github.reactiveraft.benchmarks.probe.Words;
+import io.github.reactiveraft.processes.ChildProcess;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -56,6 +59,15 @@ public record ClusterSpec(
     /** Returns a copy with another {@link #snapshotEntries} and {@link #ballastMib}. */
     public ClusterSpec withSnapshots(long entries, int mib) {
         return with(memberCount, javaOptions, entries, mib);
+    }
+
+    /** The command line of a process, with further options of java. */
+    List<String> command(Class<?> main, Words arguments, String... options) {
+        List<String> command = new ArrayList<>(javaOptions);
+        command.addAll(List.of(options));
+        command.addAll(List.of("-cp", ClassPaths.of(system), main.getName()));
+        command.addAll(List.of(arguments.line().split(" ")));
+        return ChildProcess.java(heap, command);
     }
 
     private ClusterSpec with(int members, List<String> options, long entries, int mib) {

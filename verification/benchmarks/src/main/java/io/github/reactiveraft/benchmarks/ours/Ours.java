@@ -33,9 +33,10 @@ public class Ours implements MeasuredSystem {
     /** The certificates for runs with TLS must name it. */
     static final String CLUSTER = "tally";
 
-    /** The system property that makes commands emit changes. */
-    private static final String NO_WARM_UP = "benchmark.noWarmUp";
+    /** The system property that turns the warm-up off. */
+    static final String NO_WARM_UP = "benchmark.noWarmUp";
 
+    /** The system property that makes commands emit changes. */
     private static final String CHANGES = "benchmark.changes";
 
     /** The system property that makes a node wait to be added. */
@@ -116,7 +117,7 @@ public class Ours implements MeasuredSystem {
         return transport;
     }
 
-    private static String name(int number) {
+    static String name(int number) {
         return "n" + (number + 1);
     }
 

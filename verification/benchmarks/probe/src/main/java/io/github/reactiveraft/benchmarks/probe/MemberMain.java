@@ -41,7 +41,7 @@ public final class MemberMain extends ProbeMain {
                 .with("ballast", member.ballast().mib());
     }
 
-    private static MemberSpec spec(Words words) {
+    static MemberSpec spec(Words words) {
         return new MemberSpec(
                 Math.toIntExact(words.number("number")),
                 List.of(words.text("addresses").split(",")),

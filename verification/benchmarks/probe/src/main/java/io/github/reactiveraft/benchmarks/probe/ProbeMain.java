@@ -2,6 +2,7 @@ package io.github.reactiveraft.benchmarks.probe;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.github.reactiveraft.benchmarks.system.Caller;
+import io.github.reactiveraft.benchmarks.system.GroupSystem;
 import io.github.reactiveraft.benchmarks.system.MeasuredSystem;
 import io.github.reactiveraft.benchmarks.system.ServedSystem;
 import java.io.BufferedReader;
@@ -21,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  * The common part of member and client processes: they answer questions over standard input and output, and exit when
  * the input ends.
  */
-abstract sealed class ProbeMain permits MemberMain, LoadMain, LockMain {
+abstract sealed class ProbeMain permits MemberMain, LoadMain, LockMain, HostMain, GroupLoadMain {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final long EXIT_SECONDS = 5;
@@ -107,6 +108,14 @@ abstract sealed class ProbeMain permits MemberMain, LoadMain, LockMain {
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("No system " + name + " on the class path"));
+    }
+
+    static GroupSystem groupSystem(String name) {
+        return ServiceLoader.load(GroupSystem.class).stream()
+                .map(ServiceLoader.Provider::get)
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(name + " cannot run many groups"));
     }
 
     private static Thread daemon(Runnable task, String name) {

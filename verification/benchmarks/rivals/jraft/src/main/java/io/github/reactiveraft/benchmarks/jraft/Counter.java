@@ -26,6 +26,7 @@ final class Counter extends StateMachineAdapter {
     private final Runnable snapshot;
     private long appliedCount;
     private volatile long sum;
+    private volatile long leaderTerm;
 
     /** @param snapshotEntries the number of commands between snapshots, 0 for none */
     Counter(long snapshotEntries, Ballast ballast, Runnable snapshot) {
@@ -36,6 +37,21 @@ final class Counter extends StateMachineAdapter {
 
     long sum() {
         return sum;
+    }
+
+    /** The term in which this node leads and has committed an entry; 0 if there is none. */
+    long leaderTerm() {
+        return leaderTerm;
+    }
+
+    @Override
+    public void onLeaderStart(long term) {
+        leaderTerm = term;
+    }
+
+    @Override
+    public void onLeaderStop(Status status) {
+        leaderTerm = 0;
     }
 
     @Override

@@ -40,7 +40,7 @@ public final class JraftSystem implements MeasuredSystem {
         PeerId self = PeerId.parsePeer(member.addresses().get(member.number()));
         RpcServer rpc = RaftRpcServerFactory.createRaftRpcServer(self.getEndpoint());
         ExecutorService snapshots = Executors.newSingleThreadExecutor(Daemons.named("snapshots"));
-        NodeOptions options = options(member);
+        NodeOptions options = options(member, member.directory().toAbsolutePath());
         RaftGroupService service = new RaftGroupService(GROUP, self, options, rpc);
         Counter counter = new Counter(
                 member.snapshotEntries(),
@@ -63,11 +63,10 @@ public final class JraftSystem implements MeasuredSystem {
     public Caller connect(ClientSpec client) {
         BoltLimits.raise();
         WireFormat.register();
-        return new RemoteCaller(GROUP, configuration(client.addresses()));
+        return new RemoteCaller(RemoteCaller.connections(), GROUP, configuration(client.addresses()));
     }
 
-    private static NodeOptions options(MemberSpec member) {
-        Path directory = member.directory().toAbsolutePath();
+    static NodeOptions options(MemberSpec member, Path directory) {
         NodeOptions options = new NodeOptions();
         options.setInitialConf(configuration(member.addresses()));
         options.setLogUri(directory.resolve("log").toString());
@@ -85,7 +84,7 @@ public final class JraftSystem implements MeasuredSystem {
         return options;
     }
 
-    private static Configuration configuration(List<String> addresses) {
+    static Configuration configuration(List<String> addresses) {
         Configuration configuration = new Configuration();
         if (!configuration.parse(String.join(",", addresses))) {
             throw new IllegalArgumentException("no addresses: " + addresses);

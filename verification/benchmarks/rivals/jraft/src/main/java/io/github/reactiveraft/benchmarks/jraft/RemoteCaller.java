@@ -20,20 +20,26 @@ final class RemoteCaller implements Caller {
 
     private static final int LEADER_TIMEOUT_MILLIS = 200;
 
-    private final CliClientServiceImpl members = new CliClientServiceImpl();
+    private final CliClientServiceImpl members;
     private final RpcClient rpc;
     private final LeaderFinder<Endpoint> finder;
     private final List<Endpoint> endpoints;
     private final AtomicInteger turn = new AtomicInteger();
 
-    RemoteCaller(String group, Configuration configuration) {
-        members.init(new CliOptions());
+    RemoteCaller(CliClientServiceImpl members, String group, Configuration configuration) {
+        this.members = members;
         rpc = members.getRpcClient();
         finder = new LeaderFinder<>(() -> leaderOf(group));
         RouteTable.getInstance().updateConfiguration(group, configuration);
         endpoints = configuration.getPeers().stream()
                 .map(peer -> peer.getEndpoint())
                 .toList();
+    }
+
+    static CliClientServiceImpl connections() {
+        CliClientServiceImpl members = new CliClientServiceImpl();
+        members.init(new CliOptions());
+        return members;
     }
 
     @Override

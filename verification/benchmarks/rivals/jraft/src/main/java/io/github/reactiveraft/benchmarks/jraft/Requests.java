@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.rpc.RpcServer;
 import io.github.reactiveraft.benchmarks.system.Completion;
 import java.nio.ByteBuffer;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the requests of clients.
@@ -18,6 +19,15 @@ record Requests(MemberCaller member, Executor executor) {
     void register(RpcServer server) {
         server.registerProcessor(new Adds());
         server.registerProcessor(new Sums());
+    }
+
+    static void add(@Nullable MemberCaller member, RpcContext context, AddRequest request) {
+        if (member != null && member.isLeader()) {
+            member.apply(ByteBuffer.wrap(request.command()), answering(context));
+        } else {
+            // Only this refusal is certain: a command refused later may be in a log already.
+            context.sendResponse(new Answer(Answer.Outcome.NOT_LEADER, 0));
+        }
     }
 
     private static Completion answering(RpcContext request) {
@@ -38,12 +48,7 @@ record Requests(MemberCaller member, Executor executor) {
 
         @Override
         public void handleRequest(RpcContext context, AddRequest request) {
-            if (member.isLeader()) {
-                member.apply(ByteBuffer.wrap(request.command()), answering(context));
-            } else {
-                // Only this refusal is certain: a command refused later may be in a log already.
-                context.sendResponse(new Answer(Answer.Outcome.NOT_LEADER, 0));
-            }
+            add(member, context, request);
         }
 
         @Override

@@ -58,17 +58,21 @@ public final class RatisSystem implements MeasuredSystem {
 
     @Override
     public Caller connect(ClientSpec client) {
+        return connect(client, GROUP);
+    }
+
+    static Caller connect(ClientSpec client, RaftGroupId group) {
         List<RaftPeer> peers = peers(client.addresses());
         RaftClient connected = RaftClient.newBuilder()
                 .setProperties(Settings.of(client))
-                .setRaftGroup(RaftGroup.valueOf(GROUP, peers))
+                .setRaftGroup(RaftGroup.valueOf(group, peers))
                 // The default retries for ever.
                 .setRetryPolicy(RetryPolicies.retryUpToMaximumCountWithFixedSleep(MAX_ATTEMPTS, PAUSE))
                 .build();
         return new RemoteCaller(connected, peers.stream().map(RaftPeer::getId).toList());
     }
 
-    private static List<RaftPeer> peers(List<String> addresses) {
+    static List<RaftPeer> peers(List<String> addresses) {
         return IntStream.range(0, addresses.size())
                 .mapToObj(number -> RaftPeer.newBuilder()
                         .setId(RaftPeerId.valueOf("n" + number))

@@ -1,0 +1,91 @@
+package io.github.reactiveraft.benchmarks.probe;
+
+import io.github.reactiveraft.benchmarks.system.Caller;
+import io.github.reactiveraft.benchmarks.system.Completion;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+
+/** Sends commands to groups in turn, and counts those that each has acknowledged. */
+final class SpreadCaller implements Caller {
+
+    private final List<BiConsumer<byte[], Completion>> groups;
+    private final AtomicLongArray acknowledged;
+    private final AtomicInteger turn = new AtomicInteger();
+
+    SpreadCaller(List<BiConsumer<byte[], Completion>> groups) {
+        this.groups = List.copyOf(groups);
+        this.acknowledged = new AtomicLongArray(groups.size());
+    }
+
+    @Override
+    public void write(byte[] command, Completion completion) {
+        int group = Math.floorMod(turn.getAndIncrement(), groups.size());
+        groups.get(group).accept(command, new Completion() {
+            @Override
+            public void done(long sum) {
+                acknowledged.incrementAndGet(group);
+                completion.done(sum);
+            }
+
+            @Override
+            public void failed(Throwable cause) {
+                completion.failed(cause);
+            }
+        });
+    }
+
+    /** Adds 0 in every group, and waits for the sums. Repeats a failed command once, as during an election. */
+    List<Long> sums() {
+        List<CompletableFuture<Long>> sums = groups.stream()
+                .map(group -> sum(group).exceptionallyCompose(failure -> sum(group)))
+                .toList();
+        return sums.stream().map(CompletableFuture::join).toList();
+    }
+
+    /**
+     * The number of groups whose sum has not grown by one for each acknowledged command.
+     *
+     * @param before the {@link #sums} before the first command
+     */
+    long wrongSumCount(List<Long> before) {
+        List<Long> after = sums();
+        return IntStream.range(0, groups.size())
+                .filter(group -> after.get(group) - before.get(group) != acknowledged.get(group))
+                .count();
+    }
+
+    @Override
+    public void read(Completion completion) {
+        completion.failed(new UnsupportedOperationException("Reads of many groups are not measured"));
+    }
+
+    @Override
+    public void readFromFollower(Completion completion) {
+        read(completion);
+    }
+
+    @Override
+    public void close() {
+        // The next load uses the same clients.
+    }
+
+    private static CompletableFuture<Long> sum(BiConsumer<byte[], Completion> group) {
+        CompletableFuture<Long> result = new CompletableFuture<>();
+        group.accept(new byte[Long.BYTES], new Completion() {
+            @Override
+            public void done(long sum) {
+                result.complete(sum);
+            }
+
+            @Override
+            public void failed(Throwable cause) {
+                result.completeExceptionally(cause);
+            }
+        });
+        return result;
+    }
+}
