@@ -21,6 +21,7 @@ import io.github.reactiveraft.config.internal.DataDirectory;
 import io.github.reactiveraft.config.internal.Setting;
 import io.github.reactiveraft.config.internal.SettingValues;
 import io.github.reactiveraft.config.internal.ValueParser;
+import io.github.reactiveraft.core.HostServer;
 import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
@@ -114,9 +115,8 @@ public final class NodeConfig {
 
     /** Likewise, with a {@link #transport()} that you have changed, as for tokens or an authorizer. */
     public <C, Q, R> RaftServer<C, Q, R> server(StateMachine<C, Q, R> machine, RSocketRaftTransport transport) {
-        values.emptySwitches()
-                .forEach(setting -> LOG.warn(
-                        "{} has no value, so it counts as not set: write true or false", values.label(setting)));
+        warnOfEmptySwitches();
+        new HostSettings(values).warnOnSingleNode();
         RaftServer<C, Q, R> server = new StoreSettings(values)
                 .server(machine, settings())
                 .transport(transport)
@@ -124,6 +124,24 @@ public final class NodeConfig {
         server = tuning.ifSet(server, WARM_UP, values::isOn, RaftServer::warmUp);
         server = tuning.ifSet(server, MAX_FEATURE_LEVEL, values::smallNumber, RaftServer::maxFeatureLevel);
         return values.isOn(STRICT_BOOTSTRAP) ? server.strictBootstrap() : server;
+    }
+
+    /**
+     * Describes a host, with its transport and its directory. Add its {@link HostServer#kind kinds}, and start it.
+     *
+     * @throws IllegalArgumentException also for a setting that a host cannot apply, such as {@code store=rocksdb}
+     */
+    public HostServer host() {
+        return host(transport());
+    }
+
+    /** Likewise, with a {@link #transport()} that you have changed, as for tokens or an authorizer. */
+    public HostServer host(RSocketRaftTransport transport) {
+        warnOfEmptySwitches();
+        return new HostSettings(values)
+                .appliedTo(HostServer.of(settings()))
+                .transport(transport)
+                .directory(directory());
     }
 
     /** The names of the cluster and its members, and everything that {@link #tune} sets. */
@@ -180,6 +198,12 @@ public final class NodeConfig {
     /** Whether the setting {@code store} keeps the rows on disk, so that the heap does not limit them. */
     public boolean isStoreOnDisk() {
         return new StoreSettings(values).isOnDisk();
+    }
+
+    private void warnOfEmptySwitches() {
+        values.emptySwitches()
+                .forEach(setting -> LOG.warn(
+                        "{} has no value, so it counts as not set: write true or false", values.label(setting)));
     }
 
     private RSocketRaftTransport secured(RSocketRaftTransport transport) {

@@ -42,6 +42,18 @@ public enum Setting {
     GROUP(TEXT, "main", "The consensus group."),
     WARM_UP(FLAG, "on", "Whether a fail-over runs in memory at the start, so that the first real one is faster."),
 
+    ZONE(TEXT, null, "For a host: its zone. The replicas of a group are spread over as many zones as possible."),
+    HOST_MEMORY(
+            SIZE,
+            null,
+            "For a host: the heap that the queues and buffers of all groups share. By default, a quarter of it."),
+    LOOP_THREADS(
+            COUNT,
+            null,
+            "For a host: the threads for Raft and state machines. By default, one for each processor, at least 2."),
+    BLOCKING_THREADS(
+            COUNT, "8", "For a host: the threads for file work, and in each pool of state machines that block."),
+
     STORE(
             TEXT,
             "heap",
@@ -128,6 +140,11 @@ public enum Setting {
     /** The name that users write, such as {@code election-timeout}. */
     public String key() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Whether a single node ignores it. */
+    public boolean isOnlyForHosts() {
+        return this == ZONE || this == HOST_MEMORY || this == LOOP_THREADS || this == BLOCKING_THREADS;
     }
 
     public Kind kind() {
