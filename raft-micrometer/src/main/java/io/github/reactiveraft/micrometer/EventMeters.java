@@ -8,7 +8,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** The timers and counters of a node. All exist from the start, so that a rate shows the first event, too. */
+/**
+ * The timers and counters of a node, or of the replicas of a kind. All exist from the start, so that a rate shows the
+ * first event, too.
+ */
 final class EventMeters implements NodeMetrics.Listener {
 
     private static final Map<Class<?>, String> REASONS = Map.of(
@@ -29,20 +32,20 @@ final class EventMeters implements NodeMetrics.Listener {
     private final Map<Class<?>, Counter> refusals = new HashMap<>();
     private final Counter otherRefusals;
 
-    EventMeters(MeterSet meters) {
-        append = meters.timer("raft.append", "From a batch entering the log of the leader to its commit");
-        sync = meters.timer("raft.sync", "Writing and syncing a group of entries");
-        apply = meters.timer("raft.apply", "Applying a batch of entries");
-        read = meters.timer("raft.read", "Answering a read; sampled");
-        elections = meters.counter("raft.elections", "Terms that this node began as a candidate");
-        snapshotBytes = meters.counter("raft.snapshots.sent.bytes", "Bytes of snapshots sent to other members");
-        snapshots = meters.counter("raft.snapshots.received", "Whole snapshots received from a leader");
-        REASONS.forEach((type, reason) -> refusals.put(type, refusals(meters, reason)));
-        otherRefusals = refusals(meters, "other");
+    EventMeters(MeterSet meters, String prefix) {
+        append = meters.timer(prefix + ".append", "From a batch entering the log of the leader to its commit");
+        sync = meters.timer(prefix + ".sync", "Writing and syncing a group of entries");
+        apply = meters.timer(prefix + ".apply", "Applying a batch of entries");
+        read = meters.timer(prefix + ".read", "Answering a read; sampled");
+        elections = meters.counter(prefix + ".elections", "Terms that this node began as a candidate");
+        snapshotBytes = meters.counter(prefix + ".snapshots.sent.bytes", "Bytes of snapshots sent to other members");
+        snapshots = meters.counter(prefix + ".snapshots.received", "Whole snapshots received from a leader");
+        REASONS.forEach((type, reason) -> refusals.put(type, refusals(meters, prefix, reason)));
+        otherRefusals = refusals(meters, prefix, "other");
     }
 
-    private static Counter refusals(MeterSet meters, String reason) {
-        return meters.counter("raft.refusals", "Attempts that this node turned away", "reason", reason);
+    private static Counter refusals(MeterSet meters, String prefix, String reason) {
+        return meters.counter(prefix + ".refusals", "Attempts that this node turned away", "reason", reason);
     }
 
     @Override

@@ -50,7 +50,7 @@ public final class RaftMetrics implements MeterBinder, AutoCloseable {
                     + " already: bind a node once, and give nodes of the same name different tags");
         }
         MeterSet meters = new MeterSet(registry, tags);
-        NodeMetrics metrics = node.measure(new EventMeters(meters)).orElse(null);
+        NodeMetrics metrics = node.measure(new EventMeters(meters, "raft")).orElse(null);
         if (metrics == null) {
             meters.dispose();
             throw new IllegalArgumentException(
@@ -78,11 +78,15 @@ public final class RaftMetrics implements MeterBinder, AutoCloseable {
             RaftStatus status = node.status();
             return Math.max(0, status.lastIndex() - status.commitIndex());
         });
+        addReadiness(meters, node::health);
+    }
+
+    static void addReadiness(MeterSet meters, Supplier<Health> health) {
         for (Health.Readiness state : EnumSet.complementOf(EnumSet.of(Health.Readiness.STOPPED))) {
             meters.gauge(
                     "raft.readiness",
                     "1 for the state that the node is in",
-                    () -> node.health().readiness() == state ? 1 : 0,
+                    () -> health.get().readiness() == state ? 1 : 0,
                     "state",
                     state.name().toLowerCase(Locale.ROOT));
         }
