@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -155,6 +156,11 @@ public final class HostCluster {
     /** See {@link RaftCluster#drive(Flux)}. */
     public <T> Flux<T> drive(Flux<T> whole) {
         return driver.flux(whole.publishOn(run.clients(), 1));
+    }
+
+    /** See {@link RaftCluster#driveBlockingCalls}. */
+    public Disposable driveBlockingCalls() {
+        return driver.driveBlockingCalls();
     }
 
     /** See {@link RaftCluster#scheduler}. */
