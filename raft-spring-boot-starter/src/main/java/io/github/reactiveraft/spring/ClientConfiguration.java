@@ -7,6 +7,7 @@ import static io.github.reactiveraft.spring.StartFailureTranslator.started;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.config.internal.Setting;
 import io.github.reactiveraft.config.internal.SettingValues;
 import io.github.reactiveraft.config.internal.ValueParser;
@@ -33,6 +34,7 @@ import org.springframework.core.env.Environment;
 @Configuration(proxyBeanMethods = false)
 final class ClientConfiguration {
 
+    private static final String START_ACTION = "Remove the cause, or correct the SSL bundle";
     private static final Logger LOG = LoggerFactory.getLogger(ClientConfiguration.class);
 
     private final RaftProperties properties;
@@ -68,7 +70,7 @@ final class ClientConfiguration {
     /** After a build ahead of time, this bean is also the node, because only the start knows which it is. */
     @Bean(RaftAutoConfiguration.CLIENT)
     @Lazy(false)
-    @Conditional(NodeCondition.Uncertain.class)
+    @Conditional({NodeCondition.Uncertain.class, HostingCondition.Off.class})
     RaftClient<?, ?, ?> raftClient(
             StateMachineBeanFinder machine,
             Optional<NodeConfiguration> node,
@@ -77,6 +79,23 @@ final class ClientConfiguration {
         if (node.isPresent() && properties.node() != null) {
             return node.get().raftNode(transport.getObject(), watches);
         }
+        Remote remote = ownCluster(machine);
+        machine.requireNoShards();
+        return connect(machine.codecs(), machine.runsRecipes(), remote);
+    }
+
+    HostClient connectToHosts(StateMachineBeanFinder machine) {
+        Remote remote = ownCluster(machine);
+        require(
+                remote.clusterId == null && !settings.has(Setting.GROUP),
+                "raft.cluster-id and raft.group name one group, but " + HostingCondition.PROPERTY + " is set",
+                "Remove them");
+        RSocketRaftClient<?, ?, ?> named = checked("raft.cluster", () -> RSocketRaftClient.ofHosts(remote.cluster));
+        HostClient hosts = started(described(named, remote)::connectToHosts, START_ACTION);
+        return watches.tracked(hosts);
+    }
+
+    private Remote ownCluster(StateMachineBeanFinder machine) {
         require(
                 !properties.seeds().isEmpty(),
                 "Neither raft.node nor raft.seeds is set",
@@ -90,16 +109,13 @@ final class ClientConfiguration {
                 "raft.members, directory, listen, join, strict-bootstrap, max-feature-level, recipes.quota and tokens"
                         + " are for a node, but raft.node is not set",
                 "Remove them, or set raft.node instead of raft.seeds");
-        return connect(
-                machine.codecs(),
-                machine.runsRecipes(),
-                new Remote(
-                        "raft",
-                        properties.clusterOf(machine),
-                        properties.clusterId(),
-                        properties.seeds(),
-                        tls("raft.ssl.bundle", properties.ssl().bundle()),
-                        properties.token()));
+        return new Remote(
+                "raft",
+                properties.clusterOf(machine),
+                properties.clusterId(),
+                properties.seeds(),
+                tls("raft.ssl.bundle", properties.ssl().bundle()),
+                properties.token());
     }
 
     @Bean(name = RaftAutoConfiguration.RECIPES_CLIENT, defaultCandidate = false)
@@ -122,7 +138,8 @@ final class ClientConfiguration {
         if (!isOwnCluster) {
             return timed;
         }
-        var grouped = settings.parsed(Setting.GROUP, text -> timed.group(text.strip()));
+        var grouped =
+                settings.has(Setting.GROUP) ? settings.parsed(Setting.GROUP, text -> timed.group(text.strip())) : timed;
         int entryBytes = settings.smallNumber(Setting.ENTRY_BYTES);
         int pendingCount = settings.smallNumber(Setting.PENDING_COUNT);
         long pendingBytes = settings.number(Setting.PENDING_BYTES);
@@ -138,6 +155,11 @@ final class ClientConfiguration {
     }
 
     private <C, Q, R> RaftClient<C, Q, R> connect(Codecs<C, Q, R> codecs, boolean runsRecipes, Remote remote) {
+        var named = checked(remote.prefix + ".cluster", () -> RSocketRaftClient.of(codecs, remote.cluster));
+        return watches.tracked(started(described(named, remote)::connect, START_ACTION), runsRecipes);
+    }
+
+    private <C, Q, R> RSocketRaftClient<C, Q, R> described(RSocketRaftClient<C, Q, R> named, Remote remote) {
         String token = remote.token;
         require(
                 token == null || remote.tls != null,
@@ -147,7 +169,6 @@ final class ClientConfiguration {
                 token == null || !token.contains("${"),
                 remote.prefix + ".token has an unresolved placeholder",
                 "Set the variable that it names");
-        var named = checked(remote.prefix + ".cluster", () -> RSocketRaftClient.of(codecs, remote.cluster));
         var seeded = checked(remote.prefix + ".seeds", () -> named.seeds(PropertyParsers.seeds(remote.seeds)));
         var tuned = StartFailureTranslator.configured(() -> tuned(seeded, remote.prefix.equals("raft")));
         String id = remote.clusterId;
@@ -160,6 +181,17 @@ final class ClientConfiguration {
         for (RaftCustomizer customizer : customizers) {
             client = customizer.client(client);
         }
-        return watches.tracked(started(client::connect, "Remove the cause, or correct the SSL bundle"), runsRecipes);
+        return client;
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @Conditional({NodeCondition.Uncertain.class, HostingCondition.class})
+    static final class OfHosts {
+
+        @Bean(RaftAutoConfiguration.CLIENT)
+        @Lazy(false)
+        HostClient raftHostClient(ClientConfiguration client, StateMachineBeanFinder machine) {
+            return client.connectToHosts(machine);
+        }
     }
 }

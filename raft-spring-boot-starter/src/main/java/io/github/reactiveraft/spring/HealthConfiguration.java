@@ -1,13 +1,9 @@
 package io.github.reactiveraft.spring;
 
-import io.github.reactiveraft.api.RaftClient;
-import io.github.reactiveraft.api.RaftNode;
 import java.util.Set;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -39,15 +35,15 @@ final class HealthConfiguration {
 
         @Bean(READINESS)
         @ConditionalOnMissingBean(name = READINESS, search = SearchStrategy.CURRENT)
-        ReactiveHealthIndicator readiness(@Qualifier(RaftAutoConfiguration.CLIENT) RaftClient<?, ?, ?> client) {
-            return indicator(HealthChecks.readiness(client));
+        ReactiveHealthIndicator readiness(BeanFactory beans) {
+            return indicator(HealthChecks.readiness(beans));
         }
 
         @Bean(LIVENESS)
         @ConditionalOnNode
         @ConditionalOnMissingBean(name = LIVENESS, search = SearchStrategy.CURRENT)
-        ReactiveHealthIndicator liveness(@Qualifier(RaftAutoConfiguration.CLIENT) RaftNode<?, ?, ?> node) {
-            return indicator(HealthChecks.liveness(node));
+        ReactiveHealthIndicator liveness(BeanFactory beans) {
+            return indicator(HealthChecks.liveness(beans));
         }
 
         private static ReactiveHealthIndicator indicator(Mono<HealthChecks.Report> check) {
@@ -63,16 +59,15 @@ final class HealthConfiguration {
 
         @Bean(READINESS)
         @ConditionalOnMissingBean(name = READINESS, search = SearchStrategy.CURRENT)
-        BootThreeIndicator readiness(
-                @Qualifier(RaftAutoConfiguration.CLIENT) ObjectProvider<RaftClient<?, ?, ?>> client) {
-            return new BootThreeIndicator(() -> HealthChecks.readiness(client.getObject()));
+        BootThreeIndicator readiness(BeanFactory beans) {
+            return new BootThreeIndicator(() -> HealthChecks.readiness(beans));
         }
 
         @Bean(LIVENESS)
         @ConditionalOnNode
         @ConditionalOnMissingBean(name = LIVENESS, search = SearchStrategy.CURRENT)
-        BootThreeIndicator liveness(@Qualifier(RaftAutoConfiguration.CLIENT) ObjectProvider<RaftNode<?, ?, ?>> node) {
-            return new BootThreeIndicator(() -> HealthChecks.liveness(node.getObject()));
+        BootThreeIndicator liveness(BeanFactory beans) {
+            return new BootThreeIndicator(() -> HealthChecks.liveness(beans));
         }
     }
 

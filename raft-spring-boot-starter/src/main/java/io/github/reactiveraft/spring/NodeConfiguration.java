@@ -18,10 +18,14 @@ import io.github.reactiveraft.recipes.RecipeQuota;
 import io.github.reactiveraft.transport.rsocket.Authenticator;
 import io.github.reactiveraft.transport.rsocket.Authorizer;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -55,7 +59,9 @@ final class NodeConfiguration {
     private final StateMachineBeanFinder machine;
     private final List<RaftCustomizer> customizers;
     private final NodeConfig config;
-    private final StateMachine<?, ?, ?> replica;
+    private final boolean runsAlone;
+    /** Null on a host. */
+    private final @Nullable StateMachine<?, ?, ?> replica;
 
     NodeConfiguration(
             RaftProperties properties,
@@ -74,7 +80,8 @@ final class NodeConfiguration {
                 properties.recipes().quota() == null || machine.runsRecipes(),
                 "raft.recipes.quota is set, but this node runs your state machine",
                 "Set the quota on the members that run the recipes");
-        this.replica = machine.machine();
+        machine.requireNoShards();
+        this.replica = machine.isHosting() ? null : machine.machine();
         NodeProperties settings = new NodeProperties(properties, environment);
         settings.set(Setting.CLUSTER, properties.clusterOf(machine));
         NodeConfig given = settings.config();
@@ -83,8 +90,10 @@ final class NodeConfiguration {
                 own.forwarding() || !machine.runsRecipes(),
                 "The recipes need raft.forwarding, because followers tell the leader their quota",
                 "Remove raft.forwarding");
-        inTest.flatMap(test -> test.substituteFor(configured(given::directory), configured(given::listenAddress)))
-                .ifPresent(directory -> runAlone(settings, own.node(), directory));
+        Optional<Path> substitute = inTest.flatMap(
+                test -> test.substituteFor(configured(given::directory), configured(given::listenAddress)));
+        this.runsAlone = substitute.isPresent();
+        substitute.ifPresent(directory -> runAlone(settings, own.node(), directory));
         this.config = settings.config().customize(spec -> customizers.forEach(customizer -> customizer.settings(spec)));
     }
 
@@ -163,11 +172,11 @@ final class NodeConfiguration {
     /** Never lazy: the other members need this one, even if no bean does. */
     @Bean(RaftAutoConfiguration.CLIENT)
     @Lazy(false)
-    @Conditional(NodeCondition.Certain.class)
+    @Conditional({NodeCondition.Certain.class, HostingCondition.Off.class})
     RaftNode<?, ?, ?> raftNode(RSocketRaftTransport raftTransport, WatchShutdown watches) {
-        RaftServer<?, ?, ?> server = configured(() -> config.server(replica, raftTransport));
+        RaftServer<?, ?, ?> server = configured(() -> config.server(Objects.requireNonNull(replica), raftTransport));
         RecipeQuota quota = config.isStoreOnDisk() ? properties.quota().onDisk() : properties.quota();
-        RaftNode<?, ?, ?> node = started(server::start, "Remove the cause, or correct the properties raft.*");
+        RaftNode<?, ?, ?> node = start(server::start);
         if (machine.runsRecipes()) {
             keep(quota, node);
         }
@@ -175,6 +184,28 @@ final class NodeConfiguration {
             started(() -> replayed(node), "Remove the cause, or run the release that has written the data");
         }
         return watches.tracked(node, machine.runsRecipes());
+    }
+
+    NodeConfig config() {
+        return config;
+    }
+
+    /** Whether a test context runs a cluster of one in place of the configured one. */
+    boolean runsAlone() {
+        return runsAlone;
+    }
+
+    /** Blocks until the node or host listens. Each refuses the other's directory, but cannot name the property. */
+    <T> T start(Supplier<? extends Mono<? extends T>> server) {
+        boolean isOfHost = Files.isDirectory(config.directory().resolve("groups"));
+        String action = "Remove the cause, or correct the properties raft.*";
+        if (isOfHost != machine.isHosting() && Files.isDirectory(config.directory())) {
+            action += ". " + HostingCondition.PROPERTY + " cannot be changed for a directory: if "
+                    + (isOfHost
+                            ? "a host has written this one, set it to true"
+                            : "a single node has written this one, remove it");
+        }
+        return started(server, action);
     }
 
     /**
@@ -196,7 +227,7 @@ final class NodeConfiguration {
     }
 
     @SuppressWarnings("unchecked") // The node runs the recipes.
-    private static void keep(RecipeQuota quota, RaftNode<?, ?, ?> node) {
+    static void keep(RecipeQuota quota, RaftNode<?, ?, ?> node) {
         quota.keep((RaftNode<RecipeMessage, RecipeMessage, RecipeMessage>) node)
                 .subscribe(none -> {}, failure -> LOG.warn("node={} no longer tells its quota", node.id(), failure));
     }

@@ -28,6 +28,7 @@ final class ParentContext {
             RaftAutoConfiguration.CLIENT,
             NodeConfiguration.TRANSPORT,
             NodeConfiguration.class.getName(),
+            HostConfiguration.class.getName(),
             ClientConfiguration.class.getName(),
             StateMachineBeanFinder.class.getName(),
             WatchShutdown.class.getName(),

@@ -4,6 +4,8 @@ import static io.github.reactiveraft.spring.StartFailureTranslator.checked;
 
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.host.HostClient;
+import io.github.reactiveraft.recipes.RecipeMachine;
 import io.github.reactiveraft.recipes.RecipeMessage;
 import io.github.reactiveraft.recipes.Recipes;
 import java.util.Optional;
@@ -21,7 +23,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /**
- * Starts a node if {@code raft.node} is set, and else a remote client.
+ * Starts a node or a host if {@code raft.node} is set, and else a remote client.
  *
  * <p>The dependencies of the beans order the shutdown. Spring stops the web server before it destroys any bean,
  * destroys a bean after those that use it, and waits for the {@code Mono} of each {@code close()}.
@@ -40,7 +42,9 @@ import org.springframework.core.env.Environment;
     WatchShutdown.class,
     ShutdownListener.class,
     NodeConfiguration.class,
+    HostConfiguration.class,
     ClientConfiguration.class,
+    ServiceClientRegistrar.class,
     ServiceConfiguration.class,
     HealthConfiguration.class,
     MetricsConfiguration.class,
@@ -48,7 +52,7 @@ import org.springframework.core.env.Environment;
 })
 public final class RaftAutoConfiguration {
 
-    /** The name of the bean that is the node or the remote client. */
+    /** The name of the bean that is the node, the host or the remote client. */
     static final String CLIENT = "raftClient";
 
     /** The name of the bean that is the client of another cluster, for the recipes. */
@@ -64,8 +68,10 @@ public final class RaftAutoConfiguration {
             PropertyParsers.checkUnits(environment);
             NodeCondition.removeWhatDoesNotApply(beans, environment);
             boolean isNode = !NodeCondition.isBuilding() && NodeCondition.isNode(environment);
-            new StateMachineBeanFinder(beans, environment)
-                    .parameterize(CLIENT, isNode ? RaftNode.class : RaftClient.class);
+            StateMachineBeanFinder machine = new StateMachineBeanFinder(beans, environment);
+            if (!machine.isHosting()) {
+                machine.parameterize(CLIENT, isNode ? RaftNode.class : RaftClient.class);
+            }
             ParentContext.removeWhatItProvides(beans, environment);
         };
     }
@@ -82,9 +88,12 @@ public final class RaftAutoConfiguration {
             RaftProperties properties,
             ConfigurableListableBeanFactory beans,
             @Qualifier(CLIENT) Optional<RaftClient<RecipeMessage, RecipeMessage, RecipeMessage>> own,
+            @Qualifier(CLIENT) Optional<HostClient> hosts,
             @Qualifier(RECIPES_CLIENT) Optional<RaftClient<RecipeMessage, RecipeMessage, RecipeMessage>> other) {
         // Spring would also inject that of a parent context.
-        var client = beans.containsLocalBean(RECIPES_CLIENT) ? other : own;
+        var client = beans.containsLocalBean(RECIPES_CLIENT)
+                ? other
+                : own.or(() -> hosts.map(all -> all.group(DeclaredGroups.RECIPES, new RecipeMachine())));
         return checked(
                 "raft.recipes.session-timeout",
                 () -> Recipes.over(client.orElseThrow(), properties.recipes().sessionTimeout()));

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.spring;
 
 import io.github.reactiveraft.api.RaftSettings;
+import io.github.reactiveraft.core.HostServer;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 
@@ -13,6 +14,11 @@ public interface RaftCustomizer {
     /** Returns the transport for the node. */
     default RSocketRaftTransport transport(RSocketRaftTransport transport) {
         return transport;
+    }
+
+    /** Returns the configuration for a host, as with further kinds of groups. A test slice does not call this. */
+    default HostServer host(HostServer host) {
+        return host;
     }
 
     /** Returns the configuration for a remote client. */

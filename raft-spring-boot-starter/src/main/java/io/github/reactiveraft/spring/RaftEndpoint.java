@@ -2,13 +2,19 @@ package io.github.reactiveraft.spring;
 
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.MemberStatus;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.host.GroupStatus;
+import io.github.reactiveraft.api.host.HostClient;
+import io.github.reactiveraft.api.host.HostStatus;
+import io.github.reactiveraft.api.host.Placement;
+import io.github.reactiveraft.api.host.RaftHost;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -22,9 +28,10 @@ import reactor.core.publisher.Mono;
 public final class RaftEndpoint {
 
     private final String cluster;
-    private final RaftClient<?, ?, ?> client;
+    /** A {@link RaftClient} or a {@link HostClient}. */
+    private final Object client;
 
-    RaftEndpoint(String cluster, RaftClient<?, ?, ?> client) {
+    RaftEndpoint(String cluster, Object client) {
         this.cluster = cluster;
         this.client = client;
     }
@@ -32,18 +39,61 @@ public final class RaftEndpoint {
     /** Asks all members. If none can be asked, the answer has the {@code problem} instead of them. */
     @ReadOperation
     public Mono<Map<String, Object>> raft() {
-        return Mono.zip(client.admin().diagnose(), client.admin().memberStatuses(), this::describe)
-                .onErrorResume(RaftException.class, failure -> {
-                    Map<String, Object> answer = names();
-                    answer.put("problem", String.valueOf(failure.getMessage()));
-                    return Mono.just(answer);
-                });
+        return ask().onErrorResume(RaftException.class, failure -> {
+            Map<String, Object> answer = names();
+            answer.put("problem", String.valueOf(failure.getMessage()));
+            return Mono.just(answer);
+        });
+    }
+
+    private Mono<Map<String, Object>> ask() {
+        if (client instanceof RaftHost host) {
+            return Mono.fromSupplier(host::placement).map(this::describeHosts);
+        }
+        if (client instanceof HostClient hosts) {
+            return hosts.admin().placement().map(this::describeHosts);
+        }
+        var admin = ((RaftClient<?, ?, ?>) client).admin();
+        return Mono.zip(admin.diagnose(), admin.memberStatuses(), this::describe);
+    }
+
+    private Map<String, Object> describeHosts(Placement now) {
+        Map<String, Object> answer = names();
+        answer.put("balanced", now.isBalanced());
+        answer.put("problems", now.problems());
+        answer.put(
+                "hosts", now.hosts().values().stream().map(RaftEndpoint::host).toList());
+        answer.put(
+                "groups",
+                now.groups().values().stream().map(RaftEndpoint::group).toList());
+        return answer;
+    }
+
+    private static Map<String, Object> host(HostStatus host) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("node", host.id().value());
+        fields.put("address", host.address());
+        fields.put("zone", host.zone());
+        fields.put("reachable", host.isUp());
+        fields.put("draining", host.isDraining());
+        return fields;
+    }
+
+    private static Map<String, Object> group(GroupStatus group) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("name", group.id().name());
+        group.leader().leader().ifPresent(leader -> fields.put("leader", leader.value()));
+        fields.put("hosts", group.hosts().stream().map(NodeId::value).toList());
+        fields.put("ready", group.readyHosts().stream().map(NodeId::value).toList());
+        return fields;
     }
 
     private Map<String, Object> names() {
         Map<String, Object> names = new LinkedHashMap<>(Map.of("cluster", cluster));
         if (client instanceof RaftNode<?, ?, ?> node) {
             names.put("node", node.id().value());
+        } else if (client instanceof RaftHost host) {
+            names.put("node", host.id().value());
         }
         return names;
     }
@@ -79,11 +129,8 @@ public final class RaftEndpoint {
 
         @Bean
         @ConditionalOnAvailableEndpoint
-        RaftEndpoint raftEndpoint(
-                RaftProperties properties,
-                StateMachineBeanFinder machine,
-                @Qualifier(RaftAutoConfiguration.CLIENT) RaftClient<?, ?, ?> client) {
-            return new RaftEndpoint(properties.clusterOf(machine), client);
+        RaftEndpoint raftEndpoint(RaftProperties properties, StateMachineBeanFinder machine, BeanFactory beans) {
+            return new RaftEndpoint(properties.clusterOf(machine), beans.getBean(RaftAutoConfiguration.CLIENT));
         }
     }
 }

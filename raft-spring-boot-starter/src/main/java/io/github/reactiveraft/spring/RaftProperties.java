@@ -4,6 +4,7 @@ import static io.github.reactiveraft.spring.PropertyParsers.items;
 import static io.github.reactiveraft.spring.PropertyParsers.text;
 import static io.github.reactiveraft.spring.StartFailureTranslator.checked;
 
+import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.recipes.RecipeQuota;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +21,8 @@ import org.springframework.util.unit.DataSize;
  *
  * @param enabled Whether to start a node or a client.
  * @param cluster Name of the cluster, the same for all members and clients. It is stored with the data. Defaults to the
- *     name of the service, to "raft" with a state machine bean, and to "recipes" with neither.
+ *     name of the service, to "raft" with a state machine bean, and to "recipes" with neither. On hosts, it defaults to
+ *     "hosts".
  * @param service Name of the service that a remote client calls. It gives an application without a Service bean a
  *     ServiceClient.
  * @param node Name of this node. Leave it out for a remote client.
@@ -49,6 +51,7 @@ record RaftProperties(
         @DefaultValue Timing timing,
         @DefaultValue Ssl ssl,
         @DefaultValue Web web,
+        @DefaultValue Hosting hosting,
         @DefaultValue RecipeOptions recipes) {
 
     /** The default of raft-server, too. */
@@ -74,6 +77,28 @@ record RaftProperties(
             @Nullable Duration heartbeat,
             @Nullable Duration electionTimeoutMin,
             @Nullable Duration electionTimeoutMax) {}
+
+    /**
+     * Several groups in one cluster.
+     *
+     * @param enabled Whether the members are hosts, which run all Service beans and the recipes. It cannot be changed
+     *     for an existing directory. Remote clients of hosts need it, too.
+     * @param replicas Number of replicas of a group that is created. Defaults to 3, or to the number of hosts if that
+     *     is less.
+     * @param recipes Whether the hosts run the recipes.
+     */
+    record Hosting(
+            @DefaultValue("false") Boolean enabled,
+            @Nullable Integer replicas,
+            @DefaultValue("true") Boolean recipes) {
+
+        Hosting {
+            if (replicas != null && (replicas < 1 || replicas > GroupSpec.MAX_REPLICAS)) {
+                throw new IllegalArgumentException(
+                        "raft.hosting.replicas takes 1 to " + GroupSpec.MAX_REPLICAS + ", but is " + replicas);
+            }
+        }
+    }
 
     /**
      * TLS.
@@ -129,6 +154,10 @@ record RaftProperties(
 
     /** The defaults differ, so that a node refuses its directory if a state machine bean appears or goes missing. */
     String clusterOf(StateMachineBeanFinder machine) {
+        if (machine.isHosting()) {
+            // Services come and go, so the name cannot depend on them.
+            return Objects.requireNonNullElse(cluster, "hosts");
+        }
         String byDefault = machine.serviceName().orElse(machine.runsRecipes() ? RECIPES_CLUSTER : "raft");
         return Objects.requireNonNullElse(cluster, byDefault);
     }

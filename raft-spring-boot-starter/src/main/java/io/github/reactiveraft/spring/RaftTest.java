@@ -29,6 +29,8 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
  * while the test's thread is in {@code block()} or in an adapter of the recipes. Wrap other subscriptions in
  * {@code cluster.drive(...)}, or they wait for ever. {@link Seeds} repeats a test with several seeds.
  *
+ * <p>With {@code raft.hosting.enabled}, the context has a {@code HostCluster} with all groups instead.
+ *
  * <p>Of the application's components, only the state machine, {@link RaftCustomizer}s and those in {@link #value} are
  * loaded.
  */
@@ -40,7 +42,7 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 @ExtendWith({SliceExtension.class, SpringExtension.class, RaftClusterExtension.class})
 @OverrideAutoConfiguration(enabled = false)
 @ContextCustomizerFactories(SliceExtension.Components.class)
-@ImportAutoConfiguration(SliceConfiguration.class)
+@ImportAutoConfiguration({SliceConfiguration.class, HostSliceConfiguration.class})
 // Concurrent tests would share a cached context, but a cluster belongs to one thread.
 @ResourceLock("io.github.reactiveraft.spring.RaftTest")
 public @interface RaftTest {

@@ -13,6 +13,7 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** Whether there is a cluster for the recipes. */
@@ -23,6 +24,13 @@ final class RecipesCondition implements Condition {
         return new StateMachineBeanFinder(requireNonNull(context.getBeanFactory()), context.getEnvironment())
                         .runsRecipes()
                 || new Elsewhere().matches(context, metadata);
+    }
+
+    static boolean areElsewhere(Environment environment) {
+        return !PropertyParsers.items(Binder.get(environment)
+                        .bind("raft.recipes.seeds", Bindable.listOf(String.class))
+                        .orElseGet(List::of))
+                .isEmpty();
     }
 
     /** Explains the condition to whoever injects the recipes in vain, before Spring Boot gives its general advice. */
@@ -36,7 +44,8 @@ final class RecipesCondition implements Condition {
             }
             return new FailureAnalysis(
                     "A bean needs Recipes, but the cluster runs your state machine, or the starter is switched off",
-                    "Beside a service or a state machine of your own, set raft.recipes.seeds to a cluster that runs the recipes",
+                    "Beside a service or a state machine of your own, set raft.recipes.seeds to a cluster that runs the recipes"
+                            + ". A new cluster can run them beside services, with raft.hosting.enabled and raft.hosting.recipes",
                     missing);
         }
     }
@@ -46,10 +55,7 @@ final class RecipesCondition implements Condition {
 
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            return !PropertyParsers.items(Binder.get(context.getEnvironment())
-                            .bind("raft.recipes.seeds", Bindable.listOf(String.class))
-                            .orElseGet(List::of))
-                    .isEmpty();
+            return areElsewhere(context.getEnvironment());
         }
     }
 }

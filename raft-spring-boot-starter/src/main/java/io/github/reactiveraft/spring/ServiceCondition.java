@@ -39,6 +39,12 @@ final class ServiceCondition implements ConfigurationCondition {
         @Override
         protected @Nullable FailureAnalysis analyze(Throwable root, NoSuchBeanDefinitionException missing) {
             Class<?> type = missing.getBeanType();
+            if (type != null && BEANS.contains(type.getName()) && missing.getNumberOfBeansFound() > 1) {
+                return new FailureAnalysis(
+                        "A bean needs one " + type.getSimpleName() + ", but there are several: " + missing.getMessage(),
+                        "Add @Qualifier with the name of the Service bean",
+                        missing);
+            }
             if (type == null || !BEANS.contains(type.getName()) || missing.getNumberOfBeansFound() > 0) {
                 return null;
             }
@@ -46,7 +52,8 @@ final class ServiceCondition implements ConfigurationCondition {
                     "A bean needs " + type.getSimpleName()
                             + ", but the application has no service, or the starter is switched off",
                     "Declare a Service bean; with @RaftTest, name its configuration class. In a remote client, it is"
-                            + " enough to set raft.service to the name of the service",
+                            + " enough to set raft.service to the name of the service"
+                            + ". On hosts, a @Qualifier must be the name of a Service bean",
                     missing);
         }
     }

@@ -22,6 +22,7 @@ final class ServiceConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+    @Conditional(HostingCondition.Off.class)
     ServiceClient raftServiceClient(
             @Qualifier(RaftAutoConfiguration.CLIENT) RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> raft) {
         return ServiceClient.of(raft);
@@ -34,6 +35,7 @@ final class ServiceConfiguration {
     static final class Web {
 
         @Bean
+        @Conditional(HostingCondition.Off.class)
         ServerSentEvents raftServerSentEvents(ServiceClient client, WatchShutdown watches) {
             return new ServerSentEvents(client, Schedulers.parallel(), watches.ended());
         }

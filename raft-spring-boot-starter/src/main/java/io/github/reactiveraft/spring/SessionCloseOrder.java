@@ -2,6 +2,7 @@ package io.github.reactiveraft.spring;
 
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.recipes.RecipeMachine;
 import io.github.reactiveraft.recipes.Recipes;
 import java.util.ArrayDeque;
@@ -49,7 +50,7 @@ final class SessionCloseOrder implements DestructionAwareBeanPostProcessor {
 
     @Override
     public boolean requiresDestruction(Object bean) {
-        return bean instanceof Recipes || bean instanceof RaftClient;
+        return bean instanceof Recipes || isClient(bean);
     }
 
     @Override
@@ -71,7 +72,7 @@ final class SessionCloseOrder implements DestructionAwareBeanPostProcessor {
      * that the recipes themselves inject stay, because their timers may run there.
      */
     private void endExecutorsOfClients(List<String> all, Set<String> needed) {
-        Set<String> ofRecipes = withDependencies(all, Recipes.class::isInstance, bean -> !(bean instanceof RaftClient));
+        Set<String> ofRecipes = withDependencies(all, Recipes.class::isInstance, bean -> !isClient(bean));
         Set<String> ofMachines = withDependencies(all, SessionCloseOrder::isOwnMachine, bean -> true);
         for (String name : all) {
             Object bean = beans.getSingleton(name);
@@ -87,6 +88,10 @@ final class SessionCloseOrder implements DestructionAwareBeanPostProcessor {
                 beans.registerDisposableBean(name, () -> {});
             }
         }
+    }
+
+    private static boolean isClient(Object bean) {
+        return bean instanceof RaftClient || bean instanceof HostClient;
     }
 
     private static boolean isExecutor(Object bean) {

@@ -2,6 +2,7 @@ package io.github.reactiveraft.spring;
 
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.config.NodeConfig;
 import io.github.reactiveraft.recipes.RecipeMessage;
@@ -12,6 +13,7 @@ import io.github.reactiveraft.test.RaftCluster;
 import io.github.reactiveraft.test.RaftClusterExtension;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -33,6 +35,7 @@ import reactor.core.publisher.Mono;
 
 /** The beans of {@link RaftTest}. None is closed: they hold nothing real, and closing would wait for virtual time. */
 @Configuration(proxyBeanMethods = false)
+@Conditional(HostingCondition.Off.class)
 @EnableConfigurationProperties(RaftProperties.class)
 @Import(KnownProperties.class)
 final class SliceConfiguration {
@@ -58,19 +61,24 @@ final class SliceConfiguration {
         ExtensionContext test = SliceExtension.currentTest();
         RaftTest slice = SliceExtension.annotationOf(test.getRequiredTestClass());
         StateMachineBeanFinder bean = new StateMachineBeanFinder(beans, environment);
-        NodeConfig config = new NodeProperties(properties, environment).config();
         RaftCluster<?, ?, ?> cluster = RaftClusterExtension.clustersOf(test)
                 .simulated(
                         () -> (StateMachine<Object, Object, Object>) bean.machine(),
-                        spec -> spec.nodes(slice.nodes()).settings(settings -> {
-                            StartFailureTranslator.configured(() -> {
-                                config.tune(settings);
-                                return settings;
-                            });
-                            customizers.forEach(customizer -> customizer.settings(settings));
-                        }));
+                        spec -> spec.nodes(slice.nodes()).settings(settings(properties, environment, customizers)));
         cluster.awaitConverged().block();
         return cluster;
+    }
+
+    static Consumer<RaftSettings.Spec> settings(
+            RaftProperties properties, Environment environment, List<RaftCustomizer> customizers) {
+        NodeConfig config = new NodeProperties(properties, environment).config();
+        return settings -> {
+            StartFailureTranslator.configured(() -> {
+                config.tune(settings);
+                return settings;
+            });
+            customizers.forEach(customizer -> customizer.settings(settings));
+        };
     }
 
     /** Before the other beans, because their users may block while they are initialized. */
@@ -118,7 +126,7 @@ final class SliceConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(ServerSentEvent.class)
-    @Conditional(ServiceCondition.class)
+    @Conditional({ServiceCondition.class, HostingCondition.Off.class})
     static final class Web {
 
         @Bean

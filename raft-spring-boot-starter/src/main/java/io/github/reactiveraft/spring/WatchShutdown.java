@@ -3,13 +3,17 @@ package io.github.reactiveraft.spring;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.host.HostClient;
+import io.github.reactiveraft.api.host.RaftHost;
 import io.github.reactiveraft.api.session.UserCodeGuard;
+import io.github.reactiveraft.recipes.RecipeMachine;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -48,6 +52,13 @@ final class WatchShutdown {
         return (T) Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new Calls(client, runsRecipes));
     }
 
+    /** Tracks the client of each group. */
+    @SuppressWarnings("unchecked") // It has the interface of the host or client.
+    <T extends HostClient> T tracked(T hosts) {
+        Class<?> type = hosts instanceof RaftHost ? RaftHost.class : HostClient.class;
+        return (T) Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new Calls(hosts, false));
+    }
+
     /** Not {@code takeUntilOther} with an error, which would leave the watch subscribed. */
     private <T> Flux<T> untilEnd(Flux<T> watch) {
         return Flux.defer(
@@ -58,10 +69,10 @@ final class WatchShutdown {
 
     private final class Calls implements InvocationHandler {
 
-        private final RaftClient<?, ?, ?> client;
+        private final Object client;
         private final boolean runsRecipes;
 
-        Calls(RaftClient<?, ?, ?> client, boolean runsRecipes) {
+        Calls(Object client, boolean runsRecipes) {
             this.client = client;
             this.runsRecipes = runsRecipes;
         }
@@ -73,6 +84,9 @@ final class WatchShutdown {
             }
             try {
                 Object result = method.invoke(client, arguments);
+                if (client instanceof HostClient && result instanceof RaftClient<?, ?, ?> group) {
+                    return tracked(group, Stream.of(arguments).anyMatch(RecipeMachine.class::isInstance));
+                }
                 return result instanceof Flux<?> watch && isOfApplication(method, arguments)
                         ? UserCodeGuard.around(untilEnd(watch))
                         : result;

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.micrometer.TlsMetrics;
+import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.transport.rsocket.Authenticator;
 import io.github.reactiveraft.transport.rsocket.Authorizer;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
@@ -114,13 +115,27 @@ class SslBundleTest extends ApplicationFixture {
     }
 
     @Test
+    void aHostCreatesAndCallsItsGroupsWhateverClientsMayDo() {
+        String hosting = " raft.hosting.enabled=true raft.cluster=raft" + TRUST;
+        var host = start(node(1, 1) + hosting + KEY, Stock.class, ReadersOnly.class);
+        var reader = start("raft.seeds=" + address(1) + hosting + " raft.token=" + TOKEN, Stock.class)
+                .getBean(ServiceClient.class);
+        Stock.Add add = new Stock.Add("tea", 5, 1);
+
+        host.getBean(ServiceClient.class).submit(add).block(LIMIT);
+
+        assertThat(reader.read(new Stock.Count("tea")).block(LIMIT)).isEqualTo(5);
+        assertDenied(reader.submit(add), RaftException.Denied.Reason.FORBIDDEN);
+    }
+
+    @Test
     void aBundleThatDoesNotFitFailsTheStart() {
         assertThatThrownBy(() -> start(node(1, 1) + " raft.ssl.bundle=raft" + KEY))
                 .hasMessageContainingAll("SSL bundle 'raft'", "has no truststore");
         assertThatThrownBy(() -> start(node(2, 2) + TRUST + KEY)).hasMessageContaining("urn:raft:recipes:n2");
     }
 
-    private static void assertDenied(Mono<Long> call, RaftException.Denied.Reason reason) {
+    private static void assertDenied(Mono<?> call, RaftException.Denied.Reason reason) {
         assertThatThrownBy(() -> call.block(LIMIT))
                 .isInstanceOfSatisfying(
                         RaftException.Denied.class,

@@ -1,0 +1,28 @@
+package io.github.reactiveraft.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.test.HostCluster;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+
+@RaftTest(properties = "raft.hosting.enabled=true")
+class HostSliceTest {
+
+    @Configuration(proxyBeanMethods = false)
+    @Import(HostedShop.class)
+    static class Application {}
+
+    @Test
+    void servicesAndRecipesSurviveAHost(@Autowired HostCluster hosts, @Autowired HostedShop.Checkout checkout) {
+        assertThat(checkout.buy("ada").block()).isOne();
+
+        hosts.crash("h1");
+
+        assertThat(checkout.buy("ada").block()).isEqualTo(2);
+        assertThat(checkout.stock().submit(new Stock.Add("tea", 5, 1)).block()).isEqualTo(5);
+        assertThat(checkout.orders().shards()).isEqualTo(2);
+    }
+}
