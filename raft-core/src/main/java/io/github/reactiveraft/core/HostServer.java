@@ -236,7 +236,7 @@ public final class HostServer {
                 serial.apply(threads.queries()),
                 serial.apply(threads.files()),
                 Mono.empty());
-        return new IoLane(io)
+        return new IoLane(threads.starts())
                 .<StateMachine<?, ?, ?>>call(() ->
                         Objects.requireNonNull(machines.apply(replica.group()), "The kind's function returned null"))
                 .flatMap(machine -> new RaftServer<>(machine, own, hosted)

@@ -97,8 +97,11 @@ public final class GroupSpec {
         return new GroupSpec(name, kind, shards, pinned.size(), pinned, importHost);
     }
 
-    /** Each group begins with the backup that was restored into {@code import/GROUP} in this host's directory. */
-    public GroupSpec withImportFrom(NodeId host) {
+    /**
+     * Each group begins with the backup that was restored into {@code import/GROUP} in this host's directory; empty if
+     * it is null.
+     */
+    public GroupSpec withImportFrom(@Nullable NodeId host) {
         return new GroupSpec(name, kind, shards, replicas, hosts, host);
     }
 

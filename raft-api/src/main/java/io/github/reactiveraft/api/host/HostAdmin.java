@@ -43,10 +43,26 @@ public interface HostAdmin {
     /** Lets the hosts start those replicas of a group or of all shards again that have failed. */
     Mono<Void> restartGroup(String name);
 
-    /** Adds a running host that is set to join, and completes when the cluster is balanced. Drain it to undo this. */
+    /**
+     * Gives one group or shard that has lost its majority a new log, and completes when that serves. It begins with the
+     * directory {@code import/GROUP} of a host, which holds a restored backup or a replica that was recovered by force.
+     * <em>Commands that this directory lacks are lost.</em> The old replicas stop at once, and are deleted when the new
+     * ones serve. It is refused while the group has a leader.
+     *
+     * @param group one of {@link GroupSpec#groupNames}
+     */
+    Mono<Void> unsafeReplaceGroup(String group, NodeId importHost);
+
+    /**
+     * Adds a running host that is set to join, and completes when the cluster is balanced. While balancing is paused or
+     * waits for a host that is down, it completes when the new one has joined. Drain it to undo this.
+     */
     Flux<Placement> addHost(NodeId host, String address);
 
-    /** Moves all replicas away from a host, also from one that is down; completes when it has none. */
+    /**
+     * Moves all replicas away from a host, also from one that is down; completes when it has none, and no vote in the
+     * catalog.
+     */
     Flux<Placement> drainHost(NodeId host);
 
     /** Ends the draining of a host, which then gets its share of replicas again. */

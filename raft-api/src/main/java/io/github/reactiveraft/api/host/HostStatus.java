@@ -24,6 +24,9 @@ public interface HostStatus {
     /** Whether its replicas are being moved away, or have been. */
     boolean isDraining();
 
+    /** Whether it votes in the catalog. Up to five hosts do. */
+    boolean isCatalogVoter();
+
     /** How many replicas it has, including those that are being added or removed. */
     int replicaCount();
 

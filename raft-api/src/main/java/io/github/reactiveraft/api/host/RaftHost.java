@@ -21,7 +21,10 @@ public interface RaftHost extends HostClient {
     /** The replica of a group, if it runs on this host. */
     Optional<LocalReplica> replica(String group);
 
-    /** The replicas that run on this host, and then each one that starts. Completes when the host ends. */
+    /**
+     * The replicas that run on this host, and then each one that starts. Completes when the host ends. It signals on
+     * the thread of the host's connections, which must never be blocked.
+     */
     Flux<LocalReplica> replicas();
 
     /**

@@ -208,6 +208,7 @@ public final class ClusterBinding {
                 .flatMap(reports -> Mono.justOrEmpty(reports.stream()
                         .filter(one -> isOwnMember(one) || (!one.isMember() && !isOfOtherCluster(one)))
                         .max(Comparator.comparing(this::isOwnMember)
+                                .thenComparing(one -> !one.isOfHostWithoutReplica())
                                 .thenComparing(NodeReport::hasLeader)
                                 .thenComparingInt(one -> one.isMember() ? 0 : one.voterCount()))));
     }

@@ -38,6 +38,7 @@ final class ClusterSelector {
     private Set<String> answeringAddresses = Set.of();
     private int voterCount;
     private @Nullable Candidacy candidacy;
+    private @Nullable Cluster lastServing;
 
     /** Since when, and until when, another cluster has served while the client's own one has not. */
     private record Candidacy(@Nullable ClusterId id, Duration since, Duration until) {}
@@ -62,6 +63,11 @@ final class ClusterSelector {
             return reports.stream().anyMatch(NodeReport::isRestored);
         }
 
+        /** On hosts, the catalog has decided that, so a host that has not heard of it is no objection. */
+        boolean succeeds(Cluster other) {
+            return reports.get(0).succeeds(other.reports.get(0));
+        }
+
         /** Whether no other cluster can have as many of the nodes that were asked. */
         boolean isMajorityOf(int addressCount) {
             return nodeCount() > addressCount - reports.size();
@@ -72,6 +78,7 @@ final class ClusterSelector {
     static List<Cluster> clusters(List<NodeReport> reports) {
         Map<Optional<ClusterId>, List<NodeReport>> byId = reports.stream()
                 .filter(NodeReport::isMember)
+                .filter(report -> reports.stream().noneMatch(other -> other.succeeds(report)))
                 .collect(Collectors.groupingBy(
                         report -> Optional.ofNullable(report.clusterId()), LinkedHashMap::new, Collectors.toList()));
         return byId.entrySet().stream()
@@ -110,6 +117,7 @@ final class ClusterSelector {
     }
 
     private void onServing(Cluster own) {
+        lastServing = own;
         answeringAddresses = own.reports().stream().map(NodeReport::address).collect(Collectors.toSet());
         voterCount = own.voterCount() > 0 ? own.voterCount() : Math.max(voterCount, (int) own.nodeCount());
         candidacy = null;
@@ -136,9 +144,16 @@ final class ClusterSelector {
     Optional<Cluster> onSurvey(@Nullable ClusterId ownId, List<Cluster> clusters, Duration now) {
         Optional<Cluster> own =
                 clusters.stream().filter(one -> Objects.equals(one.id(), ownId)).findFirst();
+        Cluster last = lastServing;
         List<Cluster> others = clusters.stream()
-                .filter(one -> !Objects.equals(one.id(), ownId))
+                .filter(one -> !Objects.equals(one.id(), ownId) && (last == null || !last.succeeds(one)))
                 .toList();
+        Optional<Cluster> successor = others.stream()
+                .filter(one -> last != null && one.succeeds(last))
+                .findFirst();
+        if (successor.isPresent()) {
+            return successor;
+        }
         if (own.isPresent() && own.get().hasLeader()) {
             onServing(own.get());
             others.forEach(this::addStray);

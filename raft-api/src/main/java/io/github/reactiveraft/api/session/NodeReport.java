@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
@@ -20,6 +21,7 @@ public final class NodeReport {
 
     private static final String NO_ID = "-";
     private static final String MEMBER = "member";
+    private static final String GROUP = "group=";
     private static final String LED = "led";
     private static final String RESTORED = "restored";
 
@@ -27,6 +29,7 @@ public final class NodeReport {
     private final String node;
     private final @Nullable ClusterId clusterId;
     private final int voterCount;
+    private final OptionalLong groupNumber;
     private final List<String> flags;
 
     private NodeReport(String address, String node, @Nullable ClusterId clusterId, int voterCount, List<String> flags) {
@@ -34,6 +37,10 @@ public final class NodeReport {
         this.node = node;
         this.clusterId = clusterId;
         this.voterCount = voterCount;
+        this.groupNumber = flags.stream()
+                .filter(flag -> flag.startsWith(GROUP))
+                .mapToLong(flag -> Long.parseLong(flag.substring(GROUP.length())))
+                .findFirst();
         this.flags = flags.stream().filter(flag -> !flag.isEmpty()).toList();
     }
 
@@ -67,7 +74,10 @@ public final class NodeReport {
         List<String> flags = List.of(
                 isAdded && !isEmpty ? MEMBER : "",
                 hasLeader(gateway) && !isEmpty ? LED : "",
-                isRestored ? RESTORED : "");
+                isRestored ? RESTORED : "",
+                gateway.groupNumber().isPresent()
+                        ? GROUP + gateway.groupNumber().getAsLong()
+                        : "");
         return new NodeReport(node.value(), node.value(), id, voterCount, flags);
     }
 
@@ -138,6 +148,21 @@ public final class NodeReport {
 
     boolean isRestored() {
         return flags.contains(RESTORED);
+    }
+
+    /**
+     * Whether this is of a later group of the same hosts. The numbers of other clusters are random, and so far away.
+     */
+    boolean succeeds(NodeReport other) {
+        long distance = groupNumber.orElse(0) - other.groupNumber.orElse(0);
+        return groupNumber.isPresent()
+                && other.groupNumber.isPresent()
+                && distance > 0
+                && distance <= Integer.MAX_VALUE;
+    }
+
+    boolean isOfHostWithoutReplica() {
+        return groupNumber.isPresent() && voterCount == 0;
     }
 
     /** 0 if the node does not tell. */

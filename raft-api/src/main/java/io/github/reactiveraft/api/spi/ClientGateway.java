@@ -18,6 +18,7 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -96,6 +97,11 @@ public interface ClientGateway {
     /** The same id with its origin, by which clients tell a restored cluster from one that was started by mistake. */
     default Optional<ClusterIdentity> clusterIdentity() {
         return Optional.empty();
+    }
+
+    /** On a host, the number of the group. A group that takes over the name has a slightly higher one. */
+    default OptionalLong groupNumber() {
+        return OptionalLong.empty();
     }
 
     /** Whether the node is part of a bootstrap that has not ended: it may know a leader, but cannot tell its id yet. */

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.api.spi;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftSettings;
 
 /** A transport whose listener and connections many groups can share. A host starts it with a {@link HostHandler}. */
 public interface HostTransport extends RaftTransport {
@@ -10,6 +11,9 @@ public interface HostTransport extends RaftTransport {
      */
     RaftPeer peer(LocalNode replica, NodeId host);
 
-    /** Connects this host as a client of all groups, with the rights of a member. Usable after the start. */
-    GroupConnector connector();
+    /**
+     * Connects this host as a client of all groups, with the rights of a member and the timeout and limits of its
+     * settings. Usable after the start.
+     */
+    GroupConnector connector(RaftSettings host);
 }

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.test.sim;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.ClientGateway;
@@ -114,7 +115,7 @@ final class SimTransport implements HostTransport {
     }
 
     @Override
-    public GroupConnector connector() {
+    public GroupConnector connector(RaftSettings settings) {
         GroupConnector connector = new SimConnector(network, node);
         process.onKill(() -> connector.close().subscribe(none -> {}, network.simulation()::fail));
         return connector;

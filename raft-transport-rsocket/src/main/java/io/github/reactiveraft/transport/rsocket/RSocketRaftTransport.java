@@ -2,6 +2,8 @@ package io.github.reactiveraft.transport.rsocket;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftSettings;
+import io.github.reactiveraft.api.session.ClientBounds;
 import io.github.reactiveraft.api.spi.GroupConnector;
 import io.github.reactiveraft.api.spi.HostTransport;
 import io.github.reactiveraft.api.spi.LocalNode;
@@ -255,13 +257,18 @@ public final class RSocketRaftTransport implements HostTransport {
     }
 
     @Override
-    public GroupConnector connector() {
+    public GroupConnector connector(RaftSettings host) {
         RunningTransport running = running();
         ConnectionAuthorizer gatekeeper = running.gatekeeper();
         Endpoint own = running.listenAddress();
         String advertised = running.advertisedAddress();
         Endpoint seed = advertised.isEmpty() ? new Endpoint("localhost", own.port()) : Endpoint.toReach(advertised);
-        ClientSettings client = ClientSettings.of(running.cluster())
+        ClientSettings client = ClientSettings.of(host.cluster())
+                .with(new ClientBounds(
+                        host.sessions().patience(),
+                        host.limits().pendingCount(),
+                        host.limits().pendingBytes(),
+                        host.limits().entryBytes()))
                 .withTcp(settings.client())
                 .withSeeds(Stream.concat(Stream.of(seed), settings.peers().values().stream())
                         .distinct()

@@ -121,6 +121,28 @@ public final class CatalogClient implements HostClient, HostAdmin {
     }
 
     @Override
+    public Mono<Void> unsafeReplaceGroup(String group, NodeId importHost) {
+        return read("").flatMap(before -> {
+            GroupStatus old = before.groups().get(group);
+            if (old == null
+                    || (old.clusterId().isPresent() && old.leader().leader().isPresent())) {
+                throw new RaftException.Rejected(
+                        old == null
+                                ? "There is no group " + group + ": name a single group or shard"
+                                : "The group " + group + " has a leader, so it is not replaced",
+                        null);
+            }
+            return submit("replace", old.id(), importHost)
+                    .then(await(
+                            old.spec().name(),
+                            now -> count(
+                                    existing(now, old.spec()),
+                                    each -> each.id().name().equals(group)
+                                            && each.clusterId().isEmpty())));
+        });
+    }
+
+    @Override
     public Flux<Placement> addHost(NodeId host, String address) {
         Mono<Void> added = catalog.admin()
                 .members()
@@ -133,7 +155,21 @@ public final class CatalogClient implements HostClient, HostAdmin {
                         .scheduler(connector.timers())
                         .filter(CatalogClient::isConcurrentChange)
                         .onRetryExhaustedThrow((spec, last) -> last.failure()));
-        return added.thenMany(awaitBalance());
+        return added.thenMany(progress(now -> now.isBalanced() || hasJoinedWithoutBalancing(now, host)));
+    }
+
+    private static boolean hasJoinedWithoutBalancing(Placement now, NodeId host) {
+        HostStatus added = now.hosts().get(host);
+        return added != null
+                && added.isUp()
+                && !added.kinds().isEmpty()
+                && (now.isBalancingPaused()
+                        || count(
+                                        now.hosts().values(),
+                                        other -> !other.isUp()
+                                                && !other.isDraining()
+                                                && !other.kinds().isEmpty())
+                                > 0);
     }
 
     private static Mono<Void> requireAddress(Members now, NodeId host, String address) {
@@ -156,7 +192,7 @@ public final class CatalogClient implements HostClient, HostAdmin {
             if (status != null && !status.isDraining()) {
                 throw new RaftException.Rejected("The drain of " + host + " was cancelled", null);
             }
-            return status == null || status.replicaCount() == 0;
+            return status == null || (status.replicaCount() == 0 && !status.isCatalogVoter());
         }));
     }
 
@@ -207,9 +243,11 @@ public final class CatalogClient implements HostClient, HostAdmin {
         return catalog.read(CatalogCodecs.PLACEMENT + name).map(PlacementReport::decode);
     }
 
+    /** Once it has had an answer, it outlasts a time without a leader. */
     private Flux<Placement> polls(String name) {
         return read(name)
                 .concatWith(read(name)
+                        .onErrorComplete(RaftException.Unavailable.class)
                         .delaySubscription(POLL_INTERVAL, connector.timers())
                         .repeat());
     }

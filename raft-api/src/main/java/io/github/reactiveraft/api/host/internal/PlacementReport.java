@@ -40,6 +40,7 @@ public record PlacementReport(
             SortedSet<String> kinds,
             boolean isUp,
             boolean isDraining,
+            boolean isCatalogVoter,
             int replicaCount,
             int leaderCount,
             Optional<String> problem)
@@ -68,6 +69,7 @@ public record PlacementReport(
                     host.kinds(),
                     host.isUp(),
                     host.isDraining(),
+                    host.isCatalogVoter(),
                     host.replicaCount(),
                     host.leaderCount(),
                     host.problem().map(PlacementReport::escape)));
@@ -100,6 +102,7 @@ public record PlacementReport(
                         unescape(in.text()),
                         in.text(),
                         in.set(kind -> kind),
+                        in.flag(),
                         in.flag(),
                         in.flag(),
                         (int) in.number(),

@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.internal.host;
 
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.host.internal.CatalogCodecs;
@@ -117,8 +118,14 @@ final class CatalogSync {
                     latest().mapNotNull(read -> read.group(group.id()))
                             .flatMap(read -> replica.control()
                                     .memberships()
-                                    .begin(new Members(read.target(), new TreeSet<>(), new TreeMap<>(), 0))));
-        } else if (view.membership().target() == null
+                                    .begin(new Members(read.target(), new TreeSet<>(), new TreeMap<>(), 0)))
+                            .doOnError(
+                                    RaftException.Rejected.class,
+                                    refused -> replica.moveRefused("it cannot move: " + refused.getMessage())));
+            return;
+        }
+        replica.moveRefused("");
+        if (view.membership().target() == null
                 && view.commitIndex() >= Math.max(changedAt, assignment.settledAt())
                 && (assignment.isMoving() || changedAt > assignment.settledAt())) {
             commands.add(Fields.line("settle", group.id(), replica.clusterId(), end.voters(), view.commitIndex()));

@@ -25,7 +25,7 @@ final class HeartbeatCodec {
     private static final List<IdleBeat.Answer> ANSWERS =
             List.of(IdleBeat.Answer.SAME, IdleBeat.Answer.DIFFERENT, IdleBeat.Answer.ABSENT);
     private static final List<HostReport.State> STATES =
-            List.of(HostReport.State.STOPPED, HostReport.State.RUNNING, HostReport.State.READY);
+            List.of(HostReport.State.STOPPED, HostReport.State.RUNNING, HostReport.State.READY, HostReport.State.EMPTY);
 
     private static final int MAX_TEXT_LENGTH = 600;
     private static final int MAX_NUMBER_BYTES = 10;

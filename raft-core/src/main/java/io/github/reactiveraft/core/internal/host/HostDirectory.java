@@ -3,11 +3,14 @@ package io.github.reactiveraft.core.internal.host;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.spi.LogStorage;
+import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.HostStorage;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.core.storage.StorageSettings;
 import io.github.reactiveraft.core.storage.SystemDisk;
+import io.github.reactiveraft.core.storage.internal.file.ForcedRecoveryFile;
+import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -67,7 +70,7 @@ public final class HostDirectory implements HostStorage {
         try (DirectoryStream<Path> all = Files.newDirectoryStream(groups)) {
             for (Path path : all) {
                 String name = String.valueOf(path.getFileName());
-                GroupId.tryParse(name).ifPresent(found::add);
+                GroupId.tryParse(name).filter(id -> !isRenamed(path, id)).ifPresent(found::add);
                 if (name.endsWith(DELETED)
                         && GroupId.tryParse(name.substring(0, name.length() - DELETED.length()))
                                 .isPresent()) {
@@ -78,6 +81,19 @@ public final class HostDirectory implements HostStorage {
         return found;
     }
 
+    /** A directory that an operator has set aside under another name must not be taken for that of a deleted group. */
+    private boolean isRenamed(Path directory, GroupId id) {
+        try {
+            return !IdentityFile.read(new SystemDisk(directory, background))
+                    .owner()
+                    .group()
+                    .equals(id.name());
+        } catch (IOException | StorageException unreadable) {
+            // The start of the replica reports that.
+            return false;
+        }
+    }
+
     @Override
     public void importGroup(GroupId group) throws IOException {
         Path source = root.resolve("import").resolve(group.name());
@@ -85,11 +101,13 @@ public final class HostDirectory implements HostStorage {
         if (Files.exists(target)) {
             return;
         }
-        if (RaftStorage.in(source)
-                .clusterIdentity()
-                .filter(ClusterIdentity::isRestored)
-                .isEmpty()) {
-            throw new IOException(source + " holds no restored backup: restore one there");
+        if (!Files.exists(source.resolve(ForcedRecoveryFile.NAME))
+                && RaftStorage.in(source)
+                        .clusterIdentity()
+                        .filter(ClusterIdentity::isRestored)
+                        .isEmpty()) {
+            throw new IOException(source
+                    + " holds neither a restored backup nor a replica that was recovered by force: put one there");
         }
         Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
         catalogCopy().forceDirectory("");

@@ -14,6 +14,7 @@ import io.github.reactiveraft.api.host.LocalReplica;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.RaftHost;
 import io.github.reactiveraft.api.host.internal.CatalogClient;
+import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.Sender;
@@ -29,6 +30,7 @@ import io.github.reactiveraft.core.internal.host.plan.HostReport;
 import io.github.reactiveraft.core.internal.host.plan.Placements;
 import io.github.reactiveraft.core.internal.host.replica.HostBudgets;
 import io.github.reactiveraft.core.internal.host.replica.HostedReplica;
+import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.IoLane;
 import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
@@ -56,6 +58,11 @@ public final class HostRuntime implements RaftHost {
      */
     private static final int SETTLE_TIMEOUTS = 5;
 
+    /**
+     * In election timeouts: for so long, a host that has started tries to catch up before it serves by its old catalog.
+     */
+    private static final int COPY_TIMEOUTS = 2;
+
     private final HostParts parts;
     private final RunningNode<String, String, String> node;
     private final CatalogMachine machine;
@@ -70,6 +77,7 @@ public final class HostRuntime implements RaftHost {
     private final Disposable.Swap subscription = Disposables.swap();
     private volatile ClusterView view = ClusterView.EMPTY;
     private volatile boolean hasCaughtUp;
+    private volatile boolean trustsCatalog;
     private Catalog copy;
     private long startedAt = Long.MAX_VALUE;
     private long awakeAt;
@@ -91,7 +99,7 @@ public final class HostRuntime implements RaftHost {
         replicas = new Replicas(parts, loop, budgets, onDisk);
         heartbeats = new HostHeartbeats(parts, loop, replicas, context.random().nextLong(1, Long.MAX_VALUE / 2));
         sync = new CatalogSync(parts, loop, node, machine::catalog);
-        client = new CatalogClient(parts.transport().connector());
+        client = new CatalogClient(parts.transport().connector(parts.settings()));
     }
 
     /**
@@ -138,6 +146,7 @@ public final class HostRuntime implements RaftHost {
         heartbeats.tick(catalogLoop.view());
         boolean hasNews = catalog().version() != view.catalog().version();
         if (hasNews
+                || !hasCaughtUp
                 || replicas.isStarting()
                 || !replicas.running().stream()
                         .allMatch(replica -> replica.idle().isIdle())) {
@@ -159,7 +168,8 @@ public final class HostRuntime implements RaftHost {
     private void synchronize() {
         Catalog catalog = catalog();
         replicas.reconcile(catalog, sync.isCurrent());
-        if (!replicas.isStarting()) {
+        trustsCatalog = sync.isCurrent() || (copy.version() > 0 && loop.tick() >= parts.ticks(COPY_TIMEOUTS));
+        if (trustsCatalog && !replicas.isStarting()) {
             startedAt = Math.min(startedAt, loop.tick());
         }
         HostReport own = replicas.report(loop.tick() - parts.ticks(SETTLE_TIMEOUTS) >= startedAt);
@@ -206,7 +216,10 @@ public final class HostRuntime implements RaftHost {
     String describe(String name) {
         Catalog applied = machine.catalog();
         Catalog latest = sync.isCurrent() || applied.version() >= copy.version() ? applied : copy;
-        return Placements.of(new ClusterView(latest, catalogLoop.view().membership(), heartbeats.reports()), name)
+        RaftView own = catalogLoop.view();
+        Membership members =
+                own.leader() == null ? own.membership() : own.memberships().at(own.commitIndex());
+        return Placements.of(new ClusterView(latest, members, heartbeats.reports()), name)
                 .encode();
     }
 
@@ -235,6 +248,13 @@ public final class HostRuntime implements RaftHost {
 
     /** A replica serves clients only if it has the log that the catalog names. */
     ClientGateway clients(String name) {
+        if (!trustsCatalog
+                || (node.status().problem().isPresent()
+                        && !node.status().hasEnded()
+                        && node.clusterIdentity().isPresent())) {
+            throw new RaftException.Unavailable(
+                    id() + " is starting or was removed, so its list of groups may be outdated: ask another host");
+        }
         ClusterView now = view;
         CatalogGroup group = now.catalog().groups().get(name);
         if (group == null || !group.isServing()) {
@@ -244,7 +264,9 @@ public final class HostRuntime implements RaftHost {
                             : Placements.problem(now, group).orElseThrow());
         }
         HostedReplica replica = replicas.routed(group.id().toString());
-        HostHandler.Route route = replica != null && replica.clusterId().equals(group.clusterId())
+        HostHandler.Route route = replica != null
+                        && group.assignment().holders().contains(id())
+                        && replica.clusterId().equals(group.clusterId())
                 ? replica.transport().route()
                 : null;
         return route == null

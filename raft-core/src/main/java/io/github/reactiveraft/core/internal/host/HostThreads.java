@@ -19,20 +19,23 @@ import reactor.core.scheduler.Schedulers;
  * block get their threads when they are first used.
  *
  * @param background for the storage's own work
+ * @param starts for the application's functions that create state machines
  * @param end lets the threads end after their last task
  */
 public record HostThreads(
         Scheduler loops,
         Scheduler io,
         Executor background,
+        Scheduler starts,
         Scheduler state,
         Scheduler queries,
         Scheduler files,
         Runnable end) {
     private static final int BACKGROUND_THREADS = 2;
+    private static final int START_THREADS = 4;
 
     public static HostThreads lent(Scheduler loops, Scheduler io) {
-        return new HostThreads(loops, io, Runnable::run, io, io, io, () -> {});
+        return new HostThreads(loops, io, Runnable::run, io, io, io, io, () -> {});
     }
 
     public static HostThreads own(NodeId self, int loopCount, int blockingCount) {
@@ -42,18 +45,21 @@ public record HostThreads(
         loops.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         ThreadPoolExecutor io = pool("raft-io-" + self, blockingCount);
         ThreadPoolExecutor background = pool("raft-disk-" + self, BACKGROUND_THREADS);
+        ThreadPoolExecutor starts = pool("raft-start-" + self, START_THREADS);
         ThreadPoolExecutor state = pool("raft-state-" + self, blockingCount);
         ThreadPoolExecutor queries = pool("raft-query-" + self, blockingCount);
         ThreadPoolExecutor files = pool("raft-files-" + self, blockingCount);
-        Stream.of(loops, io, background).forEach(ThreadPoolExecutor::prestartAllCoreThreads);
+        Stream.of(loops, io, background, starts).forEach(ThreadPoolExecutor::prestartAllCoreThreads);
         return new HostThreads(
                 Schedulers.fromExecutorService(loops),
                 Schedulers.fromExecutor(io),
                 background,
+                Schedulers.fromExecutor(starts),
                 Schedulers.fromExecutor(state),
                 Schedulers.fromExecutor(queries),
                 Schedulers.fromExecutor(files),
-                () -> Stream.of(loops, io, background, state, queries, files).forEach(ThreadPoolExecutor::shutdown));
+                () -> Stream.of(loops, io, background, starts, state, queries, files)
+                        .forEach(ThreadPoolExecutor::shutdown));
     }
 
     /** The queue holds one task of each group at most. */

@@ -3,19 +3,22 @@ package io.github.reactiveraft.core.internal.host;
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.LeaderChange;
+import io.github.reactiveraft.api.MemberStatus;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.ClientGateway;
+import io.github.reactiveraft.api.spi.TopicEvent;
 import io.github.reactiveraft.core.internal.host.catalog.CatalogGroup;
 import io.github.reactiveraft.core.internal.host.plan.ClusterView;
 import io.github.reactiveraft.core.internal.host.plan.Placements;
+import java.util.List;
 import java.util.Objects;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -46,8 +49,8 @@ record RedirectingGateway(NodeId self, CatalogGroup group, ClusterView view, Flu
     }
 
     @Override
-    public Flux<Members> knownMembers() {
-        return Flux.just(new Members(group.assignment().voters(), new TreeSet<>(), new TreeMap<>(), 0));
+    public OptionalLong groupNumber() {
+        return OptionalLong.of(group.id().number());
     }
 
     @Override
@@ -72,6 +75,41 @@ record RedirectingGateway(NodeId self, CatalogGroup group, ClusterView view, Flu
 
     @Override
     public Flux<Change<Bytes>> watch(long fromIndex) {
+        return Flux.error(this::elsewhere);
+    }
+
+    @Override
+    public Flux<TopicEvent<Bytes>> watch(String topic, WatchPosition position) {
+        return Flux.error(this::elsewhere);
+    }
+
+    @Override
+    public Mono<Members> members() {
+        return Mono.error(this::elsewhere);
+    }
+
+    @Override
+    public Mono<List<MemberStatus>> cluster() {
+        return Mono.error(this::elsewhere);
+    }
+
+    @Override
+    public Mono<NodeId> transferLeadership(@Nullable NodeId voter) {
+        return Mono.error(this::elsewhere);
+    }
+
+    @Override
+    public Mono<Long> snapshot(@Nullable NodeId member) {
+        return Mono.error(this::elsewhere);
+    }
+
+    @Override
+    public Flux<Bytes> backup(@Nullable NodeId member) {
+        return Flux.error(this::elsewhere);
+    }
+
+    @Override
+    public Flux<Bytes> unsafeLocalBackup(NodeId member) {
         return Flux.error(this::elsewhere);
     }
 }

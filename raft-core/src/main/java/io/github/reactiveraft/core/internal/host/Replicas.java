@@ -40,6 +40,8 @@ final class Replicas {
     /** In election timeouts: the pause after a start or a deletion has failed. */
     private static final int RETRY_TIMEOUTS = 10;
 
+    private static final int OVERDUE_TIMEOUTS = 10;
+
     private final HostParts parts;
     private final HostLoop loop;
     private final HostBudgets budgets;
@@ -87,7 +89,7 @@ final class Replicas {
     }
 
     boolean isStarting() {
-        return !isCurrent || busyCount > 0;
+        return busyCount > 0;
     }
 
     /** @param current false for the copy from before the start: a group that it calls new may have data by now */
@@ -111,7 +113,7 @@ final class Replicas {
                 advance(slot);
             }
         }
-        if (isClosing && busyCount == 0 && running.isEmpty()) {
+        if (isClosing && running.isEmpty() && slots.values().stream().noneMatch(slot -> slot.isBusy)) {
             started.tryEmitComplete();
             closed.tryEmitEmpty();
         }
@@ -129,12 +131,7 @@ final class Replicas {
         boolean isDue = loop.tick() >= slot.retryAt;
         if (replica != null) {
             if (goal != ReplicaSlot.Goal.RUN) {
-                // One that is blocked may never end, so it keeps nobody waiting for long.
-                work(
-                        slot,
-                        replica.node()
-                                .close()
-                                .take(parts.timing().electionTimeoutMax().multipliedBy(2), loop.scheduler()));
+                work(slot, replica.node().close());
             }
         } else if (goal == ReplicaSlot.Goal.DELETE && (isDue || slot.retryAt == Long.MAX_VALUE)) {
             work(slot, delete(slot));
@@ -144,15 +141,18 @@ final class Replicas {
             fail(
                     slot,
                     "its directory " + slot.id
-                            + " has another log than the group: move it out of the host's directory, and restart the group",
+                            + " has another log than the group. If it was recovered or restored on purpose, move it to import/"
+                            + slot.id.name()
+                            + " and replace the group; otherwise move it out of the host's directory, and restart the group",
                     Long.MAX_VALUE);
         }
     }
 
+    /** Work that is overdue may never end, so it gives up its turn. */
     private void work(ReplicaSlot slot, Mono<?> work) {
         slot.isBusy = true;
         busyCount++;
-        loop.spawn(work.then()
+        Mono<Void> done = work.then()
                 .publishOn(loop.scheduler())
                 .doOnError(failure -> fail(
                         slot,
@@ -161,10 +161,20 @@ final class Replicas {
                 .onErrorComplete()
                 .doOnTerminate(() -> {
                     slot.isBusy = false;
-                    busyCount--;
                     waiting.add(slot);
+                })
+                .cache();
+        Mono<Void> overdue = Mono.fromRunnable(
+                () -> slot.problem =
+                        "its replica takes long to start or to stop: if that lasts, look for its state machine in a thread dump");
+        loop.spawn(done.timeout(
+                        parts.timing().electionTimeoutMax().multipliedBy(OVERDUE_TIMEOUTS), overdue, loop.scheduler())
+                .doOnTerminate(() -> {
+                    busyCount--;
                     proceed();
-                }));
+                })
+                .then(done)
+                .doOnTerminate(this::proceed));
     }
 
     private void fail(ReplicaSlot slot, String problem, long retryAt) {
@@ -240,7 +250,7 @@ final class Replicas {
         SortedMap<Long, HostReport.Replica> reports = new TreeMap<>();
         List<GroupId> unknown = new ArrayList<>();
         for (ReplicaSlot slot : slots.values()) {
-            if (slot.replica == null && isCurrent && catalog.group(slot.id) == null && !catalog.hasDeleted(slot.id)) {
+            if (slot.replica == null && isCurrent && !catalog.hasHad(slot.id)) {
                 unknown.add(slot.id);
             } else {
                 reports.put(
@@ -251,11 +261,19 @@ final class Replicas {
             }
         }
         String problem = unknown.isEmpty()
-                ? ""
+                ? bootstrapRisk()
                 : "Host " + parts.self() + " has " + unknown.size()
                         + " directories of groups that the catalog never had, such as " + unknown.get(0)
                         + ". They are left as they are: check that the host has the right directory, or move them out of it and restart the host";
-        return new HostReport(isCurrent ? catalog.version() : 0, isSettled && !isClosing, reports, problem);
+        return new HostReport(
+                isCurrent ? catalog.version() : 0, isSettled && isCurrent && !isClosing, reports, problem);
+    }
+
+    private String bootstrapRisk() {
+        return parts.settings().members().size() == 1 && catalog.hosts().size() > 1
+                ? "Host " + parts.self()
+                        + " is the only initial host, so with an empty directory it would bootstrap a second cluster: set it to join"
+                : "";
     }
 
     /** Completes when all replicas have ended. */

@@ -5,6 +5,7 @@ import static io.github.reactiveraft.system.hosts.LocalHosts.id;
 import static io.github.reactiveraft.system.hosts.LocalHosts.until;
 import static io.github.reactiveraft.system.hosts.LocalHosts.value;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.RaftClient;
@@ -13,11 +14,14 @@ import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
+import io.github.reactiveraft.core.storage.LostMajority;
+import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
@@ -105,6 +109,37 @@ class HostsTest {
             hosts.start(3);
 
             assertThat(value(hosts.group("a").submit(1L))).isEqualTo(6);
+        }
+    }
+
+    @Test
+    void groupThatLostItsMajorityGoesOnFromARecoveredReplica() throws IOException {
+        try (LocalHosts hosts = new LocalHosts(root, server -> server)) {
+            await(hosts.admin.createGroup(GroupSpec.of("a", "sum").withHosts("h1", "h2")));
+            RaftClient<Long, Long, Long> client = hosts.group("a");
+            await(client.submit(7L));
+            assertThatThrownBy(() -> await(hosts.admin.unsafeReplaceGroup("a", id(1))))
+                    .hasMessageContaining("has a leader");
+            String name = hosts.groupDirectories(1).get(0);
+            hosts.stop(2);
+            Path aside = Files.move(
+                    hosts.directory(2).resolve("groups/" + name),
+                    hosts.directory(2).resolve("groups/saved-" + name));
+            hosts.start(2);
+            until(() -> hosts.host(3).placement().problems().toString().contains("lost its majority"));
+
+            hosts.stop(1);
+            Path survivor = hosts.directory(1).resolve("groups/" + name);
+            LostMajority.of(List.of(RaftStorage.in(survivor))).unsafeRecover();
+            Files.move(
+                    survivor,
+                    Files.createDirectory(hosts.directory(1).resolve("import")).resolve("a"));
+            hosts.start(1);
+            await(hosts.admin.unsafeReplaceGroup("a", id(1)));
+
+            assertThat(value(client.read(0L))).isEqualTo(7);
+            until(() -> !hosts.groupDirectories(2).contains(name));
+            assertThat(aside.resolve("identity")).exists();
         }
     }
 

@@ -43,10 +43,15 @@ public record Catalog(
                 .toList();
     }
 
-    /** False for a group that this catalog never had: only a committed order deletes data. */
+    /** Whether the group is or was one of this catalog. */
+    public boolean hasHad(GroupId id) {
+        return numbers.contains(id.number());
+    }
+
+    /** Only a committed order deletes data. That of a replaced group stays until its successor serves. */
     public boolean hasDeleted(GroupId id) {
-        CatalogGroup group = group(id);
-        return group == null ? numbers.contains(id.number()) : group.isDeleted();
+        CatalogGroup named = groups.get(id.name());
+        return hasHad(id) && (named == null || named.isDeleted() || (!named.id().equals(id) && named.isServing()));
     }
 
     public int replicaCount(NodeId host) {

@@ -59,6 +59,8 @@ public final class CatalogChange {
             case "delete" ->
                 ifPresent(in, one -> before.named(one.spec().name()).forEach(group -> put(group.deleted(version))));
             case "restart" -> existing(in.text()).forEach(group -> put(group.restarted(version)));
+            case "replace" -> ifPresent(in, group -> replace(group, in.host()));
+            case "renew" -> ifPresent(in, this::renew);
             case "drain" -> drain(before.host(in.host()));
             case "undrain" -> put(before.host(in.host()).with(CatalogHost.State.ACTIVE));
             case "remove" -> remove(before.host(in.host()));
@@ -96,19 +98,39 @@ public final class CatalogChange {
                 "A cluster takes at most " + MAX_GROUPS + " groups, and has " + groups.size());
         requireHosts(spec);
         spec.importHost().ifPresent(host -> requireAccepts(host, spec));
-        for (String name : spec.groupNames()) {
-            numbers = numbers.next();
-            put(CatalogGroup.created(GroupId.of(name, numbers.last()), spec));
+        spec.groupNames().forEach(name -> putNew(name, spec));
+    }
+
+    private void putNew(String name, GroupSpec spec) {
+        numbers = numbers.next();
+        put(CatalogGroup.created(GroupId.of(name, numbers.last()), spec));
+    }
+
+    /** A repetition keeps the number, because the host may have taken the directory already. */
+    private void replace(CatalogGroup group, NodeId importHost) {
+        GroupSpec spec = group.spec().withImportFrom(importHost);
+        require(!group.isDeleted(), "The group " + spec.name() + " is being deleted");
+        requireAccepts(importHost, spec);
+        if (group.isServing() || !group.spec().equals(spec)) {
+            putNew(group.id().name(), spec);
+        }
+    }
+
+    /** A group that has never served can begin again with other initial members, under another number. */
+    private void renew(CatalogGroup group) {
+        if (group.isBootstrapping() && !group.isDeleted()) {
+            putNew(group.id().name(), group.spec());
         }
     }
 
     private void update(GroupSpec spec) {
         List<CatalogGroup> all = matching(spec);
-        require(
-                all.stream().allMatch(CatalogGroup::isServing),
-                "The group " + spec.name() + " is still being created: wait for that, or delete it");
+        // Only its placement changes, not where a group gets its first state from.
+        GroupSpec placed = spec.withImportFrom(null);
+
         requireHosts(spec);
-        all.forEach(group -> put(group.with(spec)));
+        all.forEach(group -> put(
+                group.with(group.spec().importHost().map(placed::withImportFrom).orElse(placed))));
     }
 
     private List<CatalogGroup> existing(String name) {

@@ -19,16 +19,24 @@ public final class CatalogPlanner {
 
     private CatalogPlanner() {}
 
-    /** The commands that drop deleted groups and removed hosts. */
+    /** The commands that drop deleted groups and removed hosts, and take new groups off drained hosts. */
     public static Stream<String> cleanUp(ClusterView view) {
         Catalog catalog = view.catalog();
-        return Stream.concat(
-                catalog.groups().values().stream()
-                        .filter(group -> group.isDeleted() && !mayServe(view, group))
-                        .map(group -> Fields.line("purge", group.id())),
-                catalog.hosts().keySet().stream()
-                        .filter(host -> !view.members().hasMember(host) && catalog.replicaCount(host) == 0)
-                        .map(host -> Fields.line("forget", host)));
+        Stream<String> renewals = catalog.groups().values().stream()
+                .filter(group -> group.isBootstrapping()
+                        && !group.isDeleted()
+                        && !group.target().stream()
+                                .allMatch(host -> catalog.host(host).isActive()))
+                .map(group -> Fields.line("renew", group.id()));
+        return Stream.of(
+                        renewals,
+                        catalog.groups().values().stream()
+                                .filter(group -> group.isDeleted() && !mayServe(view, group))
+                                .map(group -> Fields.line("purge", group.id())),
+                        catalog.hosts().keySet().stream()
+                                .filter(host -> !view.members().hasMember(host) && catalog.replicaCount(host) == 0)
+                                .map(host -> Fields.line("forget", host)))
+                .flatMap(commands -> commands);
     }
 
     /** Replicas that have not heard of the deletion could form a majority, and take commands meant for a new group. */
@@ -59,11 +67,13 @@ public final class CatalogPlanner {
                 .filter(CatalogHost::isActive)
                 .toList());
         List<CatalogHost> spare = new ArrayList<>(now.learners().stream()
-                .filter(host -> view.report(host).isSettled())
+                .filter(view::isUp)
                 .map(catalog::host)
                 .filter(CatalogHost::isActive)
                 .toList());
-        int wanted = Math.min(MAX_VOTERS, (voters.size() + spare.size() - 1) | 1);
+        // Two voters outlast no failure, but they do outlast a lost disk.
+        int count = voters.size() + spare.size();
+        int wanted = count <= 2 ? count : Math.min(MAX_VOTERS, (count - 1) | 1);
         while (voters.size() < wanted) {
             CatalogHost next = Collections.min(
                     spare,

@@ -17,6 +17,7 @@ public record HostReport(long catalogVersion, boolean isSettled, SortedMap<Long,
     /** How far a replica is. */
     public enum State {
         STOPPED,
+        EMPTY,
         RUNNING,
         READY
     }
@@ -25,7 +26,7 @@ public record HostReport(long catalogVersion, boolean isSettled, SortedMap<Long,
      * One replica.
      *
      * @param leaderTerm its term if it leads, else 0
-     * @param problem why it has failed or cannot write, or empty
+     * @param problem why it has failed, cannot write or cannot move its group, or empty
      */
     public record Replica(long leaderTerm, State state, String problem) {
         public static final Replica NOT_RUNNING = new Replica(0, State.STOPPED, "");

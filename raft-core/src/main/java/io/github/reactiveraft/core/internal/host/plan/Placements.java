@@ -48,6 +48,7 @@ public final class Placements {
                             host.kinds(),
                             view.isUp(id),
                             !host.isActive(),
+                            view.members().hasVoter(id),
                             (int) replicas,
                             (int) leaders,
                             problem(view, host)));
@@ -108,7 +109,10 @@ public final class Placements {
         for (NodeId host : view.reports().keySet()) {
             String problem = view.replica(group, host).problem();
             if (!problem.isEmpty()) {
-                return " on " + host + ": " + problem;
+                return " on " + host + ": " + problem
+                        + (group.assignment().holders().contains(host)
+                                ? ""
+                                : ". It has moved away, so a restart of the group deletes that replica");
             }
         }
         if (group.isDeleted()) {
@@ -124,6 +128,13 @@ public final class Placements {
         List<NodeId> down = group.assignment().holders().stream()
                 .filter(host -> !view.isUp(host))
                 .toList();
+        List<NodeId> empty = group.assignment().voters().stream()
+                .filter(host -> view.replica(group, host).state() == HostReport.State.EMPTY)
+                .toList();
+        if (down.isEmpty() && 2 * empty.size() >= group.assignment().voters().size()) {
+            return " has lost its majority, because its replicas on " + empty
+                    + " are empty: bring their directories back, or see docs/operate/hosts.md";
+        }
         return " has no leader: "
                 + (down.isEmpty() ? "if that lasts, ask the group for its diagnosis" : "start " + down);
     }

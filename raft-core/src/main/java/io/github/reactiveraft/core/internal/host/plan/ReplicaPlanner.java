@@ -31,6 +31,7 @@ public final class ReplicaPlanner {
     private final Counts counts = new Counts();
     private final Map<GroupId, Move> moves = new LinkedHashMap<>();
     private int moveCount;
+    private boolean hasRefusedMove;
     private int bootstrapCount;
 
     /** A new target for a group. */
@@ -53,7 +54,7 @@ public final class ReplicaPlanner {
                 .toList();
         groups.forEach(planner::count);
         groups.forEach(planner::repair);
-        if (balances && view.isComplete()) {
+        if (balances && view.isComplete() && !planner.hasRefusedMove) {
             groups.forEach(planner::balance);
         }
         return List.copyOf(planner.moves.values());
@@ -64,6 +65,12 @@ public final class ReplicaPlanner {
         group.target().forEach(host -> counts.add(group.family(), host, 1));
         if (group.isBootstrapping()) {
             bootstrapCount += hasMajority(group, group.target()) ? 1 : 0;
+        } else if (group.assignment().isMoving()
+                && view.leader(group)
+                        .leader()
+                        .filter(leader -> !view.replica(group, leader).problem().isEmpty())
+                        .isPresent()) {
+            hasRefusedMove = true;
         } else if (group.assignment().isMoving()
                 && view.hasLeader(group)
                 && !group.target().isEmpty()
@@ -163,7 +170,9 @@ public final class ReplicaPlanner {
     }
 
     private boolean works(CatalogGroup group, NodeId host) {
-        return view.isUp(host) && view.replica(group, host).problem().isEmpty();
+        return view.isUp(host)
+                && (view.replica(group, host).isReady()
+                        || view.replica(group, host).problem().isEmpty());
     }
 
     private boolean isFailedNewcomer(CatalogGroup group, NodeId host) {

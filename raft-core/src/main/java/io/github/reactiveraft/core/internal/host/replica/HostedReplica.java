@@ -20,6 +20,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupHost;
 import io.github.reactiveraft.core.runtime.internal.node.GroupControl;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -44,6 +45,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
     private volatile boolean isApplying;
     private long seenApplied;
     private int watchBytes;
+    private volatile String moveRefusal = "";
 
     public HostedReplica(
             CatalogGroup entry,
@@ -106,6 +108,11 @@ public final class HostedReplica implements LocalReplica, GroupHost {
         return node().clusterIdentity().map(ClusterIdentity::id);
     }
 
+    /** Why this leader cannot take its group to the target, or empty; from any thread. */
+    public void moveRefused(String reason) {
+        moveRefusal = reason;
+    }
+
     public HostReport.Replica report() {
         RaftStatus status = node().status();
         String problem = "";
@@ -114,13 +121,24 @@ public final class HostedReplica implements LocalReplica, GroupHost {
                     "its tasks do not run, because a state machine blocks or the host is overloaded: look at the threads raft-groups in a thread dump";
         } else if (!status.storage().isWritable()) {
             problem = "its disk is " + status.storage() + ": check the device and its free space";
+        } else if (control()
+                        .context()
+                        .threads()
+                        .delay()
+                        .compareTo(control().context().timing().diskStall())
+                > 0) {
+            problem =
+                    "its state machine is blocked or far behind: look at the threads raft-state in a thread dump, and transfer the leadership if it leads";
         }
         boolean isReady =
                 problem.isEmpty() && (idle.isIdle() || control().isReady().getAsBoolean());
+        HostReport.State unready =
+                isReady || view().binding().isBound() ? HostReport.State.RUNNING : HostReport.State.EMPTY;
+        boolean leads = status.role() == Role.LEADER;
         return new HostReport.Replica(
-                status.role() == Role.LEADER ? status.term() : 0,
-                isReady ? HostReport.State.READY : HostReport.State.RUNNING,
-                problem);
+                leads ? status.term() : 0,
+                isReady ? HostReport.State.READY : unready,
+                problem.isEmpty() && leads ? moveRefusal : problem);
     }
 
     /**
@@ -150,8 +168,8 @@ public final class HostedReplica implements LocalReplica, GroupHost {
     }
 
     @Override
-    public boolean isShared() {
-        return true;
+    public OptionalLong groupNumber() {
+        return OptionalLong.of(group.number());
     }
 
     @Override

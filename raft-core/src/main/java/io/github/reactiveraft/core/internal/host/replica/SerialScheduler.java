@@ -128,6 +128,8 @@ public final class SerialScheduler extends TimedScheduler {
                 if (due != null) {
                     due.run();
                 }
+            } catch (RejectedExecutionException hostHasEnded) {
+                LOG.debug("A timer was not set, because the host has ended", hostHasEnded);
             } catch (RuntimeException | Error bug) {
                 LOG.error("A task of a group has failed", bug);
             }

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.group;
 
+import java.util.OptionalLong;
 import reactor.core.publisher.Mono;
 
 /**
@@ -9,8 +10,12 @@ import reactor.core.publisher.Mono;
 public interface GroupHost {
     GroupHost ALONE = new GroupHost() {};
 
+    default OptionalLong groupNumber() {
+        return OptionalLong.empty();
+    }
+
     default boolean isShared() {
-        return false;
+        return groupNumber().isPresent();
     }
 
     /** See {@link GroupContext#pausable}. */

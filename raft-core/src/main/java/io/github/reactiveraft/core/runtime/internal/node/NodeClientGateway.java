@@ -38,6 +38,7 @@ import io.github.reactiveraft.core.runtime.internal.monitor.NodeMeters;
 import io.github.reactiveraft.core.runtime.internal.peer.MemberStatusCollector;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -53,6 +54,7 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
     private final StatusPublisher publisher;
     private final PayloadCodec payloads;
     private final Cluster cluster;
+    private final OptionalLong groupNumber;
     private final NodeMeters meters;
     private final Sinks.Many<Members> knownMembers = Sinks.many().replay().latest();
 
@@ -78,6 +80,7 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
         this.staleWatches = new StaleWatchGuard(group, publisher);
         this.payloads = new PayloadCodec(group.settings().limits().entryBytes());
         this.cluster = cluster;
+        this.groupNumber = group.host().groupNumber();
         this.meters = meters;
     }
 
@@ -157,6 +160,11 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
     @Override
     public Optional<ClusterIdentity> clusterIdentity() {
         return publisher.clusterIdentity();
+    }
+
+    @Override
+    public OptionalLong groupNumber() {
+        return groupNumber;
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.github.reactiveraft.transport.rsocket.internal.client;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.host.HostAdmin;
+import io.github.reactiveraft.api.session.ClientBounds;
 import io.github.reactiveraft.api.spi.GroupConnector;
 import io.github.reactiveraft.transport.rsocket.internal.connection.HostResolver;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
@@ -36,7 +38,12 @@ public final class SharedConnector implements GroupConnector {
         if (isClosed) {
             throw new RaftException.Closed("This client is closed: make another one");
         }
-        ClusterLinks links = new ClusterLinks(settings.withGroup(group), connections, true, HostResolver::addressesOf);
+        // The limits are meant for the application's commands.
+        ClientBounds bounds = group.equals(HostAdmin.CATALOG_GROUP)
+                ? ClientBounds.defaults().withPatience(settings.bounds().patience())
+                : settings.bounds();
+        ClusterLinks links =
+                new ClusterLinks(settings.withGroup(group).with(bounds), connections, true, HostResolver::addressesOf);
         RaftClient<C, Q, R> client = links.client(codecs, () -> open.remove(links));
         open.put(links, client);
         return client;

@@ -233,10 +233,6 @@ public final class RunningTransport {
         return new ReplicaPeer(replica, host, peers::get);
     }
 
-    public String cluster() {
-        return local.cluster();
-    }
-
     /** Adds an address to those of a node. */
     public void locate(NodeId id, Endpoint endpoint) {
         peers.computeIfAbsent(id, unknown -> newPeer(id, settings.peers().getOrDefault(id, endpoint)))

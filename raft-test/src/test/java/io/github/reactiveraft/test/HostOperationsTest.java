@@ -1,0 +1,207 @@
+package io.github.reactiveraft.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.api.ApplyContext;
+import io.github.reactiveraft.api.Chunks;
+import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.host.GroupSpec;
+import io.github.reactiveraft.api.host.HostAdmin;
+import io.github.reactiveraft.api.host.RaftHost;
+import io.github.reactiveraft.test.sim.SimGroup;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.reactivestreams.Publisher;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.test.StepVerifier;
+
+/** What operators do to hosts, one thing at a time. */
+class HostOperationsTest {
+    private static final GroupSpec A = GroupSpec.of("a", "sum");
+    private static final NodeId H3 = NodeId.of("h3");
+    private static final NodeId H4 = NodeId.of("h4");
+
+    private final HostCluster hosts = HostCluster.simulated(
+            Map.of("sum", group -> new Counting(2)), spec -> spec.seed(1).newcomers(1));
+    private final HostAdmin admin = hosts.backgroundClient().admin();
+
+    private static final class Counting implements StateMachine<Long, Long, Long> {
+        private final int version;
+        private long sum;
+
+        Counting(int version) {
+            this.version = version;
+        }
+
+        @Override
+        public int commandVersion() {
+            return version;
+        }
+
+        @Override
+        public Long apply(Long delta, ApplyContext<Long> context) {
+            sum += delta;
+            return sum;
+        }
+
+        @Override
+        public Long query(Long any) {
+            return sum;
+        }
+
+        @Override
+        public Publisher<ByteBuffer> snapshot() {
+            return Chunks.of(Codec.int64().encode(sum));
+        }
+
+        @Override
+        public Mono<Void> restore(Flux<ByteBuffer> chunks) {
+            return Chunks.join(chunks).doOnNext(bytes -> sum = bytes.getLong()).then();
+        }
+
+        @Override
+        public Codec<Long> commandCodec() {
+            return Codec.int64();
+        }
+
+        @Override
+        public Codec<Long> queryCodec() {
+            return Codec.int64();
+        }
+
+        @Override
+        public Codec<Long> resultCodec() {
+            return Codec.int64();
+        }
+    }
+
+    private void run(Publisher<?> call) {
+        StepVerifier.create(hosts.drive(Flux.from(call).then())).verifyComplete();
+    }
+
+    private void runFor(int seconds, Publisher<?> call) {
+        run(Flux.from(call).take(Duration.ofSeconds(seconds), hosts.scheduler()));
+    }
+
+    private RaftHost host(String name) {
+        return hosts.host(name).orElseThrow();
+    }
+
+    private long stepsInAMinute() {
+        hosts.advance(Duration.ofSeconds(5));
+        SimGroup group = hosts.simulator().group(hosts.simulator().groups().get(0));
+        long before = group.stepCount();
+        hosts.advance(Duration.ofMinutes(1));
+        return group.stepCount() - before;
+    }
+
+    @Test
+    void idleGroupTakesNoStepsButReplacesASilentLeader() {
+        run(admin.createGroup(A));
+        assertThat(stepsInAMinute()).isZero();
+        String leader = host("h1")
+                .replica("a")
+                .orElseThrow()
+                .node()
+                .status()
+                .leader()
+                .orElseThrow()
+                .value();
+
+        hosts.partition(leader);
+        hosts.advance(Duration.ofSeconds(3));
+
+        assertThat(Stream.of("h1", "h2", "h3")
+                        .filter(name -> host(name)
+                                        .replica("a")
+                                        .orElseThrow()
+                                        .node()
+                                        .status()
+                                        .role()
+                                == Role.LEADER))
+                .singleElement()
+                .isNotEqualTo(leader);
+        hosts.crash(leader);
+        assertThat(stepsInAMinute()).isZero();
+    }
+
+    @Test
+    void refusedMovesAreReportedAndHoldUpNoOthers() {
+        run(admin.createGroup(GroupSpec.of("many", "sum").withShards(12)).then(admin.createGroup(A.withHosts("h1"))));
+        hosts.simulator().host("h4").install(Map.of("sum", group -> new Counting(1)));
+        hosts.restart("h4");
+
+        runFor(20, admin.addHost(H4, hosts.simulator().network().address(H4)));
+
+        assertThat(host("h1").placement().problems())
+                .isNotEmpty()
+                .allMatch(problem -> problem.contains("upgrade it first"));
+        run(admin.moveGroup(A.withHosts("h2")));
+        run(admin.drainHost(H4).thenMany(admin.awaitBalance()));
+    }
+
+    @Test
+    void drainedHostsCanBeStoppedAtOnce() {
+        run(admin.createGroup(A.withHosts("h3")));
+
+        for (String name : List.of("h1", "h2")) {
+            run(admin.drainHost(NodeId.of(name)));
+            hosts.crash(name);
+        }
+
+        run(admin.removeHost(NodeId.of("h1")));
+    }
+
+    @Test
+    void deadHostIsReplacedEvenIfAShardWasNeverBootstrappedOnIt() {
+        GroupSpec spec = A.withShards(3).withReplicas(1);
+        run(admin.awaitBalance());
+        hosts.simulator().host("h3").process().orElseThrow().stallFiles(true);
+        runFor(5, admin.createGroup(spec));
+        hosts.crash("h3");
+        assertThat(host("h1").placement().groups().values())
+                .anyMatch(group -> group.clusterId().isEmpty());
+        hosts.restart("h4");
+
+        run(admin.addHost(H4, hosts.simulator().network().address(H4))
+                .thenMany(admin.drainHost(H3))
+                .then(admin.createGroup(spec)));
+    }
+
+    @Test
+    void removedHostDoesNotServeTheGroupThatWasDeletedWithoutIt() {
+        run(admin.createGroup(A.withHosts("h3")));
+        StepVerifier.create(hosts.group("a", new Counting(2)).submit(7L))
+                .expectNext(7L)
+                .verifyComplete();
+        hosts.advance(Duration.ofSeconds(2));
+        hosts.crash("h3");
+        runFor(5, admin.deleteGroup("a"));
+        run(admin.drainHost(H3).then(admin.removeHost(H3)));
+
+        hosts.restart("h3");
+
+        StepVerifier.create(hosts.group("a", new Counting(2)).read(0L)).verifyError(RaftException.Unavailable.class);
+    }
+
+    @Test
+    void hostThatServesWithoutTheCatalogIsReady() {
+        run(admin.createGroup(A.withHosts("h3")));
+        hosts.advance(Duration.ofSeconds(2));
+        Stream.of("h1", "h2", "h3").forEach(hosts::crash);
+
+        hosts.restart("h3");
+        hosts.advance(Duration.ofSeconds(5));
+
+        assertThat(host("h3").health().isReady()).isTrue();
+    }
+}
