@@ -2,18 +2,13 @@ package io.github.reactiveraft.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.reactiveraft.api.ApplyContext;
-import io.github.reactiveraft.api.Chunks;
-import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.Role;
-import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.RaftHost;
 import io.github.reactiveraft.test.sim.SimGroup;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +16,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
 /** What operators do to hosts, one thing at a time. */
@@ -31,56 +25,13 @@ class HostOperationsTest {
     private static final NodeId H4 = NodeId.of("h4");
 
     private final HostCluster hosts = HostCluster.simulated(
-            Map.of("sum", group -> new Counting(2)), spec -> spec.seed(1).newcomers(1));
+            Map.of("sum", group -> new NewerSum()), spec -> spec.seed(1).newcomers(1));
     private final HostAdmin admin = hosts.backgroundClient().admin();
 
-    private static final class Counting implements StateMachine<Long, Long, Long> {
-        private final int version;
-        private long sum;
-
-        Counting(int version) {
-            this.version = version;
-        }
-
+    private static final class NewerSum extends Sum {
         @Override
         public int commandVersion() {
-            return version;
-        }
-
-        @Override
-        public Long apply(Long delta, ApplyContext<Long> context) {
-            sum += delta;
-            return sum;
-        }
-
-        @Override
-        public Long query(Long any) {
-            return sum;
-        }
-
-        @Override
-        public Publisher<ByteBuffer> snapshot() {
-            return Chunks.of(Codec.int64().encode(sum));
-        }
-
-        @Override
-        public Mono<Void> restore(Flux<ByteBuffer> chunks) {
-            return Chunks.join(chunks).doOnNext(bytes -> sum = bytes.getLong()).then();
-        }
-
-        @Override
-        public Codec<Long> commandCodec() {
-            return Codec.int64();
-        }
-
-        @Override
-        public Codec<Long> queryCodec() {
-            return Codec.int64();
-        }
-
-        @Override
-        public Codec<Long> resultCodec() {
-            return Codec.int64();
+            return 2;
         }
     }
 
@@ -137,7 +88,7 @@ class HostOperationsTest {
     @Test
     void refusedMovesAreReportedAndHoldUpNoOthers() {
         run(admin.createGroup(GroupSpec.of("many", "sum").withShards(12)).then(admin.createGroup(A.withHosts("h1"))));
-        hosts.simulator().host("h4").install(Map.of("sum", group -> new Counting(1)));
+        hosts.simulator().host("h4").install(Map.of("sum", group -> new Sum()));
         hosts.restart("h4");
 
         runFor(20, admin.addHost(H4, hosts.simulator().network().address(H4)));
@@ -180,7 +131,7 @@ class HostOperationsTest {
     @Test
     void removedHostDoesNotServeTheGroupThatWasDeletedWithoutIt() {
         run(admin.createGroup(A.withHosts("h3")));
-        StepVerifier.create(hosts.group("a", new Counting(2)).submit(7L))
+        StepVerifier.create(hosts.group("a", new NewerSum()).submit(7L))
                 .expectNext(7L)
                 .verifyComplete();
         hosts.advance(Duration.ofSeconds(2));
@@ -190,7 +141,7 @@ class HostOperationsTest {
 
         hosts.restart("h3");
 
-        StepVerifier.create(hosts.group("a", new Counting(2)).read(0L)).verifyError(RaftException.Unavailable.class);
+        StepVerifier.create(hosts.group("a", new NewerSum()).read("sum")).verifyError(RaftException.Unavailable.class);
     }
 
     @Test
