@@ -72,7 +72,7 @@ final class ContentChecks {
     }
 
     static String hexOf(CrashDisk disk, String name) {
-        return IntStream.range(0, DiskNemesis.sectorCount(disk, name))
+        return IntStream.range(0, DiskDamage.sectorCount(disk, name))
                 .mapToObj(sector -> HexFormat.of().formatHex(disk.sector(name, sector)))
                 .collect(Collectors.joining());
     }

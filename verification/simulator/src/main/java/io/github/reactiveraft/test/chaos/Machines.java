@@ -389,7 +389,7 @@ final class Machines {
         }
     }
 
-    private static void heal(SimProcess process) {
+    static void heal(SimProcess process) {
         process.resume();
         process.slow(Duration.ZERO);
         process.slowFiles(1);

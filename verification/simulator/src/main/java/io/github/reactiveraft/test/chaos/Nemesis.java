@@ -6,11 +6,8 @@ import io.github.reactiveraft.test.sim.Disturbance;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.SimCluster;
 import io.github.reactiveraft.test.sim.SimProcess;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import reactor.core.scheduler.Scheduler;
@@ -29,6 +26,7 @@ final class Nemesis implements Adversary {
     private final DiskNemesis disks;
     private final NetworkNemesis links;
     private final Operators operators;
+    private final ProcessNemesis processes;
     private final RandomGenerator random;
     private final Scheduler world;
     private final List<Fault> choices;
@@ -45,11 +43,17 @@ final class Nemesis implements Adversary {
         this.links = new NetworkNemesis(cluster.network(), ids, random, this::later);
         this.disks = new DiskNemesis(machines, random, this::later);
         this.operators = new Operators(cluster, machines, this::later);
+        this.processes = new ProcessNemesis(
+                node -> cluster.process(cluster.number(node)),
+                cluster.faults(),
+                random,
+                this::later,
+                plan.machineKind() != MachineKind.PLAIN);
         this.choices = plan.faults().stream().filter(Nemesis::isStruck).toList();
     }
 
     /** Whether a fault is this one's business; others happen to messages and clients by themselves. */
-    private static boolean isStruck(Fault fault) {
+    static boolean isStruck(Fault fault) {
         return switch (fault) {
             case LOSS, DUPLICATE, LATE_REPLAY, CORRUPT_FRAME -> false;
             case CLIENT_RETRY, CLIENT_DUPLICATE, CLIENT_CANCEL, SLOW_CONSUMER -> false;
@@ -91,36 +95,8 @@ final class Nemesis implements Adversary {
             case POWER_CUT -> powerCut(node);
             case PLANNED_STOP -> count(fault, node, machines.stop(node));
             case LOST_WRITE, TORN_WRITE -> powerCutInFileWork(node, FILE_WORK_LOOK_COUNT);
-            case PAUSE -> pause(node);
-            case SLOW_NODE -> {
-                Duration longest = Duration.ofMillis(random.nextInt(1, 20));
-                during(fault, node, process -> process.slow(longest), process -> process.slow(Duration.ZERO));
-            }
-            case CLOCK_RATE -> {
-                double factor = random.nextDouble(0.95, 1.05);
-                during(fault, node, process -> process.clockRate(factor), process -> process.clockRate(1));
-            }
-            case CLOCK_JUMP -> {
-                Duration step = Duration.ofMillis(random.nextLong(-300_000, 300_001));
-                during(fault, node, process -> process.wallClockJump(step), process -> {});
-            }
-            case SLOW_SYNC -> {
-                int factor = random.nextInt(10, 1_001);
-                long millis = random.nextLong(1_000, 30_000);
-                during(fault, node, millis, process -> process.slowFiles(factor), process -> process.slowFiles(1));
-            }
-            case STALLED_SYNC -> {
-                long millis = random.nextLong(1_000, 20_000);
-                BiConsumer<SimProcess, Boolean> stall = plan.machineKind() != MachineKind.PLAIN && random.nextBoolean()
-                        ? SimProcess::stallStateMachine
-                        : SimProcess::stallFiles;
-                during(
-                        fault,
-                        node,
-                        millis,
-                        process -> stall.accept(process, true),
-                        process -> stall.accept(process, false));
-            }
+            case PAUSE, SLOW_NODE, CLOCK_RATE, CLOCK_JUMP, SLOW_SYNC, STALLED_SYNC ->
+                processes.strike(fault, cluster.id(node));
             case READ_ERROR,
                     SYNC_ERROR,
                     DISK_FULL,
@@ -166,29 +142,6 @@ final class Nemesis implements Adversary {
         } else {
             later(FILE_WORK_LOOK_MICROS, TimeUnit.MICROSECONDS, () -> powerCutInFileWork(node, lookCount - 1));
         }
-    }
-
-    private void pause(int node) {
-        boolean isLong = random.nextInt(10) == 0;
-        long millis = isLong ? random.nextLong(5_000, 30_000) : random.nextLong(100, 5_000);
-        cluster.process(node).filter(process -> !process.isPaused()).ifPresent(process -> {
-            cluster.faults().onFault(Fault.PAUSE, cluster.id(node));
-            process.pause();
-            later(millis, process::resume);
-        });
-    }
-
-    /** Does something to a member's process and, some time later, the opposite. */
-    private void during(Fault fault, int node, Consumer<SimProcess> begin, Consumer<SimProcess> end) {
-        during(fault, node, random.nextLong(500, 8_000), begin, end);
-    }
-
-    private void during(Fault fault, int node, long millis, Consumer<SimProcess> begin, Consumer<SimProcess> end) {
-        cluster.process(node).ifPresent(process -> {
-            cluster.faults().onFault(fault, cluster.id(node));
-            begin.accept(process);
-            later(millis, () -> end.accept(process));
-        });
     }
 
     private void later(long millis, Runnable action) {
