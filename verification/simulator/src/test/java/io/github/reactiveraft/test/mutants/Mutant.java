@@ -108,6 +108,11 @@ record Mutant(String name, SortedMap<String, String> labels, List<SourceChange> 
         return changes.stream().allMatch(change -> change.path().matches("raft-(recipes|tables)/.*"));
     }
 
+    /** The simulations of a single group would search for these in vain. */
+    boolean isOfHosts() {
+        return killedBy().stream().anyMatch(test -> test.contains(".HostChaos"));
+    }
+
     /** The changed files as they would be, by their path in the project. */
     SortedMap<String, String> mutated() {
         SortedMap<String, String> sources = new TreeMap<>();

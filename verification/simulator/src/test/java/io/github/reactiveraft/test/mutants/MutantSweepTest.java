@@ -90,7 +90,9 @@ class MutantSweepTest {
         boolean isFound = false;
         for (Finder finder : finders()) {
             List<String> command =
-                    mutant.isOfLibraryMachine() && !(finder instanceof TestFinder) ? List.of() : finder.command(mutant);
+                    (mutant.isOfLibraryMachine() || mutant.isOfHosts()) && !(finder instanceof TestFinder)
+                            ? List.of()
+                            : finder.command(mutant);
             Optional<String> found = command.isEmpty() ? Optional.empty() : ChildJvm.run(finder, command, overlay);
             row.add(found.orElse("-"));
             isFound |= found.isPresent();

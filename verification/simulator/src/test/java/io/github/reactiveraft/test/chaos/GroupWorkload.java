@@ -1,0 +1,105 @@
+package io.github.reactiveraft.test.chaos;
+
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.host.GroupId;
+import io.github.reactiveraft.test.history.Verdict;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Two clients of one group, and the checks of what they see. No two groups ever get the same value. */
+final class GroupWorkload implements ClientChecks.Witness {
+    private static final int KEY_COUNT = 3;
+
+    final GroupId id;
+
+    private final HostMachines machines;
+    private final int firstClient;
+    private final List<RaftClient<RegisterWrite, Integer, RegisterAnswer>> clients;
+    private final ClientChecks checks = new ClientChecks(this);
+    private final Disposable.Swap load = Disposables.swap();
+    private final long[] seen = new long[KEY_COUNT];
+    private int sequence;
+
+    GroupWorkload(HostMachines machines, GroupId id) {
+        this.machines = machines;
+        this.id = id;
+        firstClient = 2 * machines.cluster.groups().indexOf(id) + 1;
+        clients = Stream.of("c1", "c2")
+                .map(name -> machines.cluster.client(name).group(id.name(), new RegisterMachine()))
+                .toList();
+    }
+
+    void start(long meanPauseMillis) {
+        load.update(Flux.range(0, clients.size())
+                .flatMap(client -> Mono.defer(() -> Mono.delay(
+                                Duration.ofMillis(machines.random.nextLong(2 * meanPauseMillis)), machines.world))
+                        .flatMap(due -> machines.random.nextInt(3) == 0
+                                ? read(client, machines.random.nextInt(KEY_COUNT))
+                                : write(client))
+                        .onErrorComplete(RaftException.class)
+                        .repeat())
+                .subscribe(answer -> {}, machines.cluster.simulation()::fail));
+    }
+
+    void stop() {
+        load.dispose();
+    }
+
+    Mono<Void> close() {
+        stop();
+        return Flux.fromIterable(clients).flatMap(RaftClient::close).then();
+    }
+
+    /** Reads all registers, and writes one. */
+    Mono<Void> use() {
+        return Flux.range(0, KEY_COUNT)
+                .concatMap(key -> read(0, key))
+                .then(Mono.defer(() -> write(1)))
+                .then();
+    }
+
+    Mono<RegisterAnswer> write(int client) {
+        int key = machines.random.nextInt(KEY_COUNT);
+        RegisterWrite write = RegisterWrite.of(
+                firstClient + client, ++sequence, key, machines.random.nextInt(3) == 0 ? seen[key] : RegisterWrite.ANY);
+        checks.writeBegins(write);
+        return clients.get(client)
+                .submit(write)
+                .doOnNext(answer -> checks.writeEnds(write, answer))
+                .doOnError(
+                        failure -> failure instanceof RaftException known && known.isDefinitelyNotDone(),
+                        refusal -> checks.writeRefused(write));
+    }
+
+    private Mono<RegisterAnswer> read(int client, int key) {
+        int handle = checks.readBegins(firstClient + client, key);
+        return clients.get(client).read(key).doOnNext(answer -> {
+            seen[key] = answer.value();
+            checks.readEnds(handle, firstClient + client, key, answer);
+        });
+    }
+
+    /** Checks the whole history, and returns the number of its operations. */
+    int judge() {
+        Verdict verdict = checks.judge();
+        Finding.unless(verdict.isLinearizable(), () -> "Group " + id + ": " + verdict);
+        return checks.operationCount();
+    }
+
+    @Override
+    public Duration elapsed() {
+        return machines.cluster.simulation().elapsed();
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public List<RegisterWrite> applied() {
+        return (List<RegisterWrite>) machines.cluster.group(id).applied();
+    }
+}

@@ -1,0 +1,198 @@
+package io.github.reactiveraft.test.chaos;
+
+import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.host.GroupId;
+import io.github.reactiveraft.api.host.GroupStatus;
+import io.github.reactiveraft.api.host.Placement;
+import io.github.reactiveraft.api.host.RaftHost;
+import io.github.reactiveraft.test.sim.SimHost;
+import io.github.reactiveraft.test.sim.SimHosts;
+import io.github.reactiveraft.test.sim.SimProcess;
+import io.github.reactiveraft.test.sim.Simulation;
+import io.github.reactiveraft.test.sim.check.SafetyChecks;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** One seed for a cluster of hosts: faults and operators for a while, and then everything has to converge. */
+final class HostChaosRun {
+    private static final Duration FAULTS = Duration.ofSeconds(40);
+    private static final Duration RECOVERY = Duration.ofMinutes(2);
+    private static final Duration FAIL_OVER = Duration.ofSeconds(10);
+    private static final Duration POLL = Duration.ofSeconds(1);
+
+    final HostMachines machines;
+
+    private final ChaosPlan plan;
+    private final SimHosts cluster;
+    private final Simulation simulation;
+    private final HostOperator operator;
+
+    /** Two seeds in ten have 50 groups, and the others 3 to 15. */
+    HostChaosRun(long seed) {
+        plan = ChaosPlan.of(seed, FAULTS);
+        machines = new HostMachines(plan);
+        cluster = machines.cluster;
+        simulation = cluster.simulation();
+        operator = new HostOperator(machines, seed % 5 == 0 ? 50 : machines.random.nextInt(3, 16));
+    }
+
+    /** Returns the number of clients' operations that were checked, or throws what was found. */
+    int run() {
+        try {
+            disturb();
+            converge();
+            cluster.compareReplicas();
+            failOver();
+            return operator.workloads.stream().mapToInt(GroupWorkload::judge).sum();
+        } catch (RuntimeException | AssertionError failure) {
+            simulation.fail(failure);
+            throw simulation.failure().orElseThrow();
+        }
+    }
+
+    private void disturb() {
+        cluster.hosts().forEach(SimHost::start);
+        operator.createGroups();
+        simulation.advance(Duration.ofMillis(machines.random.nextLong(6_000)));
+        HostNemesis nemesis = new HostNemesis(machines);
+        nemesis.start(plan);
+        machines.repeat(machines.random.nextLong(700, 3_000), operator::act);
+        machines.repeat(machines.random.nextLong(1_500, 6_000), new HostMistakes(machines)::make);
+        simulation.advance(plan.duration());
+        nemesis.end();
+        simulation.note("All faults are over");
+    }
+
+    private void converge() {
+        await("The hosts do not converge", RECOVERY, () -> {
+            operator.workloads.forEach(GroupWorkload::stop);
+            operator.restartFailed();
+            return unsettled();
+        });
+        Set<GroupId> unused = new LinkedHashSet<>();
+        for (GroupWorkload group : operator.live()) {
+            unused.add(group.id);
+            group.use().subscribe(none -> {}, simulation::fail, () -> unused.remove(group.id));
+        }
+        await("Groups do not answer", RECOVERY, unused::stream);
+        Map<GroupId, Long> steps = new LinkedHashMap<>();
+        await("Groups do not become idle", RECOVERY, () -> {
+            List<GroupId> awake = cluster.groups().stream()
+                    .filter(id ->
+                            !Objects.equals(steps.get(id), cluster.group(id).stepCount()))
+                    .toList();
+            awake.forEach(id -> steps.put(id, cluster.group(id).stepCount()));
+            return Stream.concat(awake.stream(), unsettled());
+        });
+    }
+
+    private List<SimHost> members() {
+        return cluster.hosts().stream()
+                .filter(host -> !cluster.catalog().checks().isOutside(host.id()))
+                .toList();
+    }
+
+    private Stream<String> unsettled() {
+        return Stream.concat(
+                members().stream().flatMap(host -> unsettled(host).stream().map(what -> host.id() + " " + what)),
+                operator.isDone() && machines.reserved.isEmpty() ? Stream.empty() : Stream.of("the operator waits"));
+    }
+
+    private Optional<String> unsettled(SimHost host) {
+        RaftHost running = host.running().orElse(null);
+        if (running == null) {
+            return Optional.of("does not run");
+        }
+        Placement placement = running.placement();
+        if (!placement.isBalanced() || !placement.problems().isEmpty()) {
+            return Optional.of("sees " + placement
+                    + placement.groups().values().stream()
+                            .filter(group -> !group.readyHosts().equals(group.targetHosts())
+                                    || !group.hosts().equals(group.targetHosts()))
+                            .limit(2)
+                            .toList());
+        }
+        if (!running.health().isReady()) {
+            return Optional.of("is " + running.health());
+        }
+        List<GroupId> live = operator.live().stream().map(group -> group.id).toList();
+        List<GroupId> listed =
+                placement.groups().values().stream().map(GroupStatus::id).toList();
+        List<GroupId> assigned = placement.groups().values().stream()
+                .filter(group -> group.hosts().contains(host.id()))
+                .map(GroupStatus::id)
+                .toList();
+        return difference("lists", listed, live)
+                .or(() -> difference("has directories of", host.directory().groups(), assigned))
+                .or(() -> difference(
+                        "is a voter with all commands in",
+                        live.stream().filter(id -> isCompleteVoter(running, id)).toList(),
+                        assigned));
+    }
+
+    private boolean isCompleteVoter(RaftHost host, GroupId id) {
+        SafetyChecks checks = cluster.group(id).checks();
+        return checks.membership().hasVoter(host.id())
+                && checks.counts(host.id(), checks.membership())
+                && status(host, id)
+                        .filter(status ->
+                                status.lastApplied() == checks.committed().lastIndex())
+                        .isPresent();
+    }
+
+    private static Optional<RaftStatus> status(RaftHost host, GroupId id) {
+        return host.replica(id.name()).map(replica -> replica.node().status());
+    }
+
+    private static Optional<String> difference(String what, List<GroupId> found, List<GroupId> wanted) {
+        List<GroupId> surplus =
+                found.stream().filter(id -> !wanted.contains(id)).toList();
+        List<GroupId> missing =
+                wanted.stream().filter(id -> !found.contains(id)).toList();
+        return surplus.isEmpty() && missing.isEmpty()
+                ? Optional.empty()
+                : Optional.of(what + " " + surplus + " instead of " + missing);
+    }
+
+    /** No client calls and no connection ends, so only the missing heartbeats can wake the idle followers. */
+    private void failOver() {
+        SimHost silent = machines.any(members());
+        simulation.note(silent.id() + " pauses for good");
+        silent.process().ifPresent(SimProcess::pause);
+        List<RaftHost> others = members().stream()
+                .filter(host -> !host.equals(silent))
+                .flatMap(host -> host.running().stream())
+                .toList();
+        await(
+                "Idle groups get no new leader",
+                FAIL_OVER,
+                () -> operator.live().stream()
+                        .map(group -> group.id)
+                        .filter(id ->
+                                cluster.group(id).checks().membership().voters().size() > 1)
+                        .filter(id -> others.stream()
+                                .flatMap(host -> status(host, id).stream())
+                                .noneMatch(status -> status.role() == Role.LEADER)));
+    }
+
+    private void await(String complaint, Duration limit, Supplier<Stream<?>> obstacles) {
+        Duration end = simulation.elapsed().plus(limit);
+        while (true) {
+            simulation.advance(POLL);
+            List<?> left = obstacles.get().toList();
+            if (left.isEmpty()) {
+                return;
+            }
+            Finding.unless(simulation.elapsed().compareTo(end) < 0, () -> complaint + " within " + limit + ": " + left);
+        }
+    }
+}

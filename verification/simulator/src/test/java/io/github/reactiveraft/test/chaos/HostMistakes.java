@@ -1,0 +1,189 @@
+package io.github.reactiveraft.test.chaos;
+
+import io.github.reactiveraft.api.host.GroupId;
+import io.github.reactiveraft.api.model.Incarnation;
+import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.test.disk.CrashDisk;
+import io.github.reactiveraft.test.sim.SimDisk;
+import io.github.reactiveraft.test.sim.SimGroup;
+import io.github.reactiveraft.test.sim.SimHost;
+import io.github.reactiveraft.test.sim.SimHostDirectory;
+import io.github.reactiveraft.test.sim.SimHosts;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** What operators do wrong with hosts, and how they repair it a few seconds later. */
+final class HostMistakes {
+    private final HostMachines machines;
+    private final SimHosts cluster;
+    private final Map<SimDisk, OldCopy> copies = new LinkedHashMap<>();
+
+    enum Kind {
+        WIPE_HOST,
+        WIPE_GROUP,
+        LOSE_CATALOG_COPY,
+        SWAP_HOSTS,
+        SWAP_GROUPS,
+        OLD_COPY,
+        MISSING_KIND,
+        FAILING_MACHINE
+    }
+
+    private record OldCopy(CrashDisk disk, Incarnation incarnation) {}
+
+    HostMistakes(HostMachines machines) {
+        this.machines = machines;
+        this.cluster = machines.cluster;
+    }
+
+    void make() {
+        Kind kind = machines.any(List.of(Kind.values()));
+        boolean losesData = EnumSet.of(Kind.WIPE_HOST, Kind.WIPE_GROUP, Kind.SWAP_GROUPS, Kind.OLD_COPY)
+                .contains(kind);
+        SimHost host = losesData ? machines.victim.orElse(null) : machines.any(cluster.hosts());
+        if (host != null && isAvailable(host) && make(kind, host)) {
+            machines.note(kind, host.id());
+        }
+    }
+
+    private boolean isAvailable(SimHost host) {
+        return host.running().isPresent()
+                && !machines.reserved.contains(host)
+                && !host.directory().groups().isEmpty();
+    }
+
+    private boolean make(Kind kind, SimHost host) {
+        SimHostDirectory directory = host.directory();
+        GroupId group = machines.any(directory.groups());
+        return switch (kind) {
+            case WIPE_HOST -> canSpareAll(host) && whileDown(host, directory::wipe);
+            case WIPE_GROUP ->
+                machines.canSpare(cluster.group(group), host) && whileDown(host, () -> directory.wipe(group));
+            case LOSE_CATALOG_COPY -> whileDown(host, directory.catalogCopy()::replace);
+            case SWAP_HOSTS -> swapHosts(host, machines.any(cluster.hosts()));
+            case SWAP_GROUPS -> swapGroups(host, group, machines.any(directory.groups()));
+            case OLD_COPY -> canSpareAll(host) && setBack(host);
+            case MISSING_KIND ->
+                forAWhile(
+                        List.of(host),
+                        () -> host.install(Map.of(HostMachines.PLAIN, machines::plain)),
+                        () -> host.install(machines.kinds()));
+            case FAILING_MACHINE -> {
+                machines.isBugDue = true;
+                yield true;
+            }
+        };
+    }
+
+    private boolean canSpareAll(SimHost host) {
+        return machines.logs(host).keySet().stream().allMatch(group -> machines.canSpare(group, host));
+    }
+
+    private boolean whileDown(SimHost host, Runnable mistake) {
+        machines.crash(host, machines.random.nextBoolean());
+        mistake.run();
+        return true;
+    }
+
+    private boolean forAWhile(List<SimHost> hosts, Runnable mistake, Runnable repair) {
+        machines.reserved.addAll(hosts);
+        restart(hosts, mistake);
+        machines.world.schedule(
+                () -> {
+                    restart(hosts, repair);
+                    hosts.forEach(machines.reserved::remove);
+                },
+                machines.random.nextLong(500, 5_000),
+                TimeUnit.MILLISECONDS);
+        return true;
+    }
+
+    private static void restart(List<SimHost> hosts, Runnable change) {
+        hosts.forEach(host -> host.kill(false));
+        change.run();
+        hosts.forEach(SimHost::start);
+    }
+
+    /** A host opens the catalog first, and must get no further. */
+    private boolean swapHosts(SimHost one, SimHost other) {
+        return !one.equals(other)
+                && isAvailable(other)
+                && swap(
+                        List.of(one, other),
+                        one.directory().catalog(),
+                        other.directory().catalog());
+    }
+
+    private boolean swapGroups(SimHost host, GroupId one, GroupId other) {
+        return !one.name().equals(other.name())
+                && Stream.of(one, other)
+                        .allMatch(id -> cluster.group(id)
+                                .checks()
+                                .disk(host.id())
+                                .incarnation()
+                                .isPresent())
+                && swap(
+                        List.of(host),
+                        host.directory().group(one),
+                        host.directory().group(other));
+    }
+
+    private boolean swap(List<SimHost> hosts, SimDisk one, SimDisk other) {
+        machines.excuse(one, StorageException.Reason.IDENTITY);
+        machines.excuse(other, StorageException.Reason.IDENTITY);
+        Runnable swap = () -> {
+            CrashDisk first = one.disk().copy();
+            one.replaceBy(other.disk().copy());
+            other.replaceBy(first);
+            one.disk().mend();
+            other.disk().mend();
+        };
+        return forAWhile(hosts, swap, swap);
+    }
+
+    /** Puts back the copies that the other members can recognise as old. If there are none, makes copies for later. */
+    private boolean setBack(SimHost host) {
+        Map<SimGroup, SimDisk> old = machines.logs(host);
+        old.entrySet().removeIf(log -> {
+            OldCopy copy = copies.get(log.getValue());
+            return copy == null
+                    || machines.random.nextInt(3) == 0
+                    || !machines.isMetByAll(
+                            log.getKey(),
+                            host,
+                            known -> known.continues(copy.incarnation()) && !known.equals(copy.incarnation()));
+        });
+        if (old.isEmpty()) {
+            whileDown(
+                    host,
+                    () -> machines.logs(host)
+                            .forEach((group, disk) -> group.checks()
+                                    .disk(host.id())
+                                    .incarnation()
+                                    .ifPresent(now -> copies.put(
+                                            disk, new OldCopy(disk.disk().copy(), now)))));
+            return false;
+        }
+        return forAWhile(
+                List.of(host),
+                () -> old.forEach((group, disk) -> {
+                    group.checks().onLost(host.id());
+                    disk.replaceBy(Objects.requireNonNull(copies.remove(disk)).disk());
+                }),
+                () -> wipeOldCopies(host));
+    }
+
+    private void wipeOldCopies(SimHost host) {
+        if (cluster.catalog().checks().isLost(host.id())) {
+            host.directory().wipe();
+        }
+        host.directory().groups().stream()
+                .filter(id -> cluster.group(id).checks().isLost(host.id()))
+                .forEach(host.directory()::wipe);
+    }
+}
