@@ -102,7 +102,7 @@ final class BackupCommand extends ClusterCommand {
                                 + ". If the cluster cannot get a leader, --unsafe-local saves what one member has"));
     }
 
-    private static NodeId furthest(RaftClient<?, ?, ?> client) {
+    static NodeId furthest(RaftClient<?, ?, ?> client) {
         return await(client.admin().memberStatuses()).stream()
                 .flatMap(member -> member.status().stream())
                 .max(Comparator.comparingLong(RaftStatus::lastApplied))

@@ -23,6 +23,14 @@ abstract class ConnectedCommand extends ReportingCommand {
                         unusable -> new IllegalArgumentException(unusable.getMessage(), unusable)));
         try {
             return work.applyAsInt(client);
+        } catch (RaftException.Unavailable failure) {
+            if (String.valueOf(failure.getMessage()).contains("is a host, and knows no group")) {
+                throw new IllegalArgumentException(
+                        "These are hosts, and they know no group " + connection.group()
+                                + ": name a group or shard with --group. 'raft groups' lists them, and 'raft hosts' shows the hosts",
+                        failure);
+            }
+            throw failure;
         } finally {
             client.close().block();
         }

@@ -2,6 +2,7 @@ package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codecs;
+import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.cli.access.TokenFiles;
 import io.github.reactiveraft.cli.option.DurationConverter;
 import io.github.reactiveraft.cli.option.TlsOptions;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -42,7 +44,7 @@ final class ConnectionOptions {
             names = "--group",
             paramLabel = "NAME",
             defaultValue = "main",
-            description = "The consensus group (default: ${DEFAULT-VALUE}).")
+            description = "On hosts: the group or shard, for commands that work on one (default: ${DEFAULT-VALUE}).")
     private String group = "";
 
     @Option(
@@ -64,20 +66,42 @@ final class ConnectionOptions {
 
     /** Throws {@link IllegalArgumentException} or {@link UncheckedIOException} for what is missing or wrong. */
     <C, Q, R> RSocketRaftClient<C, Q, R> client(Codecs<C, Q, R> codecs, RaftApp app, Consumer<String> warnings) {
+        RSocketRaftClient<C, Q, R> any =
+                located(name -> RSocketRaftClient.of(codecs, name).group(group), app);
+        return secured(clusterId(app).map(any::clusterId).orElse(any), app, warnings);
+    }
+
+    /** Like {@link #client}, for all groups. Each has its own id, so the caller checks {@link #clusterId}. */
+    RSocketRaftClient<?, ?, ?> ofHosts(RaftApp app, Consumer<String> warnings) {
+        return secured(
+                located(
+                        name -> RSocketRaftClient.of(ClusterCommand.ANY_BYTES, name)
+                                .group(HostAdmin.CATALOG_GROUP),
+                        app),
+                app,
+                warnings);
+    }
+
+    Optional<ClusterId> clusterId(RaftApp app) {
+        return given(clusterId, "RAFT_CLUSTER_ID", app).map(id -> ClusterId.parse(id.strip()));
+    }
+
+    String group() {
+        return group;
+    }
+
+    private <C, Q, R> RSocketRaftClient<C, Q, R> located(
+            Function<String, RSocketRaftClient<C, Q, R>> ofCluster, RaftApp app) {
         String addresses = given(seeds.isEmpty() ? null : String.join(",", seeds), "RAFT_SEEDS", app)
                 .orElseThrow(() -> missing("--seeds HOST:PORT", "RAFT_SEEDS"));
         String name = given(cluster, "RAFT_CLUSTER", app).orElseThrow(() -> missing("--cluster NAME", "RAFT_CLUSTER"));
-        RSocketRaftClient<C, Q, R> any = RSocketRaftClient.of(codecs, name.strip())
-                .group(group)
+        return ofCluster
+                .apply(name.strip())
                 .seeds(ValueParser.items(addresses).stream()
                         // People copy them from the --members of a node, or write them as URLs.
                         .map(seed -> seed.replaceFirst("^([^=:]+=)?(tcp://)?", ""))
                         .toArray(String[]::new))
                 .timeout(timeout);
-        RSocketRaftClient<C, Q, R> pinned = given(clusterId, "RAFT_CLUSTER_ID", app)
-                .map(id -> any.clusterId(ClusterId.parse(id.strip())))
-                .orElse(any);
-        return secured(pinned, app, warnings);
     }
 
     private <C, Q, R> RSocketRaftClient<C, Q, R> secured(

@@ -34,6 +34,8 @@ import picocli.CommandLine.ScopeType;
             StatusCommand.class,
             DiagnoseCommand.class,
             MembersCommand.class,
+            HostsCommand.class,
+            GroupsCommand.class,
             TransferCommand.class,
             VersionsCommand.class,
             SnapshotCommand.class,

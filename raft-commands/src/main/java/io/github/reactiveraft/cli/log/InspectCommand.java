@@ -6,6 +6,7 @@ import io.github.reactiveraft.core.storage.RaftStorage;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -33,14 +34,23 @@ public abstract sealed class InspectCommand implements Callable<Integer> permits
 
     @Override
     public Integer call() {
+        return inspectDirectory(directory);
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    /** Prints the result, or why there is none, and returns the exit code. */
+    final int inspectDirectory(Path node) {
         // Unlike the command line's own writer, this one does not flush each line.
         PrintWriter out = new PrintWriter(spec.commandLine().getOut());
         int exitCode;
         try {
-            exitCode = inspect(RaftStorage.in(directory), out);
+            exitCode = inspect(RaftStorage.in(node), out);
         } catch (StorageException refusal) {
             out.flush();
-            String hint = refusal.reason() == Reason.IO ? NodeDirectoryHint.in(directory) : "";
+            String hint = refusal.reason() == Reason.IO ? NodeDirectoryHint.in(node) : "";
             spec.commandLine().getErr().println(refusal.getMessage() + hint);
             exitCode = exitCode(refusal);
         }
@@ -51,6 +61,10 @@ public abstract sealed class InspectCommand implements Callable<Integer> permits
     /** Tells damage from files that cannot be used. */
     public static int exitCode(StorageException refusal) {
         return refusal.reason() == Reason.IN_USE || refusal.reason() == Reason.IO ? CANNOT_READ : DAMAGED;
+    }
+
+    CommandLine commandLine() {
+        return spec.commandLine();
     }
 
     boolean isJsonWanted() {

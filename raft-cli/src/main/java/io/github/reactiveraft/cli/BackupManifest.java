@@ -1,0 +1,85 @@
+package io.github.reactiveraft.cli;
+
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.host.GroupSpec;
+import io.github.reactiveraft.cli.json.Json;
+import io.github.reactiveraft.core.storage.Disk;
+import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Lists what a directory of backups contains. It is written last, so an interrupted backup has none.
+ *
+ * @param checksums by the name of the group or shard; lacks those that could not be saved
+ */
+record BackupManifest(int format, List<Group> groups, Map<String, String> checksums) {
+
+    static final int FORMAT = 1;
+    private static final String NAME = "manifest.json";
+
+    BackupManifest {
+        groups = List.copyOf(groups);
+        checksums = new TreeMap<>(checksums);
+    }
+
+    /** A group, or all shards of one name. */
+    record Group(String name, String kind, int shards, int replicas, List<String> hosts) {
+
+        Group {
+            Objects.requireNonNull(name, "name");
+            Objects.requireNonNull(kind, "kind");
+            hosts = List.copyOf(hosts);
+        }
+
+        static Group of(GroupSpec spec) {
+            return new Group(
+                    spec.name(),
+                    spec.kind(),
+                    spec.shards(),
+                    spec.replicas(),
+                    spec.hosts().stream().map(NodeId::value).toList());
+        }
+
+        GroupSpec named(String newName) {
+            GroupSpec spec = GroupSpec.of(newName, kind).withShards(shards);
+            return hosts.isEmpty() ? spec.withReplicas(replicas) : spec.withHosts(hosts.toArray(String[]::new));
+        }
+    }
+
+    static Path file(Path directory, String group) {
+        return directory.resolve(group + ".backup");
+    }
+
+    static BackupManifest read(Path directory) throws IOException {
+        Path file = directory.resolve(NAME);
+        if (!Files.exists(file)) {
+            throw new IllegalArgumentException(
+                    directory + " has no " + NAME + ", so it is not a finished result of 'raft groups backup'");
+        }
+        try {
+            BackupManifest manifest = new JsonMapper().readValue(Files.readAllBytes(file), BackupManifest.class);
+            if (manifest == null || manifest.format() != FORMAT) {
+                throw new IllegalArgumentException(file + " has another format: use the release that wrote it");
+            }
+            return manifest;
+        } catch (JacksonException malformed) {
+            throw new IllegalArgumentException(file + " is damaged: copy the backup again", malformed);
+        }
+    }
+
+    void write(Path directory) throws IOException {
+        ByteBuffer content = StandardCharsets.UTF_8.encode(Json.line(this) + "\n");
+        AtomicFile.create(Disk.in(directory), NAME, content, content.remaining());
+        Disk.in(directory).forceDirectory("");
+    }
+}
