@@ -27,12 +27,20 @@ import reactor.core.publisher.Sinks;
  */
 public final class LocalCluster<C, Q, R> implements NodeSwitches, Running {
 
-    private final SortedMap<NodeId, NodeSwitch<C, Q, R>> switches = new TreeMap<>();
+    private final SortedMap<NodeId, NodeSwitch<RaftNode<C, Q, R>>> switches = new TreeMap<>();
     private final Sinks.Empty<Void> terminated = Sinks.empty();
+    private final SortedMap<NodeId, Address> addresses = new TreeMap<>();
 
     private LocalCluster(List<Member> members, Supplier<? extends StateMachine<C, Q, R>> machines) {
+        members.forEach(member -> addresses.put(member.id(), member.listen()));
         members.forEach(member -> switches.put(
-                member.id(), new NodeSwitch<>(member, machines, failure -> terminated.tryEmitError(failure))));
+                member.id(),
+                new NodeSwitch<>(
+                        member.id(),
+                        Mono.defer(() -> member.start(machines.get())),
+                        RaftNode::close,
+                        RaftNode::terminated,
+                        failure -> terminated.tryEmitError(failure))));
     }
 
     /**
@@ -52,7 +60,7 @@ public final class LocalCluster<C, Q, R> implements NodeSwitches, Running {
         });
     }
 
-    private Mono<Void> each(Function<NodeSwitch<C, Q, R>, Mono<Void>> change) {
+    private Mono<Void> each(Function<NodeSwitch<RaftNode<C, Q, R>>, Mono<Void>> change) {
         return Flux.fromIterable(switches.values())
                 .flatMapDelayError(change, switches.size(), 1)
                 .then();
@@ -67,7 +75,12 @@ public final class LocalCluster<C, Q, R> implements NodeSwitches, Running {
 
     @Override
     public List<MemberStatus> statuses() {
-        return switches.values().stream().map(NodeSwitch::status).toList();
+        return switches.entrySet().stream()
+                .map(each -> new MemberStatus(
+                        each.getKey(),
+                        String.valueOf(addresses.get(each.getKey())),
+                        each.getValue().running().map(RaftNode::status)))
+                .toList();
     }
 
     @Override
@@ -87,8 +100,8 @@ public final class LocalCluster<C, Q, R> implements NodeSwitches, Running {
         return of(node).flatMap(NodeSwitch::start);
     }
 
-    private Mono<NodeSwitch<C, Q, R>> of(NodeId node) {
-        Mono<NodeSwitch<C, Q, R>> unknown = Mono.error(
+    private Mono<NodeSwitch<RaftNode<C, Q, R>>> of(NodeId node) {
+        Mono<NodeSwitch<RaftNode<C, Q, R>>> unknown = Mono.error(
                 () -> new Refused("There is no node " + node + " here, but there are " + switches.keySet(), false));
         return Mono.justOrEmpty(switches.get(node)).switchIfEmpty(unknown);
     }

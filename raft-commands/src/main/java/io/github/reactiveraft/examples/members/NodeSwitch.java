@@ -1,81 +1,81 @@
 package io.github.reactiveraft.examples.members;
 
-import io.github.reactiveraft.api.MemberStatus;
-import io.github.reactiveraft.api.RaftNode;
-import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.examples.members.NodeSwitches.Position;
 import io.github.reactiveraft.examples.members.NodeSwitches.Refused;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import reactor.core.publisher.Mono;
 
 /**
  * Starts and stops one member. Refuses a change while another one is under way.
  *
- * @param <C> commands
- * @param <Q> queries
- * @param <R> results, answers and change events
+ * @param <N> a node or a host
  */
-final class NodeSwitch<C, Q, R> {
+final class NodeSwitch<N> {
 
-    private sealed interface State<C, Q, R> {
+    private sealed interface State<N> {
 
-        record Running<C, Q, R>(RaftNode<C, Q, R> node) implements State<C, Q, R> {}
+        record Running<N>(N node) implements State<N> {}
 
         /** @param end completes or fails with the change */
-        record Changing<C, Q, R>(Position position, Mono<Void> end) implements State<C, Q, R> {}
+        record Changing<N>(Position position, Mono<Void> end) implements State<N> {}
 
-        record Stopped<C, Q, R>() implements State<C, Q, R> {}
+        record Stopped<N>() implements State<N> {}
 
-        record Closed<C, Q, R>() implements State<C, Q, R> {}
+        record Closed<N>() implements State<N> {}
     }
 
-    private final Member member;
-    private final Supplier<? extends StateMachine<C, Q, R>> machines;
+    private final NodeId id;
+    private final Mono<N> starter;
+    private final Function<N, Mono<Void>> closer;
+    private final Function<N, Mono<Void>> termination;
     private final Consumer<Throwable> failed;
-    private final AtomicReference<State<C, Q, R>> state = new AtomicReference<>(new State.Stopped<>());
+    private final AtomicReference<State<N>> state = new AtomicReference<>(new State.Stopped<>());
 
     /** @param failed called if the node had to stop */
-    NodeSwitch(Member member, Supplier<? extends StateMachine<C, Q, R>> machines, Consumer<Throwable> failed) {
-        this.member = member;
-        this.machines = machines;
+    NodeSwitch(
+            NodeId id,
+            Mono<N> starter,
+            Function<N, Mono<Void>> closer,
+            Function<N, Mono<Void>> termination,
+            Consumer<Throwable> failed) {
+        this.id = id;
+        this.starter = starter;
+        this.closer = closer;
+        this.termination = termination;
         this.failed = failed;
     }
 
     Position position() {
-        State<C, Q, R> now = state.get();
+        State<N> now = state.get();
         if (now instanceof State.Running) {
             return Position.RUNNING;
         }
-        return now instanceof State.Changing<C, Q, R> changing ? changing.position() : Position.STOPPED;
-    }
-
-    MemberStatus status() {
-        return new MemberStatus(
-                member.id(), member.listen().toString(), running().map(RaftNode::status));
+        return now instanceof State.Changing<N> changing ? changing.position() : Position.STOPPED;
     }
 
     /** The node; empty unless it runs. */
-    Optional<RaftNode<C, Q, R>> running() {
-        return state.get() instanceof State.Running<C, Q, R> running ? Optional.of(running.node()) : Optional.empty();
+    Optional<N> running() {
+        return state.get() instanceof State.Running<N> running ? Optional.of(running.node()) : Optional.empty();
     }
 
     Mono<Void> stop() {
-        return Mono.defer(() -> state.get() instanceof State.Running<C, Q, R> running
+        return Mono.defer(() -> state.get() instanceof State.Running<N> running
                 ? changed(running, Position.STOPPING, stopping(running.node(), new State.Stopped<>()))
                 : refused("stopped"));
     }
 
     Mono<Void> start() {
-        return Mono.defer(() -> state.get() instanceof State.Stopped<C, Q, R> stopped
+        return Mono.defer(() -> state.get() instanceof State.Stopped<N> stopped
                 ? changed(stopped, Position.STARTING, starting())
                 : refused("started"));
     }
 
-    private Mono<Void> changed(State<C, Q, R> from, Position position, Mono<Void> change) {
+    private Mono<Void> changed(State<N> from, Position position, Mono<Void> change) {
         // Cached, so that it continues when a caller cancels.
         Mono<Void> end = change.cache();
         return state.compareAndSet(from, new State.Changing<>(position, end)) ? end : refused("changed");
@@ -83,18 +83,17 @@ final class NodeSwitch<C, Q, R> {
 
     private Mono<Void> refused(String asked) {
         String now = position().name().toLowerCase(Locale.ROOT);
-        return Mono.error(() -> new Refused(member.id() + " is " + now + ": it cannot be " + asked + " now", true));
+        return Mono.error(() -> new Refused(id + " is " + now + ": it cannot be " + asked + " now", true));
     }
 
-    private Mono<Void> stopping(RaftNode<C, Q, R> node, State<C, Q, R> then) {
-        return node.close().doOnTerminate(() -> state.set(then));
+    private Mono<Void> stopping(N node, State<N> then) {
+        return closer.apply(node).doOnTerminate(() -> state.set(then));
     }
 
     private Mono<Void> starting() {
-        return Mono.defer(() -> member.start(machines.get()))
-                .doOnNext(node -> {
+        return starter.doOnNext(node -> {
                     state.set(new State.Running<>(node));
-                    node.terminated().subscribe(nothing -> {}, failed);
+                    termination.apply(node).subscribe(nothing -> {}, failed);
                 })
                 .doOnError(failure -> state.set(new State.Stopped<>()))
                 .then();
@@ -103,11 +102,11 @@ final class NodeSwitch<C, Q, R> {
     /** Stops the node for good, after any change under way. */
     Mono<Void> close() {
         return Mono.defer(() -> {
-            State<C, Q, R> now = state.get();
-            if (now instanceof State.Changing<C, Q, R> changing) {
+            State<N> now = state.get();
+            if (now instanceof State.Changing<N> changing) {
                 return changing.end().onErrorComplete().then(close());
             }
-            if (now instanceof State.Running<C, Q, R> running) {
+            if (now instanceof State.Running<N> running) {
                 Mono<Void> end = stopping(running.node(), new State.Closed<>()).cache();
                 return state.compareAndSet(now, new State.Changing<>(Position.STOPPING, end)) ? end : close();
             }

@@ -20,7 +20,8 @@ import picocli.CommandLine.ScopeType;
         description = "A replicated, durable counter with an HTTP API.",
         versionProvider = VersionProvider.class,
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = {DemoCommand.class, NodeCommand.class, MembersCommand.class, LogCommand.class})
+        subcommands = {DemoCommand.class, HostsCommand.class, NodeCommand.class, MembersCommand.class, LogCommand.class
+        })
 public final class CounterApp {
 
     @Option(

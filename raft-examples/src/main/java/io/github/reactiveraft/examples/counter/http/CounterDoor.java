@@ -3,8 +3,10 @@ package io.github.reactiveraft.examples.counter.http;
 import io.github.reactiveraft.api.MemberStatus;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.examples.counter.CounterQuery;
 import io.github.reactiveraft.examples.counter.CounterResult;
+import io.github.reactiveraft.examples.counter.ShardedCounter;
 import io.github.reactiveraft.examples.http.CommonRequestHandling;
 import io.github.reactiveraft.examples.http.CompleteHttpReply;
 import io.github.reactiveraft.examples.http.ConnectionLimit;
@@ -16,6 +18,7 @@ import io.github.reactiveraft.examples.http.admin.MemberRoutes;
 import io.github.reactiveraft.examples.http.admin.MonitoringRoutes;
 import io.github.reactiveraft.examples.http.admin.SwitchRoutes;
 import io.github.reactiveraft.examples.http.admin.VoterSets;
+import io.github.reactiveraft.examples.members.HostSwitches;
 import io.github.reactiveraft.examples.members.NodeSwitches;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.net.InetSocketAddress;
@@ -46,7 +49,8 @@ public final class CounterDoor {
     private final String host;
     private final int port;
     private final HttpLimits limits;
-    private final CompleteHttpReply page = CounterPage.load();
+    private final CompleteHttpReply counterPage = CounterPage.load("counter.html");
+    private final CompleteHttpReply hostsPage = CounterPage.load("hosts.html");
 
     CounterDoor(String host, int port, HttpLimits limits) {
         this.host = host;
@@ -124,9 +128,21 @@ public final class CounterDoor {
         });
     }
 
+    /** Starts the server for hosts in this process, which every visitor may stop, start, add and drain. */
+    public Mono<Open> open(HostSwitches hosts, HostAdmin admin, ShardedCounter counter) {
+        return serve(hostsPage, (routes, requests) -> new HostRoutes(hosts, admin, counter, requests).addTo(routes));
+    }
+
     private Mono<Open> open(
             RaftClient<Long, CounterQuery, CounterResult> client,
             BiConsumer<HttpServerRoutes, CommonRequestHandling> cluster) {
+        return serve(counterPage, (routes, requests) -> {
+            new CounterRoutes(client, requests).addTo(routes);
+            cluster.accept(routes, requests);
+        });
+    }
+
+    private Mono<Open> serve(CompleteHttpReply page, BiConsumer<HttpServerRoutes, CommonRequestHandling> api) {
         return Mono.defer(() -> {
             LoopResources loops = LoopResources.create("http", 1, true);
             Scheduler executor = Schedulers.fromExecutorService(loops.onServer(LoopResources.DEFAULT_NATIVE));
@@ -140,9 +156,8 @@ public final class CounterDoor {
                     .doOnChannelInit(connections)
                     .idleTimeout(IDLE_TIMEOUT)
                     .handle(requests.routed(routes -> {
-                        new CounterRoutes(client, requests).addTo(routes);
-                        cluster.accept(routes, requests);
-                        addPage(routes, requests);
+                        api.accept(routes, requests);
+                        addPage(page, routes, requests);
                         requests.unknown(routes);
                     }))
                     .bind()
@@ -152,7 +167,7 @@ public final class CounterDoor {
         });
     }
 
-    private void addPage(HttpServerRoutes routes, CommonRequestHandling requests) {
+    private static void addPage(CompleteHttpReply page, HttpServerRoutes routes, CommonRequestHandling requests) {
         requests.getAndHead(routes, "/", query -> {
             query.requireNone();
             return Mono.just(page);

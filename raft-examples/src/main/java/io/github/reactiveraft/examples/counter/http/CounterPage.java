@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Map;
 
-/** The live page: one file, which loads nothing from other servers. */
+/** A live page: one file, which loads nothing from other servers. */
 final class CounterPage {
 
     /** Lets the browser load and contact nothing else, even if someone injects content into the page. */
@@ -16,10 +16,10 @@ final class CounterPage {
     private CounterPage() {}
 
     /** Reads the page from the class path; blocks, so call it before serving. */
-    static CompleteHttpReply load() {
-        try (InputStream resource = CounterPage.class.getResourceAsStream("counter.html")) {
+    static CompleteHttpReply load(String name) {
+        try (InputStream resource = CounterPage.class.getResourceAsStream(name)) {
             if (resource == null) {
-                throw new IllegalStateException("counter.html is missing beside its class: rebuild the jar");
+                throw new IllegalStateException(name + " is missing beside its class: rebuild the jar");
             }
             Map<String, String> headers = Map.of(
                     "content-type", "text/html; charset=utf-8",

@@ -20,8 +20,12 @@ final class CounterDemo implements AutoCloseable {
 
     /** Starts one, on any free port. */
     static CounterDemo start(Path directory) {
+        return start("demo", directory);
+    }
+
+    static CounterDemo start(String command, Path directory) {
         Path data = directory.resolve("data");
-        return new CounterDemo(CounterJar.start(directory, List.of("demo", "--port", "0", "--data", data.toString())));
+        return new CounterDemo(CounterJar.start(directory, List.of(command, "--port", "0", "--data", data.toString())));
     }
 
     private static int port(ChildProcess process) {

@@ -83,6 +83,18 @@ final class CounterPage implements AutoCloseable {
         browser.findElement(By.id("one")).click();
     }
 
+    void click(String selector) {
+        browser.findElement(By.cssSelector(selector)).click();
+    }
+
+    int count(String selector) {
+        return browser.findElements(By.cssSelector(selector)).size();
+    }
+
+    String textOf(String selector) {
+        return browser.findElement(By.cssSelector(selector)).getText();
+    }
+
     String value() {
         return browser.findElement(By.id("value")).getText();
     }
