@@ -14,6 +14,7 @@ import io.github.reactiveraft.cli.report.ReportingCommand;
 import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -124,11 +125,14 @@ abstract class HostClusterCommand extends ReportingCommand {
         return ExitCodes.DONE;
     }
 
-    /** Prints a line for each step of a change, until that is complete. */
-    final void follow(Flux<Placement> change) {
-        change.distinctUntilChanged(Placement::toString)
-                .toIterable()
-                .forEach(now -> print(progressOf(now), PrintableText.of(now.toString())));
+    /** Prints a line for each step of a change, and returns the last. */
+    final Placement follow(Flux<Placement> change) {
+        Placement last = null;
+        for (Placement now : change.distinctUntilChanged(Placement::toString).toIterable()) {
+            print(progressOf(now), PrintableText.of(now.toString()));
+            last = now;
+        }
+        return Objects.requireNonNull(last);
     }
 
     private static Progress progressOf(Placement now) {

@@ -10,9 +10,7 @@ import io.github.reactiveraft.examples.members.Address;
 import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.StringJoiner;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -124,25 +122,14 @@ final class HostsCommand extends HostClusterCommand {
             }
             NodeId id = NodeId.of(parts[0]);
             String address = Address.parse(parts[1]).toString();
-            tell("Adding " + id + ", which must run at " + address
-                    + " and be set to join. To undo this, drain and remove it");
-            // The replacement of a dead host is added before that can be drained, so no balance comes until then.
-            AtomicReference<Placement> last = new AtomicReference<>(hosts.placement());
-            follow(hosts.admin().addHost(id, address).doOnNext(last::set).takeUntil(now -> waitsForOthers(now, id)));
+            tell("Adding " + id + ", which must run at " + address + " and be set to join");
+            Placement last = follow(hosts.admin().addHost(id, address));
             return done(
                     id.value(),
                     id
-                            + (Objects.requireNonNull(last.get()).isBalanced()
+                            + (last.isBalanced()
                                     ? " is added"
-                                    : " is added, but another host is down: start or drain that one"));
-        }
-
-        private static boolean waitsForOthers(Placement now, NodeId id) {
-            HostStatus added = now.hosts().get(id);
-            return added != null
-                    && added.isUp()
-                    && !added.kinds().isEmpty()
-                    && now.hosts().values().stream().anyMatch(other -> !other.isUp() && !other.isDraining());
+                                    : " is added, but not balanced yet: see 'raft hosts'"));
         }
     }
 

@@ -145,7 +145,7 @@ class HostCommandsTest {
         raft("hosts").failed(1);
         assertThat(raft("hosts drain h3").failed(1)).contains("add a host first");
         start(4);
-        assertThat(raft("hosts add h4=" + address(4)).done()).contains("another host is down");
+        assertThat(raft("hosts add h4=" + address(4)).done()).contains("not balanced yet");
         raft("hosts drain h3").done();
         raft("hosts remove h3").done();
         assertThat(raft("groups").out()).contains("h1,h2,h4");

@@ -43,6 +43,7 @@ final class SettingFlags {
             add(
                     command,
                     option("--" + setting.key(), setting)
+                            .hidden(setting.isOnlyForHosts())
                             .description(description(setting) + (alias == null ? "" : " Also " + alias + ".")));
             if (alias != null) {
                 add(command, option(alias, setting).hidden(true));
