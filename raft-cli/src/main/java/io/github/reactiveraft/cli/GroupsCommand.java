@@ -30,7 +30,8 @@ import picocli.CommandLine.Parameters;
             GroupsCommand.MoveCommand.class,
             GroupsCommand.RestartCommand.class,
             GroupsBackupCommand.class,
-            GroupsRestoreCommand.class
+            GroupsRestoreCommand.class,
+            GroupsReplaceCommand.class
         })
 final class GroupsCommand extends HostClusterCommand {
 

@@ -3,7 +3,6 @@ package io.github.reactiveraft.cli;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.HostAdmin;
-import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.cli.report.PrintedBackup;
 import io.github.reactiveraft.core.Backups;
@@ -59,10 +58,7 @@ final class GroupsRestoreCommand extends HostClusterCommand {
     @Override
     int run(Hosts hosts) {
         try (ImportDirectory imports = new ImportDirectory(directory, hosts.clusterId())) {
-            HostStatus host = hosts.placement().hosts().get(imports.host());
-            if (host == null || !host.isUp()) {
-                throw refused(imports.host() + " does not run in this cluster: start it, or restore on another host");
-            }
+            hosts.requireUp(imports.host());
             List<Wanted> all = Files.isDirectory(source) ? fromManifest() : List.of(fromFile());
             for (Wanted wanted : all) {
                 requireNoOtherGroup(hosts, imports, wanted);

@@ -2,12 +2,14 @@ package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostClient;
+import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.cli.report.ReportingCommand;
@@ -58,6 +60,13 @@ abstract class HostClusterCommand extends ReportingCommand {
             return placement.groups().values().stream()
                     .filter(group -> group.spec().name().equals(name))
                     .toList();
+        }
+
+        void requireUp(NodeId id) {
+            HostStatus host = placement.hosts().get(id);
+            if (host == null || !host.isUp()) {
+                throw refused(id + " does not run in this cluster: start it, or use another host");
+            }
         }
 
         GroupSpec spec(String name) {

@@ -46,6 +46,7 @@ final class HostsCommand extends HostClusterCommand {
             List<String> kinds,
             boolean up,
             boolean draining,
+            boolean catalogVoter,
             int replicas,
             int leaders) {
 
@@ -57,6 +58,7 @@ final class HostsCommand extends HostClusterCommand {
                     List.copyOf(host.kinds()),
                     host.isUp(),
                     host.isDraining(),
+                    host.isCatalogVoter(),
                     host.replicaCount(),
                     host.leaderCount());
         }
@@ -71,12 +73,13 @@ final class HostsCommand extends HostClusterCommand {
     int run(Hosts hosts) {
         Placement now = hosts.placement();
         List<Row> rows = now.hosts().values().stream().map(Row::of).toList();
-        TextTable table = new TextTable("HOST", "ADDRESS", "ZONE", "STATE", "REPLICAS", "LEADERS", "KINDS");
+        TextTable table = new TextTable("HOST", "ADDRESS", "ZONE", "STATE", "CATALOG", "REPLICAS", "LEADERS", "KINDS");
         rows.forEach(row -> table.add(
                 row.host(),
                 row.address(),
                 row.zone(),
                 row.state(),
+                row.catalogVoter() ? "voter" : "learner",
                 row.replicas(),
                 row.leaders(),
                 String.join(",", row.kinds())));
@@ -126,10 +129,7 @@ final class HostsCommand extends HostClusterCommand {
             Placement last = follow(hosts.admin().addHost(id, address));
             return done(
                     id.value(),
-                    id
-                            + (last.isBalanced()
-                                    ? " is added"
-                                    : " is added, but not balanced yet: see 'raft hosts'"));
+                    id + (last.isBalanced() ? " is added" : " is added, but not balanced yet: see 'raft hosts'"));
         }
     }
 

@@ -12,6 +12,7 @@ import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
 import io.github.reactiveraft.core.storage.internal.file.FileOwner;
+import io.github.reactiveraft.core.storage.internal.file.ForcedRecoveryFile;
 import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
 import java.io.Closeable;
 import java.io.IOException;
@@ -65,9 +66,28 @@ final class ImportDirectory implements Closeable {
     boolean isSourceOf(GroupStatus group, Backup backup) throws IOException {
         List<String> receipt = receipt(group.id().name());
         return receipt.contains(backup.checksum())
-                && group.clusterId()
-                        .map(id -> receipt.contains(id.toString()))
-                        .orElseGet(() -> group.spec().importHost().equals(Optional.of(host())));
+                && group.clusterId().map(id -> receipt.contains(id.toString())).orElseGet(() -> isImporting(group));
+    }
+
+    /** Whether the group does not serve yet, and takes its state from this host. */
+    boolean isImporting(GroupStatus group) {
+        return group.clusterId().isEmpty() && group.spec().importHost().equals(Optional.of(host()));
+    }
+
+    boolean has(String group) {
+        return Files.exists(directory.resolve(group));
+    }
+
+    /** Fails unless this host's replica of the group was put here and recovered by force. */
+    void requireRecovered(String group) throws IOException {
+        Path replica = directory.resolve(group);
+        FileOwner found = Files.exists(replica.resolve(ForcedRecoveryFile.NAME))
+                ? IdentityFile.read(Disk.in(replica)).owner()
+                : null;
+        if (found == null || !found.group().equals(group) || !found.node().equals(owner.node())) {
+            throw new IllegalArgumentException(replica + " is not this host's replica of " + group
+                    + " after 'raft log unsafe-recover': put that there, or name a backup");
+        }
     }
 
     /** Replaces what an earlier restore has left, whose indexes may no longer be above those that clients have seen. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
+import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.RaftHost;
 import io.github.reactiveraft.core.HostServer;
@@ -174,9 +175,37 @@ class HostCommandsTest {
         raft("groups restore DIR/part b --as c --directory DIR/h1").done();
         raft("groups backup DIR/last a --unsafe-local --timeout 3s").done();
         start(4, root.resolve("empty4"));
+        String replace = "groups unsafe-replace --directory DIR/h1 ";
+        assertThat(raft(replace + "b DIR/part/b.backup --accept-data-loss").failed(1))
+                .contains("has a leader");
+        assertThat(raft(replace + "a DIR/part/b.backup --accept-data-loss").failed(2))
+                .contains("not of a");
+        assertThat(raft(replace + "a --accept-data-loss").failed(2)).contains("name a backup");
+        assertThat(raft(replace + "a DIR/last/a.backup").failed(1)).contains("would be lost");
         start(5, root.resolve("empty5"));
-        raft("groups delete a --yes").done();
-        raft("groups restore DIR/last --directory DIR/h1").done();
+        raft(replace + "a DIR/last/a.backup --accept-data-loss").done();
+
+        assertThat(read("a")).isEqualTo("kept");
+    }
+
+    @Test
+    @Tag("sweep")
+    void groupWithoutAMajorityGoesOnFromARecoveredReplica() throws IOException {
+        bootstrap(3);
+        raft("groups create a --kind echo --hosts h1,h2").done();
+        write("a", "kept");
+        Path survivor = replica(1, "a");
+        Path lost = replica(2, "a");
+        stop(2);
+        stop(1);
+        Files.move(lost, root.resolve("lost"));
+
+        Files.move(survivor, Files.createDirectory(root.resolve("h1/import")).resolve("a"));
+        raft("log unsafe-recover DIR/h1/import/a --accept-data-loss").done();
+        start(1);
+        start(2);
+        until(now -> first().health().isReady() && now.hosts().values().stream().allMatch(HostStatus::isUp));
+        raft("groups unsafe-replace a --directory DIR/h1 --accept-data-loss").done();
 
         assertThat(read("a")).isEqualTo("kept");
     }
