@@ -49,7 +49,7 @@ class CatalogTest {
         fixture.apply("purge", old);
         GroupId next = create(A);
 
-        fixture.apply("delete", old);
+        assertRefused("Another group", "delete", old);
         fixture.apply("purge", next);
 
         assertThat(Stream.of(old, next, neighbour).map(fixture.catalog::hasDeleted))

@@ -56,8 +56,7 @@ public final class CatalogChange {
         switch (in.text()) {
             case "create" -> create(GroupSpec.parse(in.text()));
             case "update" -> update(GroupSpec.parse(in.text()));
-            case "delete" ->
-                ifPresent(in, one -> before.named(one.spec().name()).forEach(group -> put(group.deleted(version))));
+            case "delete" -> delete(GroupId.parse(in.text()));
             case "restart" -> existing(in.text()).forEach(group -> put(group.restarted(version)));
             case "replace" -> ifPresent(in, group -> replace(group, in.host()));
             case "renew" -> ifPresent(in, this::renew);
@@ -99,6 +98,16 @@ public final class CatalogChange {
         requireHosts(spec);
         spec.importHost().ifPresent(host -> requireAccepts(host, spec));
         spec.groupNames().forEach(name -> putNew(name, spec));
+    }
+
+    private void delete(GroupId id) {
+        CatalogGroup named = groups.get(id.name());
+        if (named != null) {
+            require(
+                    named.id().equals(id),
+                    "Another group has got the name " + id.name() + " meanwhile: repeat the call to delete that one");
+            before.named(named.spec().name()).forEach(group -> put(group.deleted(version)));
+        }
     }
 
     private void putNew(String name, GroupSpec spec) {

@@ -74,7 +74,9 @@ class StartingClientsTest {
         Endpoint silent = Endpoint.toReach(Peers.freeAddress());
         ClusterLinks client = start(withSilentSeed(List.of(silent), Duration.ofMillis(50)));
 
-        StepVerifier.create(client.earlyEnds().takeUntilOther(client.binding().settled()))
+        StepVerifier.create(client.connections()
+                        .earlyEnds()
+                        .takeUntilOther(client.binding().settled()))
                 .expectComplete()
                 .verify(Peers.SOON);
     }
@@ -91,7 +93,9 @@ class StartingClientsTest {
 
         ClusterLinks client = start(withSilentSeed(seeds, Duration.ofHours(1)));
 
-        StepVerifier.create(client.earlyEnds().takeUntilOther(client.binding().bound()))
+        StepVerifier.create(client.connections()
+                        .earlyEnds()
+                        .takeUntilOther(client.binding().bound()))
                 .then(() -> isObserved.set(true))
                 .expectNext(EarlyEnd.PARTLY_ANSWERED)
                 .expectComplete()
@@ -123,7 +127,11 @@ class StartingClientsTest {
         TlsReloader unread = new TlsReloader(KeySource.trusting(Path.of("ca.pem")), "client", any -> {});
         links.add(new ClusterLinks(settings, new TlsDialer(unread, new DenialLog("client"), "orders", null, null)));
 
-        links.get(0).connect(settings.seeds().get(0)).onErrorComplete().block(Peers.SOON);
+        links.get(0)
+                .connections()
+                .connect(settings.seeds().get(0))
+                .onErrorComplete()
+                .block(Peers.SOON);
 
         assertThat(timeouts).containsOnly(1_000);
     }
@@ -141,7 +149,12 @@ class StartingClientsTest {
 
     /** A client that has not found its cluster asks again and again, so this cannot come too late. */
     private EarlyEnd firstEarlyEnd(ClientSettings settings) {
-        return start(settings).earlyEnds().next().blockOptional(Peers.SOON).orElseThrow();
+        return start(settings)
+                .connections()
+                .earlyEnds()
+                .next()
+                .blockOptional(Peers.SOON)
+                .orElseThrow();
     }
 
     /** The last seed is the silent one. */

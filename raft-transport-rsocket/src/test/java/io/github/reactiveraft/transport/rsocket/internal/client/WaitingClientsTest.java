@@ -150,7 +150,7 @@ class WaitingClientsTest {
                 .map(Payload::release)
                 .block(Peers.SOON);
 
-        client.serving(Mono.just("an answer")).block(Peers.SOON);
+        client.connections().serving(Mono.just("an answer")).block(Peers.SOON);
         waiting.onClose().onErrorComplete().block(Peers.SOON);
 
         assertThat(client.connection(other).map(PeerLink.Open::socket).block(Peers.SOON))
