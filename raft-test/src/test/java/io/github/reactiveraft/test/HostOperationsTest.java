@@ -101,6 +101,19 @@ class HostOperationsTest {
     }
 
     @Test
+    void drainPassesOverAHostWhoseDiskHasStalled() {
+        run(admin.createGroup(A.withShards(6).withReplicas(2)).then(admin.pauseBalancing()));
+        hosts.restart("h4");
+        run(admin.addHost(H4, hosts.simulator().network().address(H4)));
+        hosts.simulator().host("h4").process().orElseThrow().stallFiles(true);
+
+        run(admin.drainHost(H3));
+
+        assertThat(host("h1").placement().problems())
+                .anyMatch(problem -> problem.startsWith("Host h4 gets no replicas"));
+    }
+
+    @Test
     void drainedHostsCanBeStoppedAtOnce() {
         run(admin.createGroup(A.withHosts("h3")));
 

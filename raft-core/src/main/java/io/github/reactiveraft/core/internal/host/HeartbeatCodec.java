@@ -69,6 +69,7 @@ final class HeartbeatCodec {
         if (report != null) {
             codec.put(report.catalogVersion())
                     .put(report.isSettled() ? 1 : 0)
+                    .put(report.canWrite() ? 1 : 0)
                     .put(report.replicas().size());
             report.replicas()
                     .forEach((group, replica) -> codec.putGroup(group)
@@ -97,7 +98,9 @@ final class HeartbeatCodec {
         return new Reply(
                 in.list(() -> in.oneOf(ANSWERS)),
                 in.number(),
-                in.number() == 0 ? null : new HostReport(in.number(), in.number() != 0, replicas(in), in.text()));
+                in.number() == 0
+                        ? null
+                        : new HostReport(in.number(), in.number() != 0, in.number() != 0, replicas(in), in.text()));
     }
 
     private static SortedMap<Long, HostReport.Replica> replicas(Input in) {

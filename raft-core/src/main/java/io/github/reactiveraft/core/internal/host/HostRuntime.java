@@ -172,7 +172,9 @@ public final class HostRuntime implements RaftHost {
         if (trustsCatalog && !replicas.isStarting()) {
             startedAt = Math.min(startedAt, loop.tick());
         }
-        HostReport own = replicas.report(loop.tick() - parts.ticks(SETTLE_TIMEOUTS) >= startedAt);
+        HostReport own = replicas.report(
+                loop.tick() - parts.ticks(SETTLE_TIMEOUTS) >= startedAt,
+                node.status().storage());
         heartbeats.publish(own);
         publishView();
         if (!hasCaughtUp

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.core.internal.host;
 
 import io.github.reactiveraft.api.RaftSettings;
+import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.LocalReplica;
 import io.github.reactiveraft.core.internal.host.catalog.Catalog;
@@ -246,7 +247,11 @@ final class Replicas {
                 }));
     }
 
-    HostReport report(boolean isSettled) {
+    HostReport report(boolean isSettled, StorageHealth catalogDisk) {
+        boolean canWrite = catalogDisk.isWritable()
+                && running().stream()
+                        .allMatch(replica -> replica.idle().isIdle()
+                                || replica.node().status().storage().isWritable());
         SortedMap<Long, HostReport.Replica> reports = new TreeMap<>();
         List<GroupId> unknown = new ArrayList<>();
         for (ReplicaSlot slot : slots.values()) {
@@ -266,7 +271,7 @@ final class Replicas {
                         + " directories of groups that the catalog never had, such as " + unknown.get(0)
                         + ". They are left as they are: check that the host has the right directory, or move them out of it and restart the host";
         return new HostReport(
-                isCurrent ? catalog.version() : 0, isSettled && isCurrent && !isClosing, reports, problem);
+                isCurrent ? catalog.version() : 0, isSettled && isCurrent && !isClosing, canWrite, reports, problem);
     }
 
     private String bootstrapRisk() {

@@ -58,7 +58,7 @@ final class CatalogFixture {
                             number,
                             new HostReport.Replica(
                                     host.equals(leaders.get(number)) ? 1 : 0, HostReport.State.READY, "")));
-            reports.put(host, new HostReport(catalog.version(), true, replicas, ""));
+            reports.put(host, new HostReport(catalog.version(), true, true, replicas, ""));
         }
         reports.keySet().removeAll(down);
         return new ClusterView(

@@ -37,7 +37,11 @@ class HeartbeatCodecTest {
     @Test
     void replyThatIsCutOffIsRefused() {
         HostReport report = new HostReport(
-                3, true, new TreeMap<>(Map.of(-4L, new HostReport.Replica(2, HostReport.State.READY, "Grüße"))), "why");
+                3,
+                true,
+                false,
+                new TreeMap<>(Map.of(-4L, new HostReport.Replica(2, HostReport.State.READY, "Grüße"))),
+                "why");
         HeartbeatCodec.Reply reply = new HeartbeatCodec.Reply(List.of(IdleBeat.Answer.values()), 8, report);
         Bytes bytes = HeartbeatCodec.encode(reply);
 

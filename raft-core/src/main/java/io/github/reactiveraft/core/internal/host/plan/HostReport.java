@@ -8,11 +8,13 @@ import java.util.SortedMap;
  *
  * @param catalogVersion the catalog that it has acted on; 0 until it has caught up with that since its start
  * @param isSettled whether it has started its replicas a while ago, and is not stopping
+ * @param canWrite false while its disk is full or has stalled
  * @param replicas by the number of the group; all that have a directory, or are getting one
  * @param problem of the host itself, or empty
  */
-public record HostReport(long catalogVersion, boolean isSettled, SortedMap<Long, Replica> replicas, String problem) {
-    public static final HostReport NONE = new HostReport(0, false, Collections.emptySortedMap(), "");
+public record HostReport(
+        long catalogVersion, boolean isSettled, boolean canWrite, SortedMap<Long, Replica> replicas, String problem) {
+    public static final HostReport NONE = new HostReport(0, false, false, Collections.emptySortedMap(), "");
 
     /** How far a replica is. */
     public enum State {

@@ -76,13 +76,18 @@ public final class Placements {
     }
 
     private static Optional<String> problem(ClusterView view, CatalogHost host) {
+        if (view.isUp(host.id()) && !view.report(host.id()).canWrite()) {
+            return Optional.of(
+                    "Host " + host.id()
+                            + " gets no replicas, because its disk is full or has stalled: check the device and its free space");
+        }
         if (view.isUp(host.id())) {
             return Optional.of(view.report(host.id()).problem()).filter(text -> !text.isEmpty());
         }
         return host.isActive()
                 ? Optional.of(
                         "Host " + host.id()
-                                + " does not answer: start it, also with an empty directory if its disk is lost; drain it if it is gone for good")
+                                + " does not answer the host that was asked: if it runs, check the network; else start it, also with an empty directory if its disk is lost; drain it if it is gone for good")
                 : Optional.empty();
     }
 

@@ -170,9 +170,9 @@ public final class ReplicaPlanner {
     }
 
     private boolean works(CatalogGroup group, NodeId host) {
-        return view.isUp(host)
-                && (view.replica(group, host).isReady()
-                        || view.replica(group, host).problem().isEmpty());
+        return view.replica(group, host).isReady()
+                || (view.report(host).canWrite()
+                        && view.replica(group, host).problem().isEmpty());
     }
 
     private boolean isFailedNewcomer(CatalogGroup group, NodeId host) {

@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
 
 /**
  * One replica's use of its host's transport. On the wire, the group is named by its id, so a replica of a deleted group
@@ -27,13 +28,15 @@ import reactor.core.publisher.Mono;
 public final class GroupTransport implements RaftTransport {
     private final HostTransport host;
     private final GroupId group;
+    private final Scheduler loop;
     private final Map<NodeId, RaftPeer> peers = new ConcurrentSkipListMap<>();
     private volatile @Nullable Started started;
     private volatile boolean isStopped;
 
     private record Started(LocalNode local, RequestHandler handler) implements HostHandler.Route {}
 
-    GroupTransport(HostTransport host, GroupId group) {
+    GroupTransport(HostTransport host, GroupId group, Scheduler loop) {
+        this.loop = loop;
         this.host = host;
         this.group = group;
     }
@@ -60,7 +63,7 @@ public final class GroupTransport implements RaftTransport {
         return peers.computeIfAbsent(
                 id,
                 unknown -> new Peer(
-                        host.peer(Objects.requireNonNull(started, "not started").local(), id)));
+                        host.peer(Objects.requireNonNull(started, "not started").local(), id), loop));
     }
 
     @Override
@@ -79,7 +82,7 @@ public final class GroupTransport implements RaftTransport {
     }
 
     /** A host that answers in place of its replica has another directory id. To the group, that member is just down. */
-    private record Peer(RaftPeer shared) implements RaftPeer {
+    private record Peer(RaftPeer shared, Scheduler loop) implements RaftPeer {
         @Override
         public NodeId id() {
             return shared.id();
@@ -92,12 +95,19 @@ public final class GroupTransport implements RaftTransport {
 
         @Override
         public Mono<PeerReply> call(RaftRequest request) {
-            return shared.call(request).map(this::ofReplica);
+            return checked(shared.call(request));
         }
 
         @Override
         public Mono<PeerReply> send(PeerMessage message) {
-            return shared.send(message).map(this::ofReplica);
+            return checked(shared.send(message));
+        }
+
+        /** Fails on the group's loop, because Reactor logs an error that races with a timeout there as dropped. */
+        private Mono<PeerReply> checked(Mono<PeerReply> call) {
+            return call.map(this::ofReplica)
+                    .onErrorResume(
+                            failure -> Mono.<PeerReply>error(failure).hide().subscribeOn(loop));
         }
 
         private PeerReply ofReplica(PeerReply reply) {

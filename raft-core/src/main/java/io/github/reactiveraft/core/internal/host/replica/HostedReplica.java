@@ -60,7 +60,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
         this.budgets = budgets;
         this.clock = new PausableClock(loop);
         this.idle = new IdleTracker(group.number(), loop, clock, timing, observer);
-        this.transport = new GroupTransport(host, group);
+        this.transport = new GroupTransport(host, group, loop);
     }
 
     public void started(RunningNode<?, ?, ?> running) {

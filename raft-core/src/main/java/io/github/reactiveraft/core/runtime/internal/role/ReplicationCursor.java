@@ -129,6 +129,7 @@ public final class ReplicationCursor {
             nextIndex = Math.max(nextIndex, cut.request().verifiedIndex() + 1);
         }
         nextIndex = Math.max(nextIndex, matchIndex + 1);
+        loaded = loaded.lastIndex() > matchIndex ? loaded : EntryBatch.empty();
     }
 
     /** If the heartbeat was about the entry that is being probed, the probe in flight does not count any more. */

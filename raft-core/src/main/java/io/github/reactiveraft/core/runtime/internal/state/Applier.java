@@ -113,7 +113,10 @@ public final class Applier<C, R> {
 
     /** Applies entries, and emits each slice. Fails if the log cannot be read or the state machine throws. */
     public Flux<Slice> applied() {
-        return drain.rounds(this::slice, this::hasMore).doOnNext(slice -> sessionCount = replica.sessionCount());
+        return drain.rounds(this::slice, this::hasMore).doOnNext(slice -> {
+            sessionCount = replica.sessionCount();
+            loaded = loaded.lastIndex() > lastApplied ? loaded : EntryBatch.empty();
+        });
     }
 
     private boolean hasMore() {
@@ -173,7 +176,7 @@ public final class Applier<C, R> {
         }
         // Later entries may be replaced before the batch arrives here, because they are not committed yet.
         long committed = commitIndex;
-        return log.fromDisk(next, group.limits().windowBytes())
+        return log.fromDisk(next, log.windowBytes(group.limits()))
                 .map(batch -> batch.upTo(committed))
                 .doOnNext(batch -> loaded = batch);
     }

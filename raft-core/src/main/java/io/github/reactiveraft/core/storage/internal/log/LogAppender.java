@@ -137,6 +137,9 @@ public final class LogAppender {
         flush();
         segment.file().force();
         groupStart = position;
+        if (buffer.limit() > BUFFER_BYTES) {
+            releaseBuffer();
+        }
     }
 
     /**

@@ -10,7 +10,7 @@ public record SegmentSizes(int first, int largest) {
         return new SegmentSizes(isGrowing ? Math.min(SMALL_BYTES, largest / 4) : largest, largest);
     }
 
-    boolean isGrowing() {
+    public boolean isGrowing() {
         return first < largest;
     }
 

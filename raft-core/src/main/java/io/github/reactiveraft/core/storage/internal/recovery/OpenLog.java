@@ -30,6 +30,7 @@ final class OpenLog {
     private final OpenDirectoryFiles files;
     private final OpenIdentityFile identityFile;
     private final int entryBytes;
+    private final boolean isOneOfMany;
     private final LogIndex index = new LogIndex();
     private final LogAppender appender;
     private final LogReader reader;
@@ -42,6 +43,7 @@ final class OpenLog {
         this.background = new BackgroundWork(disk);
         this.files = files;
         this.identityFile = new OpenIdentityFile(disk, files.identity());
+        this.isOneOfMany = sizes.isGrowing();
         this.entryBytes = identity.entryBytes();
         LogRecovery recovery = new LogRecovery(disk, files, index, entryBytes);
         SegmentScan.End end = recovery.run(sizes.first());
@@ -91,7 +93,7 @@ final class OpenLog {
     private long lastTimestamp() throws IOException {
         long last = index.lastIndex();
         if (last > index.base().index()) {
-            return reader.read(index, last, 1).timestamp(last);
+            return read(last, 1).timestamp(last);
         }
         SnapshotMeta newest = snapshots.newest();
         return newest == null ? 0 : newest.timestamp();
@@ -214,7 +216,11 @@ final class OpenLog {
             throw new IllegalArgumentException(
                     "No entry " + fromIndex + " in a log from " + index.base() + " to " + index.lastIndex());
         }
-        return reader.read(index, fromIndex, maxBytes);
+        EntryBatch entries = reader.read(index, fromIndex, maxBytes);
+        if (isOneOfMany) {
+            reader.releaseBuffer();
+        }
+        return entries;
     }
 
     /** Reads entries behind damage; none if their segment was deleted. */
