@@ -27,7 +27,7 @@ abstract class ConnectedCommand extends ReportingCommand {
             if (String.valueOf(failure.getMessage()).contains("is a host, and knows no group")) {
                 throw new IllegalArgumentException(
                         "These are hosts, and they know no group " + connection.group()
-                                + ": name a group or shard with --group. 'raft groups' lists them, and 'raft hosts' shows the hosts",
+                                + ": name a group or shard with --group. A shard is named like orders.0of4. 'raft groups' lists them, and 'raft hosts' shows the hosts",
                         failure);
             }
             throw failure;

@@ -72,13 +72,16 @@ final class HostHeartbeats {
         transfers.addAll(planned);
     }
 
-    void tick(RaftView catalog) {
+    /** Returns whether all replicas are idle. */
+    boolean tick(RaftView catalog) {
+        boolean areIdle = true;
         SortedMap<NodeId, List<IdleBeat>> beats = new TreeMap<>();
         catalog.membership().members().keySet().forEach(host -> beats.put(host, new ArrayList<>()));
         beats.remove(parts.self());
         heard.entrySet().removeIf(last -> loop.tick() - last.getValue().sentAt() > parts.ticks(DOWN_TIMEOUTS));
         for (HostedReplica replica : replicas.running()) {
             IdleBeat beat = replica.idle().tick();
+            areIdle &= replica.idle().isIdle();
             if (beat != null) {
                 Membership members = replica.view().membership();
                 beats.forEach((host, list) -> {
@@ -94,6 +97,7 @@ final class HostHeartbeats {
         }
         transfersOf(parts.self()).forEach(this::transfer);
         transfers.clear();
+        return areIdle;
     }
 
     private List<LeaderPlanner.Transfer> transfersOf(NodeId host) {

@@ -143,13 +143,9 @@ public final class HostRuntime implements RaftHost {
     }
 
     private void tick() {
-        heartbeats.tick(catalogLoop.view());
+        boolean areIdle = heartbeats.tick(catalogLoop.view());
         boolean hasNews = catalog().version() != view.catalog().version();
-        if (hasNews
-                || !hasCaughtUp
-                || replicas.isStarting()
-                || !replicas.running().stream()
-                        .allMatch(replica -> replica.idle().isIdle())) {
+        if (hasNews || !hasCaughtUp || replicas.isStarting() || !areIdle) {
             awakeAt = loop.tick();
             budgets.divide(replicas.running());
             replicas.running()
@@ -280,9 +276,9 @@ public final class HostRuntime implements RaftHost {
         return id() + " is a host, and knows no group " + name
                 + catalog.named(name.replaceFirst("[.].*", "")).stream()
                         .findFirst()
-                        .map(other -> ", but " + other.id().name() + ": "
-                                + other.spec().name() + " has shards="
-                                + other.spec().shards())
+                        .map(other -> ": " + other.spec().name() + " was created with shards="
+                                + other.spec().shards() + ", so the name of its first group is "
+                                + other.id().name())
                         .orElse(": check the name, or create the group");
     }
 

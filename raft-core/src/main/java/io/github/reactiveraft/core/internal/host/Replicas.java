@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,6 +49,9 @@ final class Replicas {
     private final HostBudgets budgets;
     private final SortedMap<String, ReplicaSlot> slots = new TreeMap<>();
     private final SortedMap<Long, HostedReplica> running = new TreeMap<>();
+    /** The same, for the look-ups of each heartbeat. */
+    private final Map<Long, HostedReplica> byNumber = new LinkedHashMap<>();
+
     private final Map<String, HostedReplica> routes = new ConcurrentSkipListMap<>();
     private final Sinks.Many<LocalReplica> started = Sinks.many().multicast().directBestEffort();
     private final Sinks.Empty<Void> closed = Sinks.empty();
@@ -74,7 +78,7 @@ final class Replicas {
 
     @Nullable
     HostedReplica running(long group) {
-        return running.get(group);
+        return byNumber.get(group);
     }
 
     /** By the text of the group's id; from any thread. */
@@ -212,6 +216,7 @@ final class Replicas {
                     slot.replica = replica;
                     slot.problem = "";
                     running.put(slot.id.number(), replica);
+                    byNumber.put(slot.id.number(), replica);
                     routes.put(slot.id.toString(), replica);
                     loop.spawn(node.terminated()
                             .materialize()
@@ -225,6 +230,7 @@ final class Replicas {
     private void ended(ReplicaSlot slot, HostedReplica replica, @Nullable Throwable failure) {
         slot.replica = null;
         running.remove(slot.id.number());
+        byNumber.remove(slot.id.number());
         routes.remove(slot.id.toString());
         if (failure == null) {
             slot.closedWith = replica.view();

@@ -141,6 +141,9 @@ public final class Placements {
                     + " are empty: bring their directories back, or see docs/operate/hosts.md";
         }
         return " has no leader: "
-                + (down.isEmpty() ? "if that lasts, ask the group for its diagnosis" : "start " + down);
+                + (down.isEmpty()
+                        ? "if that lasts, run raft diagnose --group "
+                                + group.id().name()
+                        : "start " + down);
     }
 }

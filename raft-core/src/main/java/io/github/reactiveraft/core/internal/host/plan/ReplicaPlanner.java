@@ -24,7 +24,7 @@ public final class ReplicaPlanner {
     private static final int MAX_MOVES = 8;
 
     /** So many new groups are bootstrapped at a time. */
-    private static final int MAX_BOOTSTRAPS = 128;
+    private static final int MAX_BOOTSTRAPS = 64;
 
     private final ClusterView view;
     private final List<CatalogHost> hosts;

@@ -103,14 +103,20 @@ public final class IdleTracker implements StepObserver {
     /** One heartbeat interval has passed. Returns what to send to the other members, if this one leads without news. */
     public @Nullable IdleBeat tick() {
         tick++;
-        int progress = loop.progress();
-        stuckTicks = progress >= 0 && progress == seenProgress ? stuckTicks + 1 : 0;
-        seenProgress = progress;
+
         pausedTicks = isIdle() ? pausedTicks + 1 : 0;
         if (pausedTicks == timeoutTicks) {
             execute(node().control()::releaseBuffers);
         }
-        if (beat == null && isIdle() && tick - heardAt <= timeoutTicks / 2 + 1) {
+        boolean staysIdle = isIdle() && (beat != null || tick - heardAt <= timeoutTicks / 2 + 1);
+        // The rest costs a cache miss for each object, so an idle replica gets there once in an election timeout.
+        if (staysIdle && seenProgress < 0 && (tick + group) % timeoutTicks != 0) {
+            return beat;
+        }
+        int progress = loop.progress();
+        stuckTicks = progress >= 0 && progress == seenProgress ? stuckTicks + 1 : 0;
+        seenProgress = progress;
+        if (staysIdle && beat == null) {
             return null;
         }
         RaftView view = raftLoop().view();
