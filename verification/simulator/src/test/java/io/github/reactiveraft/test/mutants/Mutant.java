@@ -110,7 +110,7 @@ record Mutant(String name, SortedMap<String, String> labels, List<SourceChange> 
 
     /** The simulations of a single group would search for these in vain. */
     boolean isOfHosts() {
-        return killedBy().stream().anyMatch(test -> test.contains(".HostChaos"));
+        return killedBy().stream().anyMatch(test -> test.contains(".Host") || test.contains(".host."));
     }
 
     /** The changed files as they would be, by their path in the project. */
