@@ -142,6 +142,13 @@ public final class HostRuntime implements RaftHost {
         return sync.isCurrent() ? machine.catalog() : copy;
     }
 
+    /** Whether the catalog's members no longer include this host with this directory; from any thread. */
+    private boolean isRemoved() {
+        return node.status().problem().isPresent()
+                && !node.status().hasEnded()
+                && node.clusterIdentity().isPresent();
+    }
+
     private void tick() {
         boolean areIdle = heartbeats.tick(catalogLoop.view());
         boolean hasNews = catalog().version() != view.catalog().version();
@@ -163,6 +170,7 @@ public final class HostRuntime implements RaftHost {
 
     private void synchronize() {
         Catalog catalog = catalog();
+        replicas.removed(isRemoved());
         replicas.reconcile(catalog, sync.isCurrent());
         trustsCatalog = sync.isCurrent() || (copy.version() > 0 && loop.tick() >= parts.ticks(COPY_TIMEOUTS));
         if (trustsCatalog && !replicas.isStarting()) {
@@ -246,10 +254,7 @@ public final class HostRuntime implements RaftHost {
 
     /** A replica serves clients only if it has the log that the catalog names. */
     ClientGateway clients(String name) {
-        if (!trustsCatalog
-                || (node.status().problem().isPresent()
-                        && !node.status().hasEnded()
-                        && node.clusterIdentity().isPresent())) {
+        if (!trustsCatalog || isRemoved()) {
             throw new RaftException.Unavailable(
                     id() + " is starting or was removed, so its list of groups may be outdated: ask another host");
         }

@@ -62,6 +62,7 @@ final class Replicas {
     private Catalog catalog = Catalog.EMPTY;
     private boolean isCurrent;
     private boolean isClosing;
+    private boolean isRemoved;
     private int busyCount;
 
     Replicas(HostParts parts, HostLoop loop, HostBudgets budgets, List<GroupId> onDisk) {
@@ -91,6 +92,11 @@ final class Replicas {
         return started.asFlux()
                 .onBackpressureBuffer()
                 .mergeWith(Flux.defer(() -> Flux.fromIterable(List.copyOf(running()))));
+    }
+
+    /** A host that was removed gets no news from the catalog, so it runs no replicas. */
+    void removed(boolean now) {
+        isRemoved = now;
     }
 
     boolean isStarting() {
@@ -132,6 +138,7 @@ final class Replicas {
             slot.closedWith = null;
         }
         ReplicaSlot.Goal goal = isClosing ? ReplicaSlot.Goal.STOP : slot.goal(catalog, isCurrent, parts.self());
+        goal = isRemoved && goal == ReplicaSlot.Goal.RUN ? ReplicaSlot.Goal.STOP : goal;
         HostedReplica replica = slot.replica;
         boolean isDue = loop.tick() >= slot.retryAt;
         if (replica != null) {

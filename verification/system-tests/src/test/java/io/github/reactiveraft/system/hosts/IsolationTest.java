@@ -66,7 +66,7 @@ class IsolationTest {
     void groupThatNeverReturnsTakesOneThreadAndItsShareOfMemory(@TempDir Path root) {
         try (LocalHosts hosts = start(root, () -> {
             while (isBroken.get()) {
-                Thread.onSpinWait();
+                // BlockHound would end any other way of waiting with an error.
             }
         })) {
             try {
