@@ -151,9 +151,13 @@ class HostOperationsTest {
         hosts.crash("h3");
         runFor(5, admin.deleteGroup("a"));
         run(admin.drainHost(H3).then(admin.removeHost(H3)));
+        // For a moment, the leader still sends its log to a removed member.
+        hosts.advance(Duration.ofSeconds(5));
 
         hosts.restart("h3");
+        hosts.advance(Duration.ofSeconds(5));
 
+        assertThat(host("h3").replica("a")).isEmpty();
         StepVerifier.create(hosts.group("a", new NewerSum()).read("sum")).verifyError(RaftException.Unavailable.class);
     }
 
