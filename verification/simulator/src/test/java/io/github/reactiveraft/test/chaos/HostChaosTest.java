@@ -29,7 +29,7 @@ import reactor.test.StepVerifier;
  */
 @ExtendWith(Quiet.class)
 class HostChaosTest {
-    private static final int SWEEP_SEED_COUNT = 50;
+    private static final int SWEEP_SEED_COUNT = 100;
 
     static LongStream seeds() {
         return Stream.of(System.getProperty("hosts.seeds", "12,42").split(",", -1))
