@@ -23,8 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class SpareSegments implements Closeable {
 
-    /** A file grows in this many chunks, unless they would be too small. */
-    private static final int CHUNKS = 256;
+    /** Each chunk costs a sync, and delays the syncs of the log by its length. */
+    private static final int MAX_CHUNK_BYTES = 256 * 1024;
+
+    private static final int MIN_CHUNK_COUNT = 32;
 
     private static final int MIN_CHUNK_BYTES = 4096;
 
@@ -98,7 +100,8 @@ final class SpareSegments implements Closeable {
         }
         Growing file = growing();
         long wanted = Math.min(upTo, segmentBytes);
-        if (wanted - file.filled >= Math.max(MIN_CHUNK_BYTES, segmentBytes / CHUNKS) && !file.hasNoRoom) {
+        if (wanted - file.filled >= Math.max(MIN_CHUNK_BYTES, Math.min(MAX_CHUNK_BYTES, segmentBytes / MIN_CHUNK_COUNT))
+                && !file.hasNoRoom) {
             background.run(() -> {
                 try {
                     fill(file, wanted);
