@@ -168,8 +168,12 @@ final class BusyGroupsCommand implements Callable<Integer> {
         List<String> neighbours = Collections.max(cluster.ledGroups(), Comparator.comparingInt(List::size));
         quiet.select(neighbours.subList(0, 1));
         cluster.client().select(neighbours.subList(1, 2));
-        // A cold client would raise the latency alone, and so lower the ratio.
-        quiet.run(load(QUIET_IN_FLIGHT, options.settle().multipliedBy(3)));
+        // Otherwise the JIT compilers would decide both figures.
+        cluster.client().begin(load(flood, Duration.ZERO));
+        quiet.run(load(QUIET_IN_FLIGHT, options.settle()));
+        quiet.run(load(1, options.settle()));
+        cluster.client().end();
+        cluster.client().select(neighbours.subList(1, 2));
         List<LoadResult> alone = samples(quiet, QUIET_IN_FLIGHT, QUIET_RATE);
         cluster.client().begin(load(flood, Duration.ZERO));
         List<LoadResult> beside = samples(quiet, QUIET_IN_FLIGHT, QUIET_RATE);

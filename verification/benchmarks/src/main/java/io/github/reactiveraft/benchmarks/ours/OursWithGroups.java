@@ -80,6 +80,10 @@ public final class OursWithGroups implements GroupSystem {
 
         @Override
         public long readyCount() {
+            // Each replica's health comes with a diagnosis. Asking all of them in each poll would delay their start.
+            if (!host.health().isReady()) {
+                return 0;
+            }
             return replicas()
                     .filter(replica -> replica.node().health().isReady())
                     .count();

@@ -38,12 +38,15 @@ final class SpreadCaller implements Caller {
         });
     }
 
-    /** Adds 0 in every group, and waits for the sums. Repeats a failed command once, as during an election. */
+    /**
+     * Adds 0 in one group after the other, so that a client looks for one leader at a time. Repeats a failed command
+     * once, as during an election.
+     */
     List<Long> sums() {
-        List<CompletableFuture<Long>> sums = groups.stream()
-                .map(group -> sum(group).exceptionallyCompose(failure -> sum(group)))
+        return groups.stream()
+                .map(group ->
+                        sum(group).exceptionallyCompose(failure -> sum(group)).join())
                 .toList();
-        return sums.stream().map(CompletableFuture::join).toList();
     }
 
     /**
