@@ -4,7 +4,6 @@ import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.Role;
-import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.PeerMessage;
 import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
@@ -15,6 +14,7 @@ import io.github.reactiveraft.core.internal.host.replica.HostedReplica;
 import io.github.reactiveraft.core.internal.host.replica.IdleBeat;
 import io.github.reactiveraft.core.protocol.RaftView;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -42,7 +42,7 @@ final class HostHeartbeats {
     private HostReport own = HostReport.NONE;
     private long ownNumber;
 
-    private record Heard(long sentAt, long reportNumber, HostReport report) {}
+    private record Heard(long sentAt, long receivedAt, long reportNumber, HostReport report, IdleAnswers answers) {}
 
     /** @param firstNumber differs between two starts, so that no host takes an earlier report for the present one */
     HostHeartbeats(HostParts parts, HostLoop loop, Replicas replicas, long firstNumber) {
@@ -78,17 +78,17 @@ final class HostHeartbeats {
         SortedMap<NodeId, List<IdleBeat>> beats = new TreeMap<>();
         catalog.membership().members().keySet().forEach(host -> beats.put(host, new ArrayList<>()));
         beats.remove(parts.self());
-        heard.entrySet().removeIf(last -> loop.tick() - last.getValue().sentAt() > parts.ticks(DOWN_TIMEOUTS));
+        forgetSilentHosts();
         for (HostedReplica replica : replicas.running()) {
             IdleBeat beat = replica.idle().tick();
             areIdle &= replica.idle().isIdle();
             if (beat != null) {
-                Membership members = replica.view().membership();
-                beats.forEach((host, list) -> {
-                    if (members.hasMember(host)) {
+                for (NodeId member : replica.idle().members()) {
+                    List<IdleBeat> list = beats.get(member);
+                    if (list != null) {
                         list.add(beat);
                     }
-                });
+                }
             }
         }
         ClusterIdentity cluster = catalog.binding().bound();
@@ -100,6 +100,21 @@ final class HostHeartbeats {
         return areIdle;
     }
 
+    private void forgetSilentHosts() {
+        long silentTicks =
+                parts.timing().electionTimeoutMin().dividedBy(parts.timing().heartbeat());
+        for (Iterator<Heard> all = heard.values().iterator(); all.hasNext(); ) {
+            Heard last = all.next();
+            boolean isDown = loop.tick() - last.sentAt() > parts.ticks(DOWN_TIMEOUTS);
+            if (isDown || loop.tick() - last.receivedAt() > silentTicks) {
+                last.answers().expire();
+            }
+            if (isDown) {
+                all.remove();
+            }
+        }
+    }
+
     private List<LeaderPlanner.Transfer> transfersOf(NodeId host) {
         return transfers.stream()
                 .filter(transfer -> transfer.from().equals(host))
@@ -107,7 +122,7 @@ final class HostHeartbeats {
     }
 
     private Mono<?> send(NodeId host, ClusterId cluster, List<IdleBeat> beats) {
-        Heard known = heard.getOrDefault(host, new Heard(0, 0, HostReport.NONE));
+        Heard known = heard.getOrDefault(host, new Heard(0, 0, 0, HostReport.NONE, new IdleAnswers(host, replicas)));
         long sentAt = loop.tick();
         PeerMessage message = new PeerMessage(
                 HeartbeatCodec.TYPE,
@@ -124,23 +139,11 @@ final class HostHeartbeats {
                 .filter(reply -> reply.answers().size() == beats.size()
                         && sentAt > heard.getOrDefault(host, known).sentAt())
                 .doOnNext(reply -> {
-                    heard.put(
-                            host,
-                            new Heard(
-                                    sentAt,
-                                    reply.reportNumber(),
-                                    Objects.requireNonNullElse(reply.report(), known.report())));
-                    answered(host, beats, reply.answers());
+                    IdleAnswers answers = heard.getOrDefault(host, known).answers();
+                    HostReport report = Objects.requireNonNullElse(reply.report(), known.report());
+                    heard.put(host, new Heard(sentAt, loop.tick(), reply.reportNumber(), report, answers));
+                    answers.update(beats, reply.answers());
                 });
-    }
-
-    private void answered(NodeId host, List<IdleBeat> beats, List<IdleBeat.Answer> answers) {
-        for (int i = 0; i < beats.size(); i++) {
-            HostedReplica replica = replicas.running(beats.get(i).group());
-            if (replica != null) {
-                replica.idle().answered(host, beats.get(i), answers.get(i));
-            }
-        }
     }
 
     RaftResponse answer(NodeId host, HeartbeatCodec.Request request) {

@@ -28,6 +28,7 @@ import io.github.reactiveraft.core.internal.host.catalog.CatalogMachine;
 import io.github.reactiveraft.core.internal.host.plan.ClusterView;
 import io.github.reactiveraft.core.internal.host.plan.HostReport;
 import io.github.reactiveraft.core.internal.host.plan.Placements;
+import io.github.reactiveraft.core.internal.host.replica.ElectionLimit;
 import io.github.reactiveraft.core.internal.host.replica.HostBudgets;
 import io.github.reactiveraft.core.internal.host.replica.HostedReplica;
 import io.github.reactiveraft.core.protocol.RaftView;
@@ -52,6 +53,12 @@ public final class HostRuntime implements RaftHost {
      * In heartbeat intervals: how often the replicas are compared with the catalog and reported, unless all are idle.
      */
     private static final int SYNC_TICKS = 2;
+
+    /**
+     * That takes longer with more groups, so it is one interval later for each so many of them, up to an election
+     * timeout.
+     */
+    private static final int GROUPS_PER_TICK = 300;
 
     /**
      * In election timeouts: a host that has started gets no leaders or moved replicas for so long. It may crash again.
@@ -155,11 +162,10 @@ public final class HostRuntime implements RaftHost {
         if (hasNews || !hasCaughtUp || replicas.isStarting() || !areIdle) {
             awakeAt = loop.tick();
             budgets.divide(replicas.running());
-            replicas.running()
-                    .forEach(replica ->
-                            replica.idle().lacksMajority(!replica.idle().isIdle() && !replica.hasMajority(view)));
+            ElectionLimit.apply(replicas.running(), view);
         }
-        if (hasNews || loop.tick() % (loop.tick() - awakeAt <= SYNC_TICKS ? SYNC_TICKS : parts.ticks(1)) == 0) {
+        long period = Math.min(parts.ticks(1), SYNC_TICKS + catalog().groups().size() / GROUPS_PER_TICK);
+        if (hasNews || loop.tick() % (loop.tick() - awakeAt <= period ? period : parts.ticks(1)) == 0) {
             synchronize();
         }
         publishView();
@@ -242,7 +248,7 @@ public final class HostRuntime implements RaftHost {
     void gone(Sender host) {
         catalogLoop.execute(() -> {
             if (catalogLoop.view().hasMet(host)) {
-                replicas.running().forEach(replica -> replica.idle().gone(host.node()));
+                ElectionLimit.replace(host.node(), replicas.running());
             }
         });
     }

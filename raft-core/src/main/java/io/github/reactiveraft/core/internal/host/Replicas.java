@@ -12,8 +12,8 @@ import io.github.reactiveraft.core.internal.host.replica.HostedReplica;
 import io.github.reactiveraft.core.internal.host.replica.SerialScheduler;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,12 +43,14 @@ final class Replicas {
     private static final int RETRY_TIMEOUTS = 10;
 
     private static final int OVERDUE_TIMEOUTS = 10;
+    private static final Comparator<HostedReplica> BY_NUMBER =
+            Comparator.comparingLong(replica -> replica.group().number());
 
     private final HostParts parts;
     private final HostLoop loop;
     private final HostBudgets budgets;
     private final SortedMap<String, ReplicaSlot> slots = new TreeMap<>();
-    private final SortedMap<Long, HostedReplica> running = new TreeMap<>();
+    private final List<HostedReplica> running = new ArrayList<>();
     /** The same, for the look-ups of each heartbeat. */
     private final Map<Long, HostedReplica> byNumber = new LinkedHashMap<>();
 
@@ -73,8 +75,8 @@ final class Replicas {
     }
 
     /** In the order of their numbers. */
-    Collection<HostedReplica> running() {
-        return running.values();
+    List<HostedReplica> running() {
+        return Collections.unmodifiableList(running);
     }
 
     @Nullable
@@ -222,7 +224,7 @@ final class Replicas {
                     replica.started(node);
                     slot.replica = replica;
                     slot.problem = "";
-                    running.put(slot.id.number(), replica);
+                    running.add(-Collections.binarySearch(running, replica, BY_NUMBER) - 1, replica);
                     byNumber.put(slot.id.number(), replica);
                     routes.put(slot.id.toString(), replica);
                     loop.spawn(node.terminated()
@@ -236,7 +238,7 @@ final class Replicas {
     /** A replica that had to stop may have diverged, so it waits for an operator, and its files stay. */
     private void ended(ReplicaSlot slot, HostedReplica replica, @Nullable Throwable failure) {
         slot.replica = null;
-        running.remove(slot.id.number());
+        running.remove(replica);
         byNumber.remove(slot.id.number());
         routes.remove(slot.id.toString());
         if (failure == null) {

@@ -45,7 +45,7 @@ public final class HostBudgets {
             awake += replica.idle().isIdle() ? 0 : 1;
             background += replica.sampleBackgroundWork() ? 1 : 0;
             applying += replica.sampleApplying() ? 1 : 0;
-            watched += replica.control().watches().keptBytes() > fewChanges / 4 ? 1 : 0;
+            watched += replica.keptBytes() > fewChanges / 4 ? 1 : 0;
         }
         bufferBytes = Math.max(MIN_BUFFER_BYTES, share(halfBytes / BUFFERS_PER_GROUP, awake));
         backgroundCount = background;

@@ -44,7 +44,8 @@ public final class HostedReplica implements LocalReplica, GroupHost {
     private volatile @Nullable RunningNode<?, ?, ?> node;
     private volatile boolean isApplying;
     private long seenApplied;
-    private int watchBytes;
+    private long keptBytes;
+    private int watchBytes = Integer.MAX_VALUE;
     private volatile String moveRefusal = "";
 
     public HostedReplica(
@@ -144,7 +145,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
     /**
      * Whether a majority of its voters is known to run. One that joins has no voters yet, and nothing to do by itself.
      */
-    public boolean hasMajority(ClusterView cluster) {
+    boolean hasMajority(ClusterView cluster) {
         RaftView own = view();
         return new Quorum(own.membership()).isReached(voter -> voter.equals(own.self()) || cluster.runs(voter, group));
     }
@@ -154,10 +155,18 @@ public final class HostedReplica implements LocalReplica, GroupHost {
     }
 
     boolean sampleApplying() {
-        long applied = node().status().lastApplied();
+        long applied = idle.isIdle() ? seenApplied : node().status().lastApplied();
         isApplying = applied != seenApplied;
         seenApplied = applied;
+        if (isApplying) {
+            keptBytes = control().watches().keptBytes();
+        }
         return isApplying;
+    }
+
+    /** Of the changes that watchers may need, as of the last sample. */
+    long keptBytes() {
+        return Math.min(keptBytes, watchBytes);
     }
 
     void limitChanges(int bytes) {

@@ -19,7 +19,6 @@ import io.github.reactiveraft.core.runtime.StepObserver;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -34,36 +33,40 @@ import org.jspecify.annotations.Nullable;
  * so a pause of the whole process wakes no group.
  */
 public final class IdleTracker implements StepObserver {
-    /**
-     * Without a majority, the clock runs in one of so many intervals. It never stops, because the host may be wrong.
-     */
+    /** A clock that is slowed down runs in one of so many intervals. It never stops, because the host may be wrong. */
     private static final int SLOWDOWN = 10;
+
+    /** A follower that has restarted needs only a request or two. Its leader wakes if so many are not enough. */
+    private static final int MAX_PROBES = 4;
 
     private final long group;
     private final SerialScheduler loop;
     private final PausableClock clock;
     private final StepObserver next;
     private final long timeoutTicks;
-    private final SortedMap<NodeId, Heard> answers = new TreeMap<>();
+    private final SortedMap<NodeId, IdleBeat.Answer> answers = new TreeMap<>();
 
     // Written on the group's loop.
     private volatile @Nullable AppendReceived lastHeartbeat;
     private volatile @Nullable IdleBeat idleAt;
-    private volatile @Nullable RaftView pausedIn;
+    private long pausedEpoch;
+    private long pausedRound;
     private volatile List<NodeId> pausedWith = List.of();
     private volatile long handoverEpoch = -1;
+    private volatile boolean hasLostLeader;
 
     private @Nullable RunningNode<?, ?, ?> node;
     private @Nullable IdleBeat beat;
+    private List<NodeId> members = List.of();
     private long seenRound;
     private int seenProgress = -1;
     private long stuckTicks;
     private long tick;
     private long heardAt;
+    private long nextProbeAt;
+    private int probeCount;
     private long pausedTicks;
-    private boolean lacksMajority;
-
-    private record Heard(IdleBeat.Answer answer, long tick) {}
+    private boolean isSlowed;
 
     IdleTracker(long group, SerialScheduler loop, PausableClock clock, RaftTiming timing, StepObserver next) {
         this.group = group;
@@ -90,9 +93,14 @@ public final class IdleTracker implements StepObserver {
         return idleAt != null;
     }
 
-    /** Tells whether too few replicas run for an election. Thousands of attempts would only delay their start. */
-    public void lacksMajority(boolean isLacking) {
-        lacksMajority = isLacking;
+    /** Whether it knows no leader, or has lost contact with it. */
+    boolean needsElection() {
+        return !isIdle() && (hasLostLeader || raftLoop().view().leader() == null);
+    }
+
+    /** Tells whether its election has to wait. */
+    void slowDown(boolean mustWait) {
+        isSlowed = mustWait;
     }
 
     /** Whether the group's tasks have not got on for an election timeout. */
@@ -124,12 +132,17 @@ public final class IdleTracker implements StepObserver {
             return lead(view);
         }
         beat = null;
-        if (!lacksMajority || view.leader() != null || (tick + group) % SLOWDOWN == 0) {
+        if (!isSlowed || !needsElection() || (tick + group) % SLOWDOWN == 0) {
             wake();
         } else if (!clock.isPaused() && stuckTicks == 0) {
-            execute(clock::pause);
+            execute(this::pauseElection);
         }
         return null;
+    }
+
+    /** Those of the group when its latest beat was made. */
+    public List<NodeId> members() {
+        return members;
     }
 
     private @Nullable IdleBeat lead(RaftView view) {
@@ -139,6 +152,7 @@ public final class IdleTracker implements StepObserver {
                 || view.readRound() != seenRound
                 || isStuck()) {
             beat = new IdleBeat(group, view.term(), view.log().lastIndex());
+            members = List.copyOf(view.membership().members().keySet());
             seenRound = view.readRound();
 
             answers.clear();
@@ -146,40 +160,51 @@ public final class IdleTracker implements StepObserver {
             return null;
         }
         List<NodeId> followers = idleFollowers(view);
-        if (followers == null || (isIdle() && !pausedWith.containsAll(followers))) {
+        boolean isDifferent = answers.containsValue(IdleBeat.Answer.DIFFERENT);
+        probeCount = isDifferent ? probeCount : 0;
+        if (followers == null) {
             wake();
-        } else if (!isIdle() && stuckTicks == 0) {
+        } else if (!isDifferent && !(isIdle() && pausedWith.equals(followers)) && stuckTicks == 0) {
             execute(() -> pauseLeader(known, view.readRound(), followers));
         }
         return known;
     }
 
-    /** Null unless they make a majority, and no other member needs anything. One whose host is silent does not. */
+    /** Null unless they make a majority. */
     private @Nullable List<NodeId> idleFollowers(RaftView view) {
-        List<NodeId> followers = new ArrayList<>(answers.size());
-        for (Map.Entry<NodeId, Heard> each : answers.entrySet()) {
-            IdleBeat.Answer answer = tick - each.getValue().tick() > timeoutTicks
-                    ? IdleBeat.Answer.ABSENT
-                    : each.getValue().answer();
-            if (answer == IdleBeat.Answer.DIFFERENT) {
-                return null;
-            }
-            if (answer == IdleBeat.Answer.SAME) {
-                followers.add(each.getKey());
-            }
-        }
+        List<NodeId> followers = hostsThatSay(IdleBeat.Answer.SAME);
         return new Quorum(view.membership()).isReached(voter -> voter.equals(view.self()) || followers.contains(voter))
                 ? followers
                 : null;
     }
 
-    /** Another host has answered a beat of this leader. */
-    public void answered(NodeId host, IdleBeat sent, IdleBeat.Answer answer) {
-        if (sent.equals(beat)) {
-            answers.put(host, new Heard(answer, tick));
-            if (answer == IdleBeat.Answer.DIFFERENT) {
-                wake();
+    private List<NodeId> hostsThatSay(IdleBeat.Answer wanted) {
+        List<NodeId> hosts = new ArrayList<>(answers.size());
+        answers.forEach((host, answer) -> {
+            if (answer == wanted) {
+                hosts.add(host);
             }
+        });
+        return hosts;
+    }
+
+    /** Another host has answered a beat of this leader. That holds until the next call. */
+    public void answered(NodeId host, IdleBeat sent, IdleBeat.Answer answer) {
+        if (sent.isSame(beat)) {
+            answers.put(host, answer);
+            if (answer == IdleBeat.Answer.DIFFERENT && isIdle() && tick >= nextProbeAt) {
+                probe();
+            }
+        }
+    }
+
+    private void probe() {
+        nextProbeAt = tick + timeoutTicks / 2 + 1;
+        if (++probeCount > MAX_PROBES) {
+            wake();
+        } else if (stuckTicks == 0) {
+            List<NodeId> behind = hostsThatSay(IdleBeat.Answer.DIFFERENT);
+            execute(() -> behind.forEach(node().control().roles()::probe));
         }
     }
 
@@ -204,16 +229,27 @@ public final class IdleTracker implements StepObserver {
         return IdleBeat.Answer.SAME;
     }
 
-    /** The connection of another host has ended. */
-    public void gone(NodeId host) {
+    /**
+     * The connection of another host has ended. Returns whether that host was the leader.
+     *
+     * @param mustWait whether many elections have begun already; a busy group starts its own all the same
+     */
+    boolean gone(NodeId host, boolean mustWait) {
         RaftView view = raftLoop().view();
         Incarnation leader = view.incarnations().get(host);
-        if (host.equals(view.leader()) && leader != null) {
-            execute(() -> {
-                resume();
-                node().control().roles().disconnected(new Sender(host, leader));
-            });
+        if (!host.equals(view.leader()) || leader == null) {
+            return false;
         }
+        boolean waits = mustWait && isIdle();
+        isSlowed = waits;
+        execute(() -> {
+            idleAt = null;
+            if (!waits) {
+                clock.resume();
+            }
+            node().control().roles().disconnected(new Sender(host, leader));
+        });
+        return true;
     }
 
     private boolean follows(NodeId leader, IdleBeat told) {
@@ -256,6 +292,13 @@ public final class IdleTracker implements StepObserver {
     }
 
     /** On the group's loop. */
+    private void pauseElection() {
+        if (needsElection()) {
+            clock.pause();
+        }
+    }
+
+    /** On the group's loop. */
     private void pauseLeader(IdleBeat at, long round, List<NodeId> followers) {
         RaftView view = raftLoop().view();
         if (view.role() == Role.LEADER
@@ -263,9 +306,9 @@ public final class IdleTracker implements StepObserver {
                 && isIdleAt(at, view)
                 && followers.stream().allMatch(node().control().roles()::isReady)) {
             pausedWith = followers;
-            pausedIn = view;
-            idleAt = at;
-            clock.pause();
+            pauseAt(at);
+        } else {
+            resume();
         }
     }
 
@@ -273,12 +316,21 @@ public final class IdleTracker implements StepObserver {
     private void pauseFollower(NodeId leader, IdleBeat at, AppendReceived heartbeat) {
         if (follows(leader, at)) {
             raftLoop().step(new AppendReceived(0, heartbeat.from(), heartbeat.request()));
+            pauseAt(at);
+        }
+    }
+
+    /** The health of a replica does not change while its clock is paused, so it must be ready before. */
+    private void pauseAt(IdleBeat at) {
+        if (node().control().isReady().getAsBoolean()) {
+            pausedEpoch = raftLoop().view().epoch();
+            pausedRound = raftLoop().view().readRound();
             idleAt = at;
             clock.pause();
         }
     }
 
-    /** On the group's loop. Each step ends the pause, except a late answer that changes nothing. */
+    /** On the group's loop. */
     @Override
     public void onStep(Event event, List<Effect> effects, RaftView view) {
         if (event instanceof AppendReceived append && append.request().entries().isEmpty()) {
@@ -288,10 +340,31 @@ public final class IdleTracker implements StepObserver {
         } else if (event instanceof Event.HandoverLapsed) {
             handoverEpoch = -1;
         }
-        if (clock.isPaused() && !(event instanceof Event.AppendAnswered && view.equals(pausedIn))) {
+        if (event instanceof Event.ContactLapsed) {
+            hasLostLeader = view.role() == Role.FOLLOWER;
+        } else if (hasLostLeader
+                && (event instanceof AppendReceived
+                        || event instanceof Event.InstallReceived
+                        || view.role() == Role.LEADER)) {
+            hasLostLeader = false;
+        }
+        if (clock.isPaused() && !needsNoTimers(event, view)) {
             resume();
         }
         next.onStep(event, effects, view);
+    }
+
+    /** Messages that bring no news wake nobody. If its leader has news, a follower notices that the beats end. */
+    private boolean needsNoTimers(Event event, RaftView view) {
+        IdleBeat at = idleAt;
+        if (at == null) {
+            return event instanceof Event.ContactLapsed;
+        }
+        boolean isRoutine = event instanceof AppendReceived
+                || event instanceof Event.AppendAnswered
+                || event instanceof Event.HandshakeReceived
+                || event instanceof Event.Persisted;
+        return isRoutine && view.epoch() == pausedEpoch && view.readRound() == pausedRound && isIdleAt(at, view);
     }
 
     @Override

@@ -7,8 +7,8 @@ import reactor.core.Disposable;
 import reactor.core.Disposables;
 
 /**
- * A group's loop, with a clock that can stand still. No timer fires meanwhile, and none stays in the host's queue for
- * longer than its delay. Paused and resumed on the loop; read on any thread.
+ * A group's loop, with a clock that can be paused. No timer becomes due meanwhile, and none stays in the host's queue
+ * for longer than its delay. Paused and resumed on the loop; read on any thread.
  */
 final class PausableClock extends TimedScheduler {
     private final SerialScheduler loop;
@@ -83,7 +83,9 @@ final class PausableClock extends TimedScheduler {
             if (timer.isDisposed()) {
                 return;
             }
-            if (isPaused()) {
+            // One that was overdue at the pause still runs. Otherwise the group would look blocked for as long as it is
+            // idle.
+            if (isPaused() && dueAt - nanos() > 0) {
                 parked.add(this);
             } else if (state.equals(before)) {
                 task.run();

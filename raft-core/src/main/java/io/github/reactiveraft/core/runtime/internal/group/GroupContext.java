@@ -50,7 +50,7 @@ public record GroupContext(
     }
 
     /**
-     * The context for parts that watch whether members are alive. Its clock and its timers stand still while the group
+     * The context for parts that watch whether members are alive. Its clock and its timers are paused while the group
      * is idle, and the hosts watch each other instead (ADR 0056). Never use it for the log's time or a caller's
      * timeout.
      */

@@ -60,7 +60,7 @@ final class ReplicationPipeline {
     /** What the throttle asks for before the next entries. */
     private Duration pause = Duration.ZERO;
 
-    private final Sinks.Many<Long> commitNotices = Sinks.many().multicast().directBestEffort();
+    private final Sinks.Many<Long> extraHeartbeats = Sinks.many().multicast().directBestEffort();
 
     /** The highest commit index that the peer was sent, and the one that watchers there may wait for. */
     private long toldCommit;
@@ -96,7 +96,7 @@ final class ReplicationPipeline {
         int window = group.limits().windowCount();
         Flux<Event> appends = drain.rounds(this::due).flatMap(this::append, window, 1);
         Flux<Event> heartbeats = Flux.merge(
-                        heartbeatsDue(), readRounds(), commitNotices.asFlux().onBackpressureLatest())
+                        heartbeatsDue(), readRounds(), extraHeartbeats.asFlux().onBackpressureLatest())
                 .flatMap(due -> heartbeat(), HEARTBEATS_IN_FLIGHT);
         Flux<Event> wakes = leadership.changes().handle((view, nothing) -> wake());
         return Flux.merge(appends, heartbeats, wakes).doFinally(signal -> offer.end());
@@ -120,7 +120,7 @@ final class ReplicationPipeline {
             drain.wake();
         } else if (toldCommit < awaitedCommit && awaitedCommit <= cursor.matchIndex()) {
             toldCommit = awaitedCommit;
-            commitNotices.emitNext(awaitedCommit, FAIL_FAST);
+            extraHeartbeats.emitNext(awaitedCommit, FAIL_FAST);
         }
     }
 
@@ -128,6 +128,12 @@ final class ReplicationPipeline {
     void announceCommit(long index) {
         awaitedCommit = index;
         wake();
+    }
+
+    /** Sends a heartbeat, and tries again after a failure, without waiting for the timer. */
+    void probe() {
+        cursor.resume();
+        extraHeartbeats.emitNext(toldCommit, FAIL_FAST);
     }
 
     /** The requests that can be sent now, built one by one as the window asks for them. */

@@ -273,6 +273,14 @@ public final class RoleFlows {
         return node.equals(group.self()) || (pipeline != null && pipeline.isAnswering() && pipeline.isCaughtUp());
     }
 
+    /** Sends a heartbeat to a peer, and then what it lacks, if this node leads; on the loop only. */
+    public void probe(NodeId peer) {
+        ReplicationPipeline pipeline = pipelines.get(peer);
+        if (pipeline != null) {
+            pipeline.probe();
+        }
+    }
+
     /** Watchers on other members may wait for this committed entry: they should not have to wait for a heartbeat. */
     public void announceCommit(long index) {
         if (index > announced) {

@@ -53,6 +53,19 @@ class SharedThreadsTest {
     }
 
     @Test
+    void timerThatWasDueAtThePauseStillRuns() {
+        PausableClock clock = new PausableClock(loop);
+        loop.schedule(clock::pause, 1, TimeUnit.SECONDS);
+
+        StepVerifier.withVirtualTime(
+                        () -> Mono.delay(Duration.ofSeconds(1), clock).map(waited -> clock.isPaused()), () -> pool, 1)
+                .thenAwait(Duration.ofSeconds(1))
+                .expectNext(true)
+                .expectComplete()
+                .verify(Duration.ofSeconds(10));
+    }
+
+    @Test
     void floodingGroupLetsAnotherHaveItsTurn() {
         List<String> order = new ArrayList<>();
 

@@ -1,0 +1,103 @@
+package io.github.reactiveraft.test;
+
+import io.github.reactiveraft.test.sim.NetworkModel.Carriage;
+import io.github.reactiveraft.test.sim.NetworkModel;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.host.GroupSpec;
+import io.github.reactiveraft.api.host.HostAdmin;
+import io.github.reactiveraft.api.host.LocalReplica;
+import io.github.reactiveraft.test.sim.SimGroup;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import reactor.test.StepVerifier;
+
+/** What the loss and the return of a host cost its idle groups. */
+class IdleGroupsTest {
+
+    private static final GroupSpec A = GroupSpec.of("a", "sum");
+
+    private final HostCluster hosts = HostCluster.simulated(Map.of("sum", group -> new Sum()), spec -> spec.seed(1).network(NetworkModel.reliable().withCarriage(Carriage.CONNECTIONS)));
+
+    private void create(GroupSpec spec) {
+        HostAdmin admin = hosts.backgroundClient().admin();
+        StepVerifier.create(hosts.drive(
+                        admin.createGroup(spec).thenMany(admin.awaitBalance()).then(admin.pauseBalancing())))
+                .verifyComplete();
+        hosts.advance(Duration.ofSeconds(2));
+    }
+
+    private Stream<RaftNode<?, ?, ?>> nodes(String... names) {
+        return Stream.of(names)
+                .map(name -> hosts.host(name).orElseThrow())
+                .flatMap(host ->
+                        host.placement().groups().keySet().stream().flatMap(group -> host.replica(group).stream()))
+                .map(LocalReplica::node);
+    }
+
+    private List<Long> leaderTerms(String... names) {
+        return nodes(names)
+                .map(RaftNode::status)
+                .filter(status -> status.role() == Role.LEADER)
+                .map(RaftStatus::term)
+                .toList();
+    }
+
+    private String crashAFollower() {
+        String follower = leaderTerms("h1").isEmpty() ? "h1" : "h2";
+        hosts.crash(follower);
+        hosts.advance(Duration.ofSeconds(5));
+        return follower;
+    }
+
+    @Test
+    void restartedFollowerRejoinsInAFewSteps() {
+        create(A);
+        String follower = crashAFollower();
+        SimGroup group = hosts.simulator().group(hosts.simulator().groups().get(0));
+        long before = group.stepCount();
+
+        hosts.restart(follower);
+        hosts.advance(Duration.ofSeconds(10));
+
+        assertThat(group.stepCount() - before).isLessThanOrEqualTo(15);
+        assertThat(nodes("h1", "h2", "h3"))
+                .hasSize(3)
+                .allMatch(node -> node.health().isReady());
+    }
+
+    @Test
+    void idleLeaderStepsDownWhenTheOthersFallSilent() {
+        create(A);
+        String leader = nodes("h1")
+                .findAny()
+                .orElseThrow()
+                .status()
+                .leader()
+                .orElseThrow()
+                .value();
+
+        hosts.partition(leader);
+        hosts.advance(Duration.ofSeconds(3));
+
+        assertThat(leaderTerms(leader)).isEmpty();
+    }
+
+    @Test
+    void manyLeadersAreReplacedInPortions() {
+        create(A.withShards(300));
+
+        hosts.crash("h1");
+        hosts.advance(Duration.ofMillis(260));
+        assertThat(leaderTerms("h2", "h3")).hasSizeBetween(250, 295);
+
+        hosts.advance(Duration.ofMillis(200));
+        assertThat(leaderTerms("h2", "h3")).hasSize(300);
+    }
+}
