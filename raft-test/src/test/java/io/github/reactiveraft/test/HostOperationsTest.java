@@ -25,7 +25,7 @@ class HostOperationsTest {
     private static final NodeId H4 = NodeId.of("h4");
 
     private final HostCluster hosts = HostCluster.simulated(
-            Map.of("sum", group -> new NewerSum()), spec -> spec.seed(1).newcomers(1));
+            Map.of("sum", group -> new NewerSum()), spec -> spec.seed(1).newcomers(2));
     private final HostAdmin admin = hosts.backgroundClient().admin();
 
     private static final class NewerSum extends Sum {
@@ -111,6 +111,14 @@ class HostOperationsTest {
 
         assertThat(host("h1").placement().problems())
                 .anyMatch(problem -> problem.startsWith("Host h4 gets no replicas"));
+    }
+
+    @Test
+    void twoHostsCanBeAddedAtOnce() {
+        run(Flux.just(H4, NodeId.of("h5"))
+                .flatMap(host -> admin.addHost(host, hosts.simulator().network().address(host))));
+
+        assertThat(host("h1").placement().hosts()).hasSize(5);
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.github.reactiveraft.test;
 
-import io.github.reactiveraft.test.sim.NetworkModel.Carriage;
-import io.github.reactiveraft.test.sim.NetworkModel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.RaftNode;
@@ -10,6 +8,8 @@ import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.LocalReplica;
+import io.github.reactiveraft.test.sim.NetworkModel;
+import io.github.reactiveraft.test.sim.NetworkModel.Carriage;
 import io.github.reactiveraft.test.sim.SimGroup;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +23,9 @@ class IdleGroupsTest {
 
     private static final GroupSpec A = GroupSpec.of("a", "sum");
 
-    private final HostCluster hosts = HostCluster.simulated(Map.of("sum", group -> new Sum()), spec -> spec.seed(1).network(NetworkModel.reliable().withCarriage(Carriage.CONNECTIONS)));
+    private final HostCluster hosts = HostCluster.simulated(
+            Map.of("sum", group -> new Sum()),
+            spec -> spec.seed(1).network(NetworkModel.reliable().withCarriage(Carriage.CONNECTIONS)));
 
     private void create(GroupSpec spec) {
         HostAdmin admin = hosts.backgroundClient().admin();
