@@ -2,6 +2,7 @@ package io.github.reactiveraft.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.Role;
@@ -72,6 +73,20 @@ class IdleGroupsTest {
         assertThat(nodes("h1", "h2", "h3"))
                 .hasSize(3)
                 .allMatch(node -> node.health().isReady());
+    }
+
+    @Test
+    void idleLeaderDoesNotCountOnADeadFollower() {
+        create(A);
+        NodeId leader = nodes("h3").findAny().orElseThrow().status().leader().orElseThrow();
+        crashAFollower();
+
+        RaftNode<?, ?, ?> node = nodes(leader.value()).findAny().orElseThrow();
+        StepVerifier.create(hosts.drive(node.admin()
+                        .transferLeadership()
+                        .timeout(Duration.ofMillis(300), hosts.scheduler())
+                        .then()))
+                .verifyComplete();
     }
 
     @Test

@@ -306,6 +306,8 @@ public final class IdleTracker implements StepObserver {
                 && isIdleAt(at, view)
                 && followers.stream().allMatch(node().control().roles()::isReady)) {
             pausedWith = followers;
+            // By the paused clock, the last answer of a dead follower would stay recent.
+            node().control().roles().onlyAnswering(followers);
             pauseAt(at);
         } else {
             resume();

@@ -83,8 +83,7 @@ final class PausableClock extends TimedScheduler {
             if (timer.isDisposed()) {
                 return;
             }
-            // One that was overdue at the pause still runs. Otherwise the group would look blocked for as long as it is
-            // idle.
+            // An overdue timer still runs, or the group would look blocked for as long as it is idle.
             if (isPaused() && dueAt - nanos() > 0) {
                 parked.add(this);
             } else if (state.equals(before)) {

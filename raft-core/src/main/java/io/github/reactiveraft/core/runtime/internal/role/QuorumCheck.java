@@ -44,6 +44,10 @@ final class QuorumCheck {
         heard.put(peer, group.time().nanos());
     }
 
+    void forget(NodeId peer) {
+        heard.remove(peer);
+    }
+
     /** Watches one leadership; at its start, all members count as heard. */
     Flux<Event> watch(RaftView view) {
         return Flux.defer(() -> {

@@ -291,6 +291,10 @@ final class ReplicationPipeline {
         wake();
     }
 
+    void forgetAnswers() {
+        leadership.quorumCheck().forget(peer.id());
+    }
+
     boolean isAnswering() {
         return leadership.quorumCheck().isFresh(peer.id());
     }

@@ -19,6 +19,7 @@ import io.github.reactiveraft.core.runtime.internal.log.LogCache;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -271,6 +272,15 @@ public final class RoleFlows {
     public boolean isReady(NodeId node) {
         ReplicationPipeline pipeline = pipelines.get(node);
         return node.equals(group.self()) || (pipeline != null && pipeline.isAnswering() && pipeline.isCaughtUp());
+    }
+
+    /** No other peer counts as answering until it answers again; on the loop only. */
+    public void onlyAnswering(List<NodeId> answering) {
+        pipelines.forEach((peer, pipeline) -> {
+            if (!answering.contains(peer)) {
+                pipeline.forgetAnswers();
+            }
+        });
     }
 
     /** Sends a heartbeat to a peer, and then what it lacks, if this node leads; on the loop only. */
