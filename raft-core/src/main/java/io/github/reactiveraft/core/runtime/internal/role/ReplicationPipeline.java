@@ -308,10 +308,7 @@ final class ReplicationPipeline {
         return cursor.matchIndex() >= previousLastIndex;
     }
 
-    /**
-     * The log must stay behind this index: for a peer that is offered a snapshot, that would soon need another one, or
-     * that would be further without the throttle. Else very high. On the loop only.
-     */
+    /** The log must stay behind this index for a peer that needs a snapshot or is throttled; else it is very high. */
     long offeredIndex() {
         boolean isGaining = throttle.isLimiting() || (afterSnapshot != null && isAnswering());
         return Math.min(offer.lastIndex(), isGaining ? cursor.matchIndex() : Long.MAX_VALUE);
