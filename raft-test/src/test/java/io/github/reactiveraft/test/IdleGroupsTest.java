@@ -2,7 +2,6 @@ package io.github.reactiveraft.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.Role;
@@ -52,6 +51,13 @@ class IdleGroupsTest {
                 .toList();
     }
 
+    private String leader() {
+        return Stream.of("h1", "h2", "h3")
+                .filter(name -> !leaderTerms(name).isEmpty())
+                .findAny()
+                .orElseThrow();
+    }
+
     private String crashAFollower() {
         String follower = leaderTerms("h1").isEmpty() ? "h1" : "h2";
         hosts.crash(follower);
@@ -78,10 +84,10 @@ class IdleGroupsTest {
     @Test
     void idleLeaderDoesNotCountOnADeadFollower() {
         create(A);
-        NodeId leader = nodes("h3").findAny().orElseThrow().status().leader().orElseThrow();
+        String leader = leader();
         crashAFollower();
 
-        RaftNode<?, ?, ?> node = nodes(leader.value()).findAny().orElseThrow();
+        RaftNode<?, ?, ?> node = nodes(leader).findAny().orElseThrow();
         StepVerifier.create(hosts.drive(node.admin()
                         .transferLeadership()
                         .timeout(Duration.ofMillis(300), hosts.scheduler())
@@ -92,13 +98,7 @@ class IdleGroupsTest {
     @Test
     void idleLeaderStepsDownWhenTheOthersFallSilent() {
         create(A);
-        String leader = nodes("h1")
-                .findAny()
-                .orElseThrow()
-                .status()
-                .leader()
-                .orElseThrow()
-                .value();
+        String leader = leader();
 
         hosts.partition(leader);
         hosts.advance(Duration.ofSeconds(3));

@@ -54,10 +54,7 @@ public final class HostRuntime implements RaftHost {
      */
     private static final int SYNC_TICKS = 2;
 
-    /**
-     * That takes longer with more groups, so it is one interval later for each so many of them, up to an election
-     * timeout.
-     */
+    /** Each so many groups add one interval to {@link #SYNC_TICKS}, up to an election timeout. */
     private static final int GROUPS_PER_TICK = 300;
 
     /**
