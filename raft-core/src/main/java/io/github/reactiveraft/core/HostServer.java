@@ -245,7 +245,7 @@ public final class HostServer {
                         .schedulers(replica.loop(), io)
                         .warmUp(false)
                         .random(random)
-                        .observe(replica.idle())
+                        .observe(replica.observer())
                         .start())
                 .map(node -> (RunningNode<?, ?, ?>) node);
     }

@@ -136,9 +136,9 @@ class HostRestartTest {
         assertCatchesUp(follower);
     }
 
-    /** Beside a busy group, catching up is throttled by a timer, which needs the leader's clock. */
+    /** Beside a busy group, catching up is throttled by a timer. */
     @Test
-    void idleLeaderWakesIfProbesDoNotCatchAFollowerUp() {
+    void throttledCatchUpDoesNotWaitForTheIdleLeadersClock() {
         create(A);
         run(admin.createGroup(GroupSpec.of("busy", "sum")));
         String follower = crashAFollower();
@@ -148,8 +148,14 @@ class HostRestartTest {
         Flux.interval(Duration.ofMillis(50), hosts.scheduler())
                 .flatMap(tick -> busy.submit(1L))
                 .subscribe();
+        assertBecomesIdle();
 
-        assertRejoinsWithoutElection(follower);
+        hosts.restart(follower);
+        hosts.advance(Duration.ofMillis(450));
+
+        assertThat(node(follower).status().lastApplied())
+                .isEqualTo(group().checks().committed().lastIndex());
+        assertCatchesUp(follower);
     }
 
     @Test

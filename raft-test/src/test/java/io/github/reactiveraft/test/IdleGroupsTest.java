@@ -2,6 +2,9 @@ package io.github.reactiveraft.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.Health;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.Role;
@@ -11,10 +14,12 @@ import io.github.reactiveraft.api.host.LocalReplica;
 import io.github.reactiveraft.test.sim.NetworkModel;
 import io.github.reactiveraft.test.sim.NetworkModel.Carriage;
 import io.github.reactiveraft.test.sim.SimGroup;
+import io.github.reactiveraft.test.sim.SimProcess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.test.StepVerifier;
 
@@ -29,8 +34,10 @@ class IdleGroupsTest {
 
     private void create(GroupSpec spec) {
         HostAdmin admin = hosts.backgroundClient().admin();
-        StepVerifier.create(hosts.drive(
-                        admin.createGroup(spec).thenMany(admin.awaitBalance()).then(admin.pauseBalancing())))
+        StepVerifier.create(hosts.drive(admin.resumeBalancing()
+                        .thenMany(admin.createGroup(spec))
+                        .thenMany(admin.awaitBalance())
+                        .then(admin.pauseBalancing())))
                 .verifyComplete();
         hosts.advance(Duration.ofSeconds(2));
     }
@@ -92,6 +99,73 @@ class IdleGroupsTest {
                         .transferLeadership()
                         .timeout(Duration.ofMillis(300), hosts.scheduler())
                         .then()))
+                .verifyComplete();
+    }
+
+    @Test
+    void idleLeaderNamesADeadFollowerUntilItIsBack() {
+        create(A);
+        RaftNode<?, ?, ?> leader = nodes(leader()).findAny().orElseThrow();
+        String follower = crashAFollower();
+
+        assertThat(leader.diagnosis().cause()).isEqualTo(Diagnosis.Cause.UNREACHABLE);
+        assertThat(leader.diagnosis().members()).containsExactly(NodeId.of(follower));
+
+        hosts.restart(follower);
+        hosts.advance(Duration.ofSeconds(2));
+
+        assertThat(leader.diagnosis().cause()).isEqualTo(Diagnosis.Cause.HEALTHY);
+    }
+
+    @Test
+    void idleReplicaForgetsThatItsProcessWasPaused() {
+        create(A);
+        StepVerifier.create(hosts.group("a", new Sum()).submit(1L))
+                .expectNext(1L)
+                .verifyComplete();
+        SimProcess process = hosts.simulator().host("h1").process().orElseThrow();
+        RaftNode<?, ?, ?> node = nodes("h1").findAny().orElseThrow();
+        process.pause();
+        hosts.advance(Duration.ofSeconds(2));
+        process.resume();
+        hosts.advance(Duration.ofSeconds(1));
+        assertThat(node.diagnosis().sentence()).contains("paused");
+
+        hosts.advance(Duration.ofSeconds(15));
+
+        assertThat(node.diagnosis().sentence()).doesNotContain("paused");
+    }
+
+    @Test
+    @Tag("sweep")
+    void followersThatAreCutOffAreUnreadyWhileTheirElectionsWait() {
+        create(A.withShards(150));
+        List<RaftNode<?, ?, ?>> followers = nodes("h1")
+                .filter(node -> node.status().role() == Role.FOLLOWER)
+                .toList();
+
+        hosts.partition("h1");
+        hosts.advance(Duration.ofMillis(1600));
+
+        assertThat(followers.stream().map(node -> node.health().readiness())).containsOnly(Health.Readiness.DEGRADED);
+    }
+
+    @Test
+    @Tag("sweep")
+    void groupsThatCannotElectALeaderDoNotDelayOthers() {
+        create(A.withShards(70).withHosts("h1", "h3"));
+        create(GroupSpec.of("c", "sum").withShards(70).withHosts("h2", "h3"));
+        hosts.wipe("h3");
+        hosts.advance(Duration.ofSeconds(3));
+        hosts.restart("h3");
+        hosts.advance(Duration.ofSeconds(10));
+        assertThat(leaderTerms("h1", "h2", "h3")).isEmpty();
+
+        StepVerifier.create(hosts.drive(hosts.backgroundClient()
+                        .admin()
+                        .createGroup(GroupSpec.of("b", "sum").withHosts("h1", "h2"))
+                        .then()
+                        .timeout(Duration.ofSeconds(2), hosts.scheduler())))
                 .verifyComplete();
     }
 

@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.internal.host.replica;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.core.internal.host.plan.ClusterView;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -17,17 +18,25 @@ public final class ElectionLimit {
 
     /**
      * A replica also waits while too few others of its group run, because its attempts would only delay their start.
+     * Overdue elections come last, so that groups which cannot elect a leader do not hold up the others.
      */
     public static void apply(List<HostedReplica> replicas, ClusterView cluster) {
         int count = 0;
+        List<IdleTracker> overdue = new ArrayList<>();
         for (HostedReplica replica : replicas) {
-            boolean mustWait = false;
-            if (replica.idle().needsElection()) {
-                boolean lacksMajority = replica.view().leader() == null && !replica.hasMajority(cluster);
-                count += lacksMajority ? 0 : 1;
-                mustWait = lacksMajority || count > MAX_ELECTIONS;
+            IdleTracker idle = replica.idle();
+            if (!idle.needsElection()) {
+                idle.slowDown(false);
+            } else if (replica.view().leader() == null && !replica.hasMajority(cluster)) {
+                idle.slowDown(true);
+            } else if (idle.isElectionOverdue()) {
+                overdue.add(idle);
+            } else {
+                idle.slowDown(++count > MAX_ELECTIONS);
             }
-            replica.idle().slowDown(mustWait);
+        }
+        for (IdleTracker idle : overdue) {
+            idle.slowDown(++count > MAX_ELECTIONS);
         }
     }
 

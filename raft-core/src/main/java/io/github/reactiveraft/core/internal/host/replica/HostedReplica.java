@@ -2,12 +2,14 @@ package io.github.reactiveraft.core.internal.host.replica;
 
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.RaftTiming;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.LocalReplica;
 import io.github.reactiveraft.api.spi.HostTransport;
+import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.internal.host.catalog.CatalogGroup;
 import io.github.reactiveraft.core.internal.host.plan.ClusterView;
 import io.github.reactiveraft.core.internal.host.plan.HostReport;
@@ -18,11 +20,10 @@ import io.github.reactiveraft.core.runtime.StepObserver;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupHost;
 import io.github.reactiveraft.core.runtime.internal.node.GroupControl;
-import java.util.Objects;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
@@ -36,12 +37,12 @@ public final class HostedReplica implements LocalReplica, GroupHost {
     private final GroupId group;
     private final String kind;
     private final SerialScheduler loop;
-    private final PausableClock clock;
+    private final ReplicaPause pause;
     private final IdleTracker idle;
     private final GroupTransport transport;
     private final HostBudgets budgets;
     private final AtomicInteger backgroundTicks = new AtomicInteger();
-    private volatile @Nullable RunningNode<?, ?, ?> node;
+
     private volatile boolean isApplying;
     private long seenApplied;
     private long keptBytes;
@@ -59,14 +60,13 @@ public final class HostedReplica implements LocalReplica, GroupHost {
         this.kind = entry.spec().kind();
         this.loop = loop;
         this.budgets = budgets;
-        this.clock = new PausableClock(loop);
-        this.idle = new IdleTracker(group.number(), loop, clock, timing, observer);
+        this.pause = new ReplicaPause(loop, observer);
+        this.idle = new IdleTracker(group.number(), loop, pause, timing);
         this.transport = new GroupTransport(host, group, loop);
     }
 
     public void started(RunningNode<?, ?, ?> running) {
-        node = running;
-        idle.started(running);
+        pause.started(running);
     }
 
     @Override
@@ -81,7 +81,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
 
     @Override
     public RunningNode<?, ?, ?> node() {
-        return Objects.requireNonNull(node, "not started");
+        return pause.node();
     }
 
     public GroupControl control() {
@@ -94,6 +94,11 @@ public final class HostedReplica implements LocalReplica, GroupHost {
 
     public Scheduler loop() {
         return loop;
+    }
+
+    /** Has to see every step of the node. */
+    public StepObserver observer() {
+        return pause;
     }
 
     public IdleTracker idle() {
@@ -183,7 +188,17 @@ public final class HostedReplica implements LocalReplica, GroupHost {
 
     @Override
     public GroupContext pausable(GroupContext context) {
-        return context.with(clock, clock);
+        return context.with(pause.timers(), pause.timers());
+    }
+
+    @Override
+    public NodeTime contactClock(NodeTime time) {
+        return pause.contactClock();
+    }
+
+    @Override
+    public Duration silence(NodeId follower) {
+        return idle.silence(follower);
     }
 
     @Override

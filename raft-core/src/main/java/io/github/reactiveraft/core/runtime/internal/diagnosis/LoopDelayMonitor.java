@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.diagnosis;
 
+import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -13,15 +14,17 @@ final class LoopDelayMonitor {
     private static final int MENTIONED = 10;
 
     private final GroupContext group;
+    private final NodeTime realTime;
     private final Duration interval;
     private volatile long beatAt;
     private volatile long stalledAt;
     private volatile @Nullable Duration stall;
 
     LoopDelayMonitor(GroupContext group) {
-        this.group = group;
+        this.group = group.pausable();
+        this.realTime = group.time();
         this.interval = group.timing().electionTimeoutMin().dividedBy(2);
-        this.beatAt = group.time().nanos();
+        this.beatAt = this.group.time().nanos();
     }
 
     /** Beats twice in the shortest election timeout. */
@@ -34,7 +37,7 @@ final class LoopDelayMonitor {
                     Duration late = late();
                     if (late != null) {
                         stall = late;
-                        stalledAt = group.time().nanos();
+                        stalledAt = realTime.nanos();
                     }
                 })
                 .repeat();
@@ -51,7 +54,7 @@ final class LoopDelayMonitor {
     Duration recentStall() {
         long mentioned =
                 group.timing().electionTimeoutMax().multipliedBy(MENTIONED).toNanos();
-        return group.time().nanos() - stalledAt <= mentioned ? stall : null;
+        return realTime.nanos() - stalledAt <= mentioned ? stall : null;
     }
 
     /** Others miss a node that is paused for an election timeout. */

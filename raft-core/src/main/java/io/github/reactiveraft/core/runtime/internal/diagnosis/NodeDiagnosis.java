@@ -147,8 +147,8 @@ public final class NodeDiagnosis {
         return problem == null ? null : problem.getMessage();
     }
 
-    private static MemberFacts member(PeerClient peer, RaftView view) {
-        PeerFacts contact = peer.contact().facts();
+    private MemberFacts member(PeerClient peer, RaftView view) {
+        PeerFacts contact = peer.contact().facts(group.host().silence(peer.id()));
         Sender sender = contact.sender();
         Refused found = sender != null && sender.node().equals(peer.id()) ? PeerMismatch.to(sender, view) : null;
         boolean isAboutData = found != null

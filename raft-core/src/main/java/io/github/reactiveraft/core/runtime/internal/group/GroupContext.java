@@ -50,12 +50,20 @@ public record GroupContext(
     }
 
     /**
-     * The context for parts that watch whether members are alive. Its clock and its timers are paused while the group
-     * is idle, and the hosts watch each other instead (ADR 0056). Never use it for the log's time or a caller's
-     * timeout.
+     * The context for timers that watch whether members are alive. They are paused while the group is idle, and the
+     * hosts watch each other instead (ADR 0056), and while its election has to wait. Never use it for the log's time, a
+     * caller's timeout, or a delay in work that has begun.
      */
     public GroupContext pausable() {
         return host.pausable(this);
+    }
+
+    /**
+     * The context for telling how long ago a member was heard. Its clock leaves out only the time in which the group
+     * was idle. It is not for timers.
+     */
+    public GroupContext withContactClock() {
+        return with(loop, host.contactClock(time));
     }
 
     public GroupContext with(Scheduler otherLoop, NodeTime otherTime) {

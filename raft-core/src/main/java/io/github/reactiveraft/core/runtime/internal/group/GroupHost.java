@@ -1,5 +1,8 @@
 package io.github.reactiveraft.core.runtime.internal.group;
 
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.spi.NodeTime;
+import java.time.Duration;
 import java.util.OptionalLong;
 import reactor.core.publisher.Mono;
 
@@ -21,6 +24,19 @@ public interface GroupHost {
     /** See {@link GroupContext#pausable}. */
     default GroupContext pausable(GroupContext group) {
         return group;
+    }
+
+    /** See {@link GroupContext#withContactClock}. */
+    default NodeTime contactClock(NodeTime time) {
+        return time;
+    }
+
+    /**
+     * For how long a follower has not answered the host while this leader is idle, and so asks nobody itself; else
+     * zero.
+     */
+    default Duration silence(NodeId follower) {
+        return Duration.ZERO;
     }
 
     /** The present limit for each of: waiting commands, the cached end of the log, and entries in flight to a peer. */

@@ -6,6 +6,8 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.loop.Throttle;
 import java.time.Duration;
 import java.util.function.LongSupplier;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
 
 /**
  * A {@link Throttle} for the committed entries that one peer lacks. It counts entries as well as bytes, because each
@@ -20,8 +22,11 @@ public final class CatchUpThrottle {
     private static final int MIN_COUNT = 128;
 
     private final Throttle throttle;
+    private final Scheduler loop;
+    private Duration pause = Duration.ZERO;
 
     CatchUpThrottle(GroupContext group, GroupStorage storage, LongSupplier appliedCount, LongSupplier appliedBytes) {
+        this.loop = group.loop();
         this.throttle = new Throttle(group, storage, () -> cost(appliedCount.getAsLong(), appliedBytes.getAsLong()));
     }
 
@@ -29,9 +34,18 @@ public final class CatchUpThrottle {
         return count * ENTRY_COST + bytes;
     }
 
-    /** Counts entries that were sent, and returns how long to pause after them. */
-    public Duration spend(EntryBatch entries) {
-        return throttle.spend(cost(entries.count(), entries.byteCount()));
+    /** Counts entries that were sent. A pause may be due after them. */
+    public void spend(EntryBatch entries) {
+        pause = throttle.spend(cost(entries.count(), entries.byteCount()));
+    }
+
+    public boolean isPauseDue() {
+        return !pause.isZero();
+    }
+
+    /** Emits at the end of the pause that is due. */
+    public Mono<Long> pause() {
+        return Mono.delay(pause, loop).doOnNext(waited -> pause = Duration.ZERO);
     }
 
     /** The most entries for the next request: few, as long as few keep up with the rate. */

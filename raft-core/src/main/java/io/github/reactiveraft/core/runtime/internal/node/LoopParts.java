@@ -48,8 +48,8 @@ final class LoopParts {
         logClock = new EntryTimestamps(group, recovered.lastTimestamp());
         handshaker = new Handshaker(group, transport, this::loop, logClock, this::introduced);
         peers = new PeerClients(group, transport, () -> loop().view(), heard, handshaker);
-        contacts = new InboundRequestTracker(group.pausable(), peers, logClock);
-        health = new NodeHealth(group.pausable(), contacts);
+        contacts = new InboundRequestTracker(group.withContactClock(), peers, logClock);
+        health = new NodeHealth(group.withContactClock(), contacts);
         meters = new NodeMeters(group, health);
         RaftCore core = new RaftCore(group.self(), recovered, binding);
         loop = new RaftLoop(core, group.loop(), meters, effects, failure);

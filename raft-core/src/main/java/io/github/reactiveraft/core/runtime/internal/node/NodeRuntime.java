@@ -147,7 +147,7 @@ public final class NodeRuntime<C, Q, R> {
 
         survey = new MemberStatusCollector(group, transport, peers::members, loop::view, publisher);
         NodeDiagnosis.Problems problems = identity.problems(publisher::status, base.logClock::problem);
-        diagnosis = new NodeDiagnosis(group.pausable(), transport, peers::members, loop::view, base.contacts, problems);
+        diagnosis = new NodeDiagnosis(group, transport, peers::members, loop::view, base.contacts, problems);
         operators = newOperatorRequests();
 
         var cluster = new NodeClientGateway.Cluster(members.requests().once(), survey, diagnosis, operators);

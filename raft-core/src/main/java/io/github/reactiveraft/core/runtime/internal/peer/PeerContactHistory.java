@@ -148,6 +148,11 @@ public final class PeerContactHistory {
 
     /** What is known now. Leaves out what is too old to tell anything about the present. */
     public PeerFacts facts() {
+        return facts(Duration.ZERO);
+    }
+
+    /** @param hostSilence how long the peer has not answered the host, which asks in place of an idle leader */
+    public PeerFacts facts(Duration hostSilence) {
         long now = now();
         boolean isFresh = isFresh(askedAt, now);
         Throwable problem = isFresh ? failure : null;
@@ -158,12 +163,13 @@ public final class PeerContactHistory {
         // Requests may still have come just before the peer died.
         boolean isHeardSince = isFresh(heardAt, now)
                 && heardAt - since >= timing.electionTimeoutMin().toNanos();
+        Duration whileIdle = hostSilence.compareTo(timing.electionTimeoutMin()) >= 0 ? hostSilence : null;
         return new PeerFacts(
                 answeredAt > 0 || heardAt > 0,
                 isHeardSince,
                 isFresh && since > 0 && !isAlive && (problem != null || isLate(since, now))
                         ? Duration.ofNanos(now - since)
-                        : null,
+                        : whileIdle,
                 problem,
                 isFresh ? sender : null,
                 isFresh ? refusal : null,

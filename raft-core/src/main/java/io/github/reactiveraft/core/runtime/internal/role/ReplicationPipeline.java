@@ -26,8 +26,6 @@ import io.github.reactiveraft.core.runtime.internal.peer.PeerRequestSizer;
 import io.github.reactiveraft.core.runtime.internal.role.ReplicationCursor.Cut;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -40,8 +38,6 @@ import reactor.core.publisher.SynchronousSink;
  */
 final class ReplicationPipeline {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ReplicationPipeline.class);
-
     private static final int HEARTBEATS_IN_FLIGHT = 16;
 
     private final GroupContext group;
@@ -51,14 +47,12 @@ final class ReplicationPipeline {
     private final ReplicationCursor cursor;
     private final SnapshotOffer offer;
     private final CatchUpThrottle throttle;
+    private final PeerWarnings warnings;
     private final DrainLoop drain = new DrainLoop();
     private long lastSent;
 
     /** Not null from the arrival of a snapshot, for as long as the peer gains on the log or keeps up with it. */
     private @Nullable PeerProgress afterSnapshot;
-
-    /** What the throttle asks for before the next entries. */
-    private Duration pause = Duration.ZERO;
 
     private final Sinks.Many<Long> extraHeartbeats = Sinks.many().multicast().directBestEffort();
 
@@ -71,8 +65,7 @@ final class ReplicationPipeline {
 
     private long previousLastIndex;
     private long sampledAt;
-    private boolean hasWarned;
-    private boolean hasWarnedOfLoss;
+
     /** Whether the latest answer came from an older copy of the peer's data. */
     private boolean isStaleCopy;
 
@@ -85,6 +78,7 @@ final class ReplicationPipeline {
         this.cursor = new ReplicationCursor(limits, size, leadership.log(), leadership.view());
         this.offer = new SnapshotOffer(group, leadership.snapshots(), peer.id());
         this.throttle = leadership.log().catchUpThrottle();
+        this.warnings = new PeerWarnings(group, leadership, peer.id());
         this.lastSent = group.time().nanos();
         this.latestLastIndex = leadership.view().log().lastIndex();
         this.previousLastIndex = latestLastIndex;
@@ -139,12 +133,14 @@ final class ReplicationPipeline {
     /** The requests that can be sent now, built one by one as the window asks for them. */
     private Flux<Cut> cuts() {
         return Flux.generate(sink -> {
-            Cut cut = isStaleCopy || !pause.isZero() ? null : cursor.next(leadership.view(), throttle.maxCount());
+            Cut cut = isStaleCopy || throttle.isPauseDue() ? null : cursor.next(leadership.view(), throttle.maxCount());
             if (cut == null) {
                 wakeIfHeldUp();
                 sink.complete();
             } else {
-                pause = isCatchingUp(cut) ? throttle.spend(cut.request().entries()) : Duration.ZERO;
+                if (isCatchingUp(cut)) {
+                    throttle.spend(cut.request().entries());
+                }
                 sink.next(cut);
             }
         });
@@ -164,11 +160,8 @@ final class ReplicationPipeline {
 
     /** Like {@link #cuts}, but first pauses if it must, and reads entries from disk that are not in memory any more. */
     private Flux<Cut> due() {
-        if (!pause.isZero()) {
-            return Mono.delay(pause, group.loop()).flatMapMany(waited -> {
-                pause = Duration.ZERO;
-                return due();
-            });
+        if (throttle.isPauseDue()) {
+            return throttle.pause().flatMapMany(waited -> due());
         }
         if (!cursor.mustLoad(leadership.view())) {
             return cuts();
@@ -259,17 +252,9 @@ final class ReplicationPipeline {
         }
     }
 
-    /** The peer gets the entries again; but they may have been committed only because it had them. */
     private void warnOfLoss(boolean isLost, Cut cut) {
-        if (isLost && !hasWarnedOfLoss) {
-            hasWarnedOfLoss = true;
-            LOG.warn(
-                    "node={} term={} peer={} index={} is gone from its log, though it was on its disk; it is sent again."
-                            + " Was an older copy of its directory put back?",
-                    group.logName(),
-                    leadership.view().term(),
-                    peer.id(),
-                    cut.request().previous().index());
+        if (isLost) {
+            warnings.lostEntry(cut.request().previous().index());
         }
     }
 
@@ -336,20 +321,8 @@ final class ReplicationPipeline {
             }
             Refused objection = PeerMismatch.to(reply.from(), leadership.view());
             if (objection != null && objection.reason() != Refused.Reason.SENDER) {
-                warnOnce("does not count: " + objection.message());
+                warnings.problem("does not count: " + objection.message());
             }
-        }
-    }
-
-    private void warnOnce(String problem) {
-        if (!hasWarned) {
-            hasWarned = true;
-            LOG.warn(
-                    "node={} term={} peer={} {}",
-                    group.logName(),
-                    leadership.view().term(),
-                    peer.id(),
-                    problem);
         }
     }
 
@@ -359,7 +332,7 @@ final class ReplicationPipeline {
             leadership.quorumCheck().heard(peer.id());
             sink.next(new AppendAnswered(leadership.epoch(), reply.from(), verifiedIndex, round, response));
         } else if (!ClusterBindingState.asksForHandshake(response)) {
-            warnOnce("refuses: " + response);
+            warnings.problem("refuses: " + response);
         }
     }
 
