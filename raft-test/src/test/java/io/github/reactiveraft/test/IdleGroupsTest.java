@@ -28,9 +28,15 @@ class IdleGroupsTest {
 
     private static final GroupSpec A = GroupSpec.of("a", "sum");
 
-    private final HostCluster hosts = HostCluster.simulated(
-            Map.of("sum", group -> new Sum()),
-            spec -> spec.seed(1).network(NetworkModel.reliable().withCarriage(Carriage.CONNECTIONS)));
+    private HostCluster hosts = cluster(3);
+
+    private static HostCluster cluster(int hostCount) {
+        return HostCluster.simulated(
+                Map.of("sum", group -> new Sum()),
+                spec -> spec.seed(1)
+                        .nodes(hostCount)
+                        .network(NetworkModel.reliable().withCarriage(Carriage.CONNECTIONS)));
+    }
 
     private void create(GroupSpec spec) {
         HostAdmin admin = hosts.backgroundClient().admin();
@@ -94,7 +100,10 @@ class IdleGroupsTest {
         String leader = leader();
         crashAFollower();
 
-        RaftNode<?, ?, ?> node = nodes(leader).findAny().orElseThrow();
+        assertTransfersAtOnce(nodes(leader).findAny().orElseThrow());
+    }
+
+    private void assertTransfersAtOnce(RaftNode<?, ?, ?> node) {
         StepVerifier.create(hosts.drive(node.admin()
                         .transferLeadership()
                         .timeout(Duration.ofMillis(300), hosts.scheduler())
@@ -115,6 +124,68 @@ class IdleGroupsTest {
         hosts.advance(Duration.ofSeconds(2));
 
         assertThat(leader.diagnosis().cause()).isEqualTo(Diagnosis.Cause.HEALTHY);
+    }
+
+    @Test
+    void commandDoesNotHideThatAFollowerIsCutOff() {
+        create(A);
+        RaftNode<?, ?, ?> leader = nodes(leader()).findAny().orElseThrow();
+        hosts.partition(leader().equals("h3") ? "h2" : "h3");
+        hosts.advance(Duration.ofSeconds(10));
+
+        StepVerifier.create(hosts.group("a", new Sum()).submit(1L))
+                .expectNext(1L)
+                .verifyComplete();
+
+        assertThat(leader.diagnosis().cause()).isEqualTo(Diagnosis.Cause.UNREACHABLE);
+    }
+
+    @Test
+    void formerLeaderThatDiesIsNotSaidToSendRequests() {
+        create(A);
+        String former = leader();
+        assertTransfersAtOnce(nodes(former).findAny().orElseThrow());
+        hosts.advance(Duration.ofMillis(700));
+        RaftNode<?, ?, ?> leader = nodes(leader()).findAny().orElseThrow();
+
+        hosts.crash(former);
+        hosts.advance(Duration.ofSeconds(2));
+
+        assertThat(leader.diagnosis().cause()).isEqualTo(Diagnosis.Cause.UNREACHABLE);
+    }
+
+    @Test
+    void leaderNoticesADeadFollowerWhileAnotherStaysBehind() {
+        hosts = cluster(5);
+        create(A.withReplicas(5));
+        String[] all = {"h1", "h2", "h3", "h4", "h5"};
+        RaftNode<?, ?, ?> leader = nodes(all)
+                .filter(node -> node.status().role() == Role.LEADER)
+                .findAny()
+                .orElseThrow();
+        List<String> followers =
+                Stream.of(all).filter(name -> leaderTerms(name).isEmpty()).toList();
+        String behind = followers.get(3);
+        hosts.crash(behind);
+        StepVerifier.create(hosts.group("a", new Sum()).submit(1L))
+                .expectNext(1L)
+                .verifyComplete();
+        hosts.advance(Duration.ofSeconds(2));
+        hosts.restart(behind);
+        hosts.simulator()
+                .simulation()
+                .runUntil(
+                        () -> hosts.host(behind)
+                                .flatMap(host -> host.replica("a"))
+                                .isPresent(),
+                        Duration.ofSeconds(5));
+        hosts.simulator().host(behind).process().orElseThrow().stallFiles(true);
+        hosts.advance(Duration.ofSeconds(3));
+
+        hosts.crash(followers.get(0));
+        hosts.advance(Duration.ofSeconds(3));
+
+        assertTransfersAtOnce(leader);
     }
 
     @Test

@@ -1,14 +1,12 @@
 package io.github.reactiveraft.core.internal.host.replica;
 
 import io.github.reactiveraft.api.NodeId;
-import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.protocol.RaftView;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * A leader for as long as it has no news: its beat, and what the other hosts answer to it. It pauses while a majority
@@ -19,23 +17,20 @@ final class IdleLeader {
     private static final int MAX_PROBES = 4;
 
     private final ReplicaPause pause;
-    private final NodeTime time;
+
     private final IdleBeat beat;
     private final List<NodeId> members;
     private final long readRound;
-    private final long createdAt;
-    private final Map<NodeId, Answered> answers = new ConcurrentSkipListMap<>();
+    private final SortedMap<NodeId, IdleBeat.Answer> answers = new TreeMap<>();
+    private final SilentFollowers silent;
     private int probeCount;
 
-    private record Answered(IdleBeat.Answer answer, long since) {}
-
-    IdleLeader(long group, RaftView view, ReplicaPause pause, NodeTime time) {
+    IdleLeader(long group, RaftView view, ReplicaPause pause, SilentFollowers silent) {
         this.pause = pause;
-        this.time = time;
+        this.silent = silent;
         this.beat = new IdleBeat(group, view.term(), view.log().lastIndex());
         this.members = List.copyOf(view.membership().members().keySet());
         this.readRound = view.readRound();
-        this.createdAt = time.nanos();
     }
 
     IdleBeat beat() {
@@ -51,21 +46,15 @@ final class IdleLeader {
     }
 
     void answered(NodeId host, IdleBeat.Answer answer) {
-        if (latest(host).answer() != answer) {
-            answers.put(host, new Answered(answer, time.nanos()));
+        answers.put(host, answer);
+        if (answer != IdleBeat.Answer.ABSENT) {
+            silent.answered(host);
         }
     }
 
-    /** For how long a host has not answered for its replica; from any thread. */
-    Duration silence(NodeId host) {
-        Answered latest = latest(host);
-        return latest.answer() == IdleBeat.Answer.ABSENT
-                ? Duration.ofNanos(time.nanos() - latest.since())
-                : Duration.ZERO;
-    }
-
-    private Answered latest(NodeId host) {
-        return answers.getOrDefault(host, new Answered(IdleBeat.Answer.ABSENT, createdAt));
+    /** From any thread. */
+    SilentFollowers silent() {
+        return silent;
     }
 
     /** Pauses or wakes the replica, as the answers require. */
@@ -76,6 +65,9 @@ final class IdleLeader {
         if (!new Quorum(view.membership()).isReached(voter -> voter.equals(view.self()) || followers.contains(voter))) {
             pause.wake();
         } else if (!isAnyBehind && !pause.isIdleWith(followers)) {
+            members.stream()
+                    .filter(member -> !followers.contains(member) && !member.equals(view.self()))
+                    .forEach(silent::missed);
             pause.pauseLeader(beat, readRound, followers);
         }
     }
@@ -92,8 +84,8 @@ final class IdleLeader {
 
     private List<NodeId> hostsThatSay(IdleBeat.Answer wanted) {
         List<NodeId> hosts = new ArrayList<>();
-        answers.forEach((host, latest) -> {
-            if (latest.answer() == wanted) {
+        answers.forEach((host, answer) -> {
+            if (answer == wanted) {
                 hosts.add(host);
             }
         });

@@ -71,10 +71,10 @@ public final class IdleTracker {
         return stuckTicks >= timeoutTicks;
     }
 
-    /** Zero unless this is an idle leader, and that follower does not answer; from any thread. */
+    /** Zero unless it leads, and has paused without that follower; from any thread. */
     Duration silence(NodeId follower) {
         IdleLeader leading = leader;
-        return leading != null && isIdle() ? leading.silence(follower) : Duration.ZERO;
+        return leading == null ? Duration.ZERO : leading.silent().silence(follower);
     }
 
     /** One heartbeat interval has passed. Returns what to send to the other members, if this one leads without news. */
@@ -118,7 +118,7 @@ public final class IdleTracker {
     private @Nullable IdleBeat lead(RaftView view) {
         IdleLeader leading = leader;
         if (leading == null || leading.hasNews(view) || isStuck()) {
-            leader = new IdleLeader(group, view, pause, loop);
+            leader = new IdleLeader(group, view, pause, leading == null ? new SilentFollowers(loop) : leading.silent());
             wake();
             return null;
         }

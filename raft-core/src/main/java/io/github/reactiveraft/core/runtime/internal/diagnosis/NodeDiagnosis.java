@@ -192,7 +192,8 @@ public final class NodeDiagnosis {
         }
         Diagnosis latest = diagnose();
         Diagnosis last = reported;
-        long now = group.time().nanos();
+        // On a host that has lost its peers, this clock is slow, so that its many groups do not flood the log.
+        long now = group.pausable().time().nanos();
         boolean isDue = last == null
                 || now - reportedAt >= NEXT_REPORT.toNanos()
                 || (now - reportedAt >= FIRST_REPORT.toNanos()

@@ -31,10 +31,7 @@ public interface GroupHost {
         return time;
     }
 
-    /**
-     * For how long a follower has not answered the host while this leader is idle, and so asks nobody itself; else
-     * zero.
-     */
+    /** For how long a follower has missed the heartbeats that the host sends for this leader while it is idle. */
     default Duration silence(NodeId follower) {
         return Duration.ZERO;
     }

@@ -161,15 +161,17 @@ public final class PeerContactHistory {
         // Its status needs no disk: if the peer has answered that, only the vote is missing.
         boolean isAlive = isVoteLate && problem == null && statusAt > 0 && statusAt >= statusAskedAt;
         // Requests may still have come just before the peer died.
-        boolean isHeardSince = isFresh(heardAt, now)
+        boolean isHeardSince = since > 0
+                && isFresh(heardAt, now)
                 && heardAt - since >= timing.electionTimeoutMin().toNanos();
-        Duration whileIdle = hostSilence.compareTo(timing.electionTimeoutMin()) >= 0 ? hostSilence : null;
+        long missedFor = Math.min(hostSilence.toNanos(), now - answeredAt);
+        Duration unanswered = isFresh && since > 0 && !isAlive && (problem != null || isLate(since, now))
+                ? Duration.ofNanos(now - since)
+                : null;
         return new PeerFacts(
                 answeredAt > 0 || heardAt > 0,
                 isHeardSince,
-                isFresh && since > 0 && !isAlive && (problem != null || isLate(since, now))
-                        ? Duration.ofNanos(now - since)
-                        : whileIdle,
+                missedFor >= timing.electionTimeoutMin().toNanos() ? Duration.ofNanos(missedFor) : unanswered,
                 problem,
                 isFresh ? sender : null,
                 isFresh ? refusal : null,
