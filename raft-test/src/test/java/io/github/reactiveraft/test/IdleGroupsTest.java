@@ -222,7 +222,6 @@ class IdleGroupsTest {
     }
 
     @Test
-    @Tag("sweep")
     void groupsThatCannotElectALeaderDoNotDelayOthers() {
         create(A.withShards(70).withHosts("h1", "h3"));
         create(GroupSpec.of("c", "sum").withShards(70).withHosts("h2", "h3"));

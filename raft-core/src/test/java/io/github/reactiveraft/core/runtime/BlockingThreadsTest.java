@@ -162,6 +162,9 @@ class BlockingThreadsTest {
                 .then(Mono.fromSupplier(() -> calls.contains("close on raft-query-n1")))
                 .toFuture();
         StepVerifier.create(slow).expectError(RaftException.Closed.class).verify(LIMIT);
+        StepVerifier.create(node.terminated())
+                .expectTimeout(Duration.ofMillis(500))
+                .verify(LIMIT);
         assertThat(storage.isOpen()).isTrue();
         released.countDown();
 
