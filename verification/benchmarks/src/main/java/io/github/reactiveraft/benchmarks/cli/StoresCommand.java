@@ -49,6 +49,11 @@ final class StoresCommand implements Callable<Integer> {
             description = "How many rows of 1,000 bytes each store holds (default: ${DEFAULT-VALUE}).")
     private int rowCount;
 
+    @Option(
+            names = "--no-snapshots",
+            description = "The tables take no snapshot, like RheaKV in a run of under an hour.")
+    private boolean skipsSnapshots;
+
     @Mixin
     private MeasuringOptions measuring = new MeasuringOptions();
 
@@ -79,8 +84,9 @@ final class StoresCommand implements Callable<Integer> {
     }
 
     private ClusterSpec cluster(String system) {
-        return clusters.spec(system, true, Grid.MOST_IN_FLIGHT, Duration.ZERO)
+        ClusterSpec cluster = clusters.spec(system, true, Grid.MOST_IN_FLIGHT, Duration.ZERO)
                 .withJavaOption("-D" + RowCaller.ROWS + "=" + rowCount);
+        return skipsSnapshots && system.startsWith("tables-") ? cluster.withoutSnapshots() : cluster;
     }
 
     private void fill(Cluster cluster, Progress progress) {
