@@ -151,7 +151,7 @@ public final class PeerContactHistory {
         return facts(Duration.ZERO);
     }
 
-    /** @param hostSilence how long the peer has not answered the host, which asks in place of an idle leader */
+    /** Also counts for how long the peer has not answered the host, which asks in place of an idle leader. */
     public PeerFacts facts(Duration hostSilence) {
         long now = now();
         boolean isFresh = isFresh(askedAt, now);
