@@ -11,6 +11,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -149,16 +151,22 @@ class LoadRunTest {
 
     @Test
     void openLoopCountsTheTimeSinceACallWasDue() throws InterruptedException {
-        AtomicInteger count = new AtomicInteger();
-        try (FakeCaller caller = new FakeCaller((self, completion) ->
-                self.after(count.incrementAndGet() == 5 ? 150 : 0, () -> self.done(completion)))) {
-            // One at a time, 1 ms apart: while the 5th takes 150 ms, about 150 others are due.
-            LoadResult result = run(
-                    caller,
-                    LoadSpec.closed(Mode.WRITE, 8, 1, Duration.ZERO, TIME).withRate(1_000));
+        AtomicLong now = new AtomicLong();
+        AtomicReference<Loop> loop = new AtomicReference<>();
+        Meter meter = new Meter();
+        meter.measure(true);
+        try (FakeCaller caller = new FakeCaller((self, completion) -> {
+            if (now.addAndGet(millis(100)) == millis(300)) {
+                loop.get().stop();
+            }
+            self.done(completion);
+        })) {
+            loop.set(new OpenLoop(closed(1).withRate(100), caller, meter, now::get));
+            loop.get().start();
 
-            assertThat(result.max()).isGreaterThan(millis(140));
-            assertThat(result.p99()).isGreaterThan(millis(100));
+            // Each call takes 100 ms. The third was due at 20 ms, and ends at 300 ms.
+            assertThat(loop.get().awaitEnd(Duration.ofSeconds(30))).isTrue();
+            assertThat(meter.latencies().getMaxValue()).isBetween(millis(279), millis(283));
         }
     }
 
