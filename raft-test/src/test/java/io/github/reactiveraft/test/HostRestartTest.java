@@ -149,6 +149,7 @@ class HostRestartTest {
                 .flatMap(tick -> busy.submit(1L))
                 .subscribe();
         assertBecomesIdle();
+        long term = node("h3").status().term();
 
         hosts.restart(follower);
         hosts.advance(Duration.ofMillis(450));
@@ -156,6 +157,7 @@ class HostRestartTest {
         assertThat(node(follower).status().lastApplied())
                 .isEqualTo(group().checks().committed().lastIndex());
         assertCatchesUp(follower);
+        assertThat(node(follower).status().term()).isEqualTo(term);
     }
 
     @Test

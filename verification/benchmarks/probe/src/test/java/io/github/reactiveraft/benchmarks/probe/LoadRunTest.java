@@ -40,6 +40,7 @@ class LoadRunTest {
             assertThat(caller.mostInFlight()).isEqualTo(7);
             assertThat(caller.inFlight()).isZero();
             assertThat(result.p50()).isGreaterThanOrEqualTo(millis(1));
+            assertThat(result.p99()).isBetween(result.p50(), result.max());
             assertThat(result.nanos()).isGreaterThanOrEqualTo(TIME.toNanos());
             assertThat(result.isStalled()).isFalse();
             assertThat(result.lostCount()).isZero();
