@@ -27,6 +27,14 @@ public interface Codec<T> {
      */
     T decode(ByteBuffer bytes);
 
+    /**
+     * The length of what {@link #encode} returns. A node asks this of each change that it keeps for watchers, so
+     * override it if the length is known without encoding.
+     */
+    default int encodedLength(T value) {
+        return encode(value).length;
+    }
+
     /** A codec made of two functions. */
     static <T> Codec<T> of(Function<T, byte[]> encode, Function<ByteBuffer, T> decode) {
         return new BuiltInCodecs.FunctionCodec<>(encode, decode);

@@ -35,6 +35,11 @@ public abstract class JsonType {
         return null;
     }
 
+    /** Whether all that it writes can be read. That is not so if a constructor or a parser could refuse it. */
+    public boolean isAlwaysReadable() {
+        return false;
+    }
+
     /** Adds this type, and those in it, to a schema. */
     public void describe(Elements elements) {}
 

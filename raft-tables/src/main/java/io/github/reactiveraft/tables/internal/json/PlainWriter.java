@@ -60,7 +60,7 @@ final class PlainWriter {
     boolean text(String text) {
         int start = length + 1;
         // With room for closing brackets, which would otherwise double the array.
-        reserve(text.length() + 2 + MAX_DEPTH);
+        reserve(text.length() + 2 + depth);
         int allBits = 0;
         for (int i = text.length() < LONG_TEXT_CHARS ? 0 : copyOrdinary(text, start); i < text.length(); i++) {
             char c = text.charAt(i);
@@ -89,7 +89,7 @@ final class PlainWriter {
     }
 
     byte[] toArray() {
-        return Arrays.copyOf(bytes, length);
+        return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
     }
 
     private void reserve(int count) {

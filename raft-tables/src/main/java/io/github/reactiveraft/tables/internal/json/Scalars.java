@@ -183,6 +183,11 @@ final class Scalars {
         }
 
         @Override
+        public boolean isAlwaysReadable() {
+            return type == String.class || type == byte[].class;
+        }
+
+        @Override
         String format(Object value, Scope scope) {
             return format.apply(type.cast(value));
         }

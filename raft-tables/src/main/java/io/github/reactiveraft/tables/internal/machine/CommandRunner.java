@@ -214,7 +214,7 @@ final class CommandRunner {
             String topic = table.topic();
             if (topic != null) {
                 byte[] key = table.keys().toJson(row.key());
-                watchers.accept(new JsonMessage(Changes.removal(topic, state.countChange(topic), key, true)));
+                watchers.accept(Changes.removal(topic, state.countChange(topic), key, true));
             } else if (table.table().equals(Definition.TIMERS)) {
                 portionBytes += row.byteCount();
                 fire(table, row);

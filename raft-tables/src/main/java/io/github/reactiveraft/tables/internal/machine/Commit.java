@@ -94,15 +94,15 @@ final class Commit {
         for (PendingTransaction.Effect effect : effects) {
             if (effect instanceof PendingTransaction.Write write
                     && write.table().topic() != null) {
-                watchers.accept(new JsonMessage(change(write.table().topic(), write)));
+                watchers.accept(change(write.table().topic(), write));
             } else if (effect instanceof PendingTransaction.Emission event) {
                 String topic = event.type().topic();
-                watchers.accept(new JsonMessage(Changes.event(topic, state.countChange(topic), event.json())));
+                watchers.accept(Changes.event(topic, state.countChange(topic), event.json()));
             }
         }
     }
 
-    private byte[] change(String topic, PendingTransaction.Write write) {
+    private JsonMessage change(String topic, PendingTransaction.Write write) {
         long number = state.countChange(topic);
         StoredRow row = write.row();
         return row == null

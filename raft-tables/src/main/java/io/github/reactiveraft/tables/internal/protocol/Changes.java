@@ -21,7 +21,6 @@ public final class Changes {
     private static final String START = "{\"topic\":\"";
     private static final byte[] KEY = Json.utf8(",\"key\":");
     private static final byte[] VALUE = Json.utf8(",\"value\":");
-    private static final byte[] END = Json.utf8("}");
 
     private Changes() {}
 
@@ -33,16 +32,17 @@ public final class Changes {
         return "event/" + type;
     }
 
-    public static byte[] put(String topic, long number, byte[] key, byte[] value) {
-        return Json.concat(start(topic, number), KEY, key, VALUE, value, END);
+    public static JsonMessage put(String topic, long number, byte[] key, byte[] value) {
+        return new JsonMessage(Json.concat(start(topic, number), KEY, key, VALUE), value);
     }
 
-    public static byte[] removal(String topic, long number, byte[] key, boolean isExpired) {
-        return Json.concat(start(topic, number), KEY, key, Json.utf8(",\"expired\":" + isExpired + "}"));
+    public static JsonMessage removal(String topic, long number, byte[] key, boolean isExpired) {
+        return new JsonMessage(
+                Json.concat(start(topic, number), KEY, key, Json.utf8(",\"expired\":" + isExpired + "}")));
     }
 
-    public static byte[] event(String topic, long number, byte[] value) {
-        return Json.concat(start(topic, number), VALUE, value, END);
+    public static JsonMessage event(String topic, long number, byte[] value) {
+        return new JsonMessage(Json.concat(start(topic, number), VALUE), value);
     }
 
     private static byte[] start(String topic, long number) {

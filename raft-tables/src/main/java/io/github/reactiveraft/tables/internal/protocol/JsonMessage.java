@@ -4,21 +4,42 @@ import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.json.Json;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
-/** The only {@link ServiceMessage}. Nobody changes its array. */
+/** The only {@link ServiceMessage}. Nobody changes its arrays. */
 public final class JsonMessage implements ServiceMessage {
 
-    private static final Codec<ServiceMessage> CODEC =
-            Codec.of(message -> bytesOf(message).clone(), buffer -> {
-                byte[] bytes = new byte[buffer.remaining()];
-                buffer.get(buffer.position(), bytes);
-                return new JsonMessage(bytes);
-            });
+    private static final byte[] END = {'}'};
+
+    private static final Codec<ServiceMessage> CODEC = new Codec<>() {
+        @Override
+        public byte[] encode(ServiceMessage message) {
+            JsonMessage own = of(message);
+            return own.lastValue == null ? own.start.clone() : own.bytes();
+        }
+
+        @Override
+        public ServiceMessage decode(ByteBuffer buffer) {
+            byte[] bytes = new byte[buffer.remaining()];
+            buffer.get(buffer.position(), bytes);
+            return new JsonMessage(bytes);
+        }
+
+        @Override
+        public int encodedLength(ServiceMessage message) {
+            return of(message).length;
+        }
+    };
 
     public static final Codecs<ServiceMessage, ServiceMessage, ServiceMessage> CODECS = new JsonCodecs();
 
-    private final byte[] bytes;
+    /** All of it, unless there is a {@link #lastValue}. */
+    private final byte[] start;
+
+    private final byte @Nullable [] lastValue;
+    private final int length;
 
     /** The codecs of every service. */
     public static class JsonCodecs implements Codecs<ServiceMessage, ServiceMessage, ServiceMessage> {
@@ -40,31 +61,50 @@ public final class JsonMessage implements ServiceMessage {
 
         @Override
         public String topicOf(ServiceMessage change) {
-            return Changes.topicOf(bytesOf(change));
+            return Changes.topicOf(of(change).start);
         }
     }
 
     public JsonMessage(byte[] bytes) {
-        this.bytes = bytes;
+        this.start = bytes;
+        this.lastValue = null;
+        this.length = bytes.length;
+    }
+
+    /**
+     * An object that shares the value of its last field. Each member keeps each change, which few are ever asked for.
+     */
+    JsonMessage(byte[] start, byte[] lastValue) {
+        this.start = start;
+        this.lastValue = lastValue;
+        this.length = start.length + lastValue.length + END.length;
+    }
+
+    private static JsonMessage of(ServiceMessage message) {
+        return message instanceof JsonMessage own ? own : new JsonMessage(Json.utf8(message.json()));
     }
 
     public static byte[] bytesOf(ServiceMessage message) {
-        return message instanceof JsonMessage own ? own.bytes : Json.utf8(message.json());
+        return of(message).bytes();
+    }
+
+    private byte[] bytes() {
+        return lastValue == null ? start : Json.concat(start, lastValue, END);
     }
 
     @Override
     public String json() {
-        return Json.text(bytes);
+        return Json.text(bytes());
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof JsonMessage message && Arrays.equals(bytes, message.bytes);
+        return other instanceof JsonMessage message && Arrays.equals(bytes(), message.bytes());
     }
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(bytes);
+        return Arrays.hashCode(bytes());
     }
 
     @Override

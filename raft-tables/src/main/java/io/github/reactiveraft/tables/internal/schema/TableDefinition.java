@@ -90,6 +90,9 @@ public record TableDefinition(
      * need not be read back as it was written.
      */
     public StoredRow checkedRow(byte[] key, byte[] value, long expiresAt) {
+        if (indexes.isEmpty() && values.isAlwaysReadable()) {
+            return new StoredRow(key, value, expiresAt, NO_INDEX_KEYS);
+        }
         Object decoded = values.decode(value);
         return new StoredRow(
                 key, value, expiresAt, indexes.isEmpty() ? NO_INDEX_KEYS : indexKeys(key, keys.decode(key), decoded));

@@ -187,4 +187,13 @@ class PlainJsonTest {
             }
         });
     }
+
+    @Test
+    void anyTextIsReadBackSoItsRowsNeedNoCheck() {
+        JsonType type = TypeMapper.of(String.class);
+
+        assertThat(type.isAlwaysReadable()).isTrue();
+        assertThat(IntStream.rangeClosed(0, Character.MAX_VALUE).mapToObj(each -> "a" + (char) each))
+                .allMatch(text -> type.decode(type.encode(text, Scope.LENIENT)).equals(text));
+    }
 }

@@ -161,7 +161,7 @@ public final class ChangeRing<R> {
 
     private long encodedBytes(R value) {
         try {
-            return codec.encode(value).length;
+            return codec.encodedLength(value);
         } catch (Throwable unencodable) {
             // A watcher on this node needs no encoding; a remote one gets the error itself.
             return UNKNOWN_BYTES;

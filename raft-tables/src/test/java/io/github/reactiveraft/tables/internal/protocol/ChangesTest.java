@@ -1,0 +1,31 @@
+package io.github.reactiveraft.tables.internal.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.tables.internal.json.Json;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ChangesTest {
+
+    @Test
+    void aChangeThatSharesItsValueIsLikeOneFromTheWire() {
+        Codec<ServiceMessage> codec = ServiceMessage.codecs().resultCodec();
+        JsonMessage change = Changes.put("table/seats", 7, Json.utf8("12"), Json.utf8("\"Zoë\""));
+        byte[] encoded = codec.encode(change);
+        ServiceMessage received = codec.decode(ByteBuffer.wrap(encoded));
+
+        assertThat(received.json()).isEqualTo("{\"topic\":\"table/seats\",\"number\":7,\"key\":12,\"value\":\"Zoë\"}");
+        assertThat(change).isEqualTo(received).hasSameHashCodeAs(received).hasToString(received.json());
+        assertThat(List.of(change, received)).allSatisfy(message -> {
+            assertThat(codec.encodedLength(message)).isEqualTo(encoded.length);
+            assertThat(ServiceMessage.codecs().topicOf(message)).isEqualTo("table/seats");
+            Arrays.fill(codec.encode(message), (byte) 0);
+            assertThat(codec.encode(message)).isEqualTo(encoded);
+        });
+    }
+}
