@@ -14,7 +14,6 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
@@ -46,7 +45,13 @@ public final class Segment implements Closeable {
     }
 
     public static String name(SegmentHeader header) {
-        return String.format(Locale.ROOT, "segment-%010d-%019d.log", header.number(), header.firstIndex());
+        return "segment-" + padded(header.number(), 10) + "-" + padded(header.firstIndex(), 19) + ".log";
+    }
+
+    /** {@link String#format} is slow in a new JVM, where a host opens hundreds of logs. */
+    static String padded(long number, int width) {
+        String digits = Long.toString(number);
+        return "0".repeat(Math.max(0, width - digits.length())) + digits;
     }
 
     /** Creates the file in full length. The caller must sync the directory. */

@@ -11,7 +11,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,7 +115,7 @@ final class SpareSegments implements Closeable {
     private Growing growing() {
         Growing begun = growing;
         if (begun == null) {
-            begun = new Growing(String.format(Locale.ROOT, "spare-%010d%s", ++createdCount, AtomicFile.TEMPORARY));
+            begun = new Growing("spare-" + Segment.padded(++createdCount, 10) + AtomicFile.TEMPORARY);
             growing = begun;
         }
         return begun;

@@ -85,8 +85,9 @@ public final class FileLogStorage implements LogStorage {
         RestoredDirectory.requireFinished(disk, names);
         if (!names.contains(IdentityFile.NAME)) {
             new DirectoryInitializer(disk, identity, sizes.first()).run(names);
+            names = disk.list("");
         }
-        OpenDirectoryFiles found = OpenDirectoryFiles.open(disk, identity);
+        OpenDirectoryFiles found = OpenDirectoryFiles.open(disk, names, identity);
         files = found;
         ForcedRecoveryWriter era = ForcedRecoveryWriter.read(disk, found);
         OpenLog recovering = new OpenLog(disk, found, identity, sizes);

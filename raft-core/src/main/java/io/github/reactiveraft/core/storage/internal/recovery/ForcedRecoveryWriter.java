@@ -47,7 +47,7 @@ final class ForcedRecoveryWriter {
         ForcedRecoveryFile decision = null;
         try {
             decision = ForcedRecoveryFile.read(
-                    disk, disk.list(""), files.identity().owner());
+                    disk, files.names(), files.identity().owner());
         } catch (StorageException damaged) {
             if (damaged.reason() != Reason.CORRUPT
                     || Era.of(files.state().state().term()).number() == 0) {

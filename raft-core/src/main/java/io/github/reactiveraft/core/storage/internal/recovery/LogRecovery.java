@@ -83,7 +83,7 @@ final class LogRecovery {
         for (Segment leftOver : files.release(leftOverCount)) {
             disk.delete(leftOver.name());
         }
-        if (lastKnown.equals(EntryId.NONE)) {
+        if (lastKnown.equals(EntryId.NONE) && files.names().contains(MissingTailFile.NAME)) {
             // Only now, because the entries that make it obsolete are durable only now.
             MissingTailFile.delete(disk);
         }
@@ -108,7 +108,7 @@ final class LogRecovery {
     private void findLastKnown(LogScan scan) throws IOException {
         long term = files.state().state().term();
         List<EntryId> candidates = new ArrayList<>();
-        candidates.add(MissingTailFile.read(disk, disk.list(""), term));
+        candidates.add(MissingTailFile.read(disk, files.names(), term));
         candidates.add(scan.log().lastKnown(term));
         for (Map.Entry<EntryId, StorageException> each :
                 files.snapshots().damagedAfterNewest().entrySet()) {
@@ -144,7 +144,7 @@ final class LogRecovery {
     private void makeDurable(SegmentScan.End end) throws IOException {
         disk.forceDirectory("");
         Segment last = files.lastSegment();
-        SegmentReadBuffer buffer = new SegmentReadBuffer(last, SCAN_BYTES);
+        SegmentReadBuffer buffer = new SegmentReadBuffer(last, 0);
         long upTo = last.header().blankEnd(end.position());
         for (long position = end.groupStart(); position < upTo; ) {
             int length = (int) Math.min(SCAN_BYTES, upTo - position);
@@ -189,9 +189,9 @@ final class LogRecovery {
     }
 
     private void deleteTemporary() throws IOException {
-        for (String name : disk.list("")) {
+        for (String name : files.names()) {
             if (name.endsWith(AtomicFile.TEMPORARY)) {
-                disk.delete(name);
+                AtomicFile.deleteIfExists(disk, name);
             }
         }
     }

@@ -15,16 +15,22 @@ import java.util.List;
 /**
  * The open files of a directory, whose owner was checked, but not their content.
  *
+ * @param names all files, as they were before the recovery
  * @param segments in order, at least one; new ones are added at the end, and obsolete ones removed at the start
  */
-record OpenDirectoryFiles(IdentityFile identity, HardStateFile state, FoundSnapshots snapshots, List<Segment> segments)
+record OpenDirectoryFiles(
+        IdentityFile identity,
+        HardStateFile state,
+        FoundSnapshots snapshots,
+        List<String> names,
+        List<Segment> segments)
         implements Closeable {
 
     /** Opens the files without changing them. */
-    static OpenDirectoryFiles open(Disk disk, StorageIdentity asked) throws IOException {
+    static OpenDirectoryFiles open(Disk disk, List<String> names, StorageIdentity asked) throws IOException {
         IdentityFile identity = IdentityFile.read(disk);
         identity.requireSame(asked, disk.locate(""));
-        List<String> names = disk.list("");
+
         if (!names.contains(HardStateFile.NAME)) {
             throw StorageErrors.corrupt(disk.locate(HardStateFile.NAME), 0, "it is missing");
         }
@@ -33,8 +39,8 @@ record OpenDirectoryFiles(IdentityFile identity, HardStateFile state, FoundSnaps
         boolean opened = false;
         try {
             FoundSnapshots snapshots = FoundSnapshots.in(disk, names, identity.owner());
-            OpenDirectoryFiles files = new OpenDirectoryFiles(identity, state, snapshots, segments);
-            files.openSegments(disk, names);
+            OpenDirectoryFiles files = new OpenDirectoryFiles(identity, state, snapshots, names, segments);
+            files.openSegments(disk);
             opened = true;
             return files;
         } finally {
@@ -44,7 +50,7 @@ record OpenDirectoryFiles(IdentityFile identity, HardStateFile state, FoundSnaps
         }
     }
 
-    private void openSegments(Disk disk, List<String> names) throws IOException {
+    private void openSegments(Disk disk) throws IOException {
         List<String> found = Segment.inOrder(names);
         for (String name : found) {
             Segment segment = Segment.open(disk, name, identity.owner());
