@@ -69,7 +69,7 @@ public final class PeerLink {
     private record Connecting(int failures, Sinks.One<Open> result, Disposable.Composite work, Future<?> pause)
             implements State {}
 
-    private record BackingOff(int failures, Throwable cause) implements State {}
+    private record BackingOff(int failures, Throwable cause, String reason) implements State {}
 
     private record Closed() implements State {}
 
@@ -160,7 +160,10 @@ public final class PeerLink {
             if (now instanceof Connecting connecting) {
                 return connecting.result.asMono();
             }
-            return Mono.error(unreachable(now instanceof BackingOff backingOff ? backingOff.cause : null));
+            return Mono.error(
+                    now instanceof BackingOff backingOff
+                            ? unreachable(backingOff.reason, backingOff.cause)
+                            : unreachable(null));
         });
     }
 
@@ -208,7 +211,7 @@ public final class PeerLink {
     }
 
     private boolean backOff(State from, int failures, Throwable cause, Future<?> pause) {
-        BackingOff backingOff = new BackingOff(failures, cause);
+        BackingOff backingOff = new BackingOff(failures, cause, describe(cause));
         if (!state.compareAndSet(from, backingOff)) {
             return false;
         }
@@ -271,7 +274,11 @@ public final class PeerLink {
 
     private PeerException unreachable(@Nullable Throwable cause) {
         String why = state.get() instanceof Closed ? "the transport is stopped" : "not connected";
-        return new PeerException(name + " cannot be reached: " + (cause == null ? why : describe(cause)), false, cause);
+        return unreachable(cause == null ? why : describe(cause), cause);
+    }
+
+    private PeerException unreachable(String reason, @Nullable Throwable cause) {
+        return new PeerException(name + " cannot be reached: " + reason, false, cause);
     }
 
     /** The native transports put the name of a system call before the reason. */
