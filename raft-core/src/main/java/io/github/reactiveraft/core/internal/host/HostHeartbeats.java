@@ -12,6 +12,7 @@ import io.github.reactiveraft.core.internal.host.plan.HostReport;
 import io.github.reactiveraft.core.internal.host.plan.LeaderPlanner;
 import io.github.reactiveraft.core.internal.host.replica.HostedReplica;
 import io.github.reactiveraft.core.internal.host.replica.IdleBeat;
+import io.github.reactiveraft.core.internal.host.replica.IdleTracker;
 import io.github.reactiveraft.core.protocol.RaftView;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -36,16 +37,17 @@ final class HostHeartbeats {
 
     private final HostParts parts;
     private final HostLoop loop;
-    private final Replicas replicas;
+    private final RunningReplicas replicas;
     private final SortedMap<NodeId, Heard> heard = new TreeMap<>();
     private final List<LeaderPlanner.Transfer> transfers = new ArrayList<>();
+    private final OutgoingBeats outgoing = new OutgoingBeats();
     private HostReport own = HostReport.NONE;
     private long ownNumber;
 
     private record Heard(long sentAt, long receivedAt, long reportNumber, HostReport report, IdleAnswers answers) {}
 
     /** @param firstNumber differs between two starts, so that no host takes an earlier report for the present one */
-    HostHeartbeats(HostParts parts, HostLoop loop, Replicas replicas, long firstNumber) {
+    HostHeartbeats(HostParts parts, HostLoop loop, RunningReplicas replicas, long firstNumber) {
         this.parts = parts;
         this.loop = loop;
         this.replicas = replicas;
@@ -75,25 +77,22 @@ final class HostHeartbeats {
     /** Returns whether all replicas are idle. */
     boolean tick(RaftView catalog) {
         boolean areIdle = true;
-        SortedMap<NodeId, List<IdleBeat>> beats = new TreeMap<>();
-        catalog.membership().members().keySet().forEach(host -> beats.put(host, new ArrayList<>()));
-        beats.remove(parts.self());
         forgetSilentHosts();
-        for (HostedReplica replica : replicas.running()) {
-            IdleBeat beat = replica.idle().tick();
-            areIdle &= replica.idle().isIdle();
+        for (IdleTracker idle : replicas.trackers()) {
+            IdleBeat beat = idle.tick();
+            areIdle &= idle.isIdle();
             if (beat != null) {
-                for (NodeId member : replica.idle().members()) {
-                    List<IdleBeat> list = beats.get(member);
-                    if (list != null) {
-                        list.add(beat);
-                    }
-                }
+                outgoing.add(beat, idle.members());
             }
         }
+        outgoing.finish();
         ClusterIdentity cluster = catalog.binding().bound();
         if (cluster != null) {
-            beats.forEach((host, list) -> loop.spawn(send(host, cluster.id(), list)));
+            for (NodeId host : catalog.membership().members().keySet()) {
+                if (!host.equals(parts.self())) {
+                    loop.spawn(send(host, cluster.id(), outgoing.to(host)));
+                }
+            }
         }
         transfersOf(parts.self()).forEach(this::transfer);
         transfers.clear();
@@ -149,9 +148,8 @@ final class HostHeartbeats {
     RaftResponse answer(NodeId host, HeartbeatCodec.Request request) {
         List<IdleBeat.Answer> answers = new ArrayList<>(request.beats().size());
         for (IdleBeat beat : request.beats()) {
-            HostedReplica replica = replicas.running(beat.group());
-            answers.add(
-                    replica == null ? IdleBeat.Answer.ABSENT : replica.idle().answer(host, beat));
+            IdleTracker idle = replicas.tracker(beat.group());
+            answers.add(idle == null ? IdleBeat.Answer.ABSENT : idle.answer(host, beat));
         }
         request.transfers().forEach(this::transfer);
         return new Forwarded(
@@ -163,7 +161,7 @@ final class HostHeartbeats {
     }
 
     private void transfer(LeaderPlanner.Transfer transfer) {
-        HostedReplica replica = replicas.running(transfer.group());
+        HostedReplica replica = replicas.get(transfer.group());
         if (replica != null
                 && replica.view().role() == Role.LEADER
                 && replica.view().term() == transfer.term()) {

@@ -101,7 +101,8 @@ public final class HostRuntime implements RaftHost {
         loop = new HostLoop(parts, context.loop());
         budgets = new HostBudgets(parts.memoryBytes(), context.loop());
         replicas = new Replicas(parts, loop, budgets, onDisk);
-        heartbeats = new HostHeartbeats(parts, loop, replicas, context.random().nextLong(1, Long.MAX_VALUE / 2));
+        heartbeats = new HostHeartbeats(
+                parts, loop, replicas.running(), context.random().nextLong(1, Long.MAX_VALUE / 2));
         sync = new CatalogSync(parts, loop, node, machine::catalog);
         client = new CatalogClient(parts.transport().connector(parts.settings()));
     }
@@ -158,8 +159,8 @@ public final class HostRuntime implements RaftHost {
         boolean hasNews = catalog().version() != view.catalog().version();
         if (hasNews || !hasCaughtUp || replicas.isStarting() || !areIdle) {
             awakeAt = loop.tick();
-            budgets.divide(replicas.running());
-            ElectionLimit.apply(replicas.running(), view);
+            budgets.divide(replicas.running().all());
+            ElectionLimit.apply(replicas.running().all(), view);
         }
         long period = Math.min(parts.ticks(1), SYNC_TICKS + catalog().groups().size() / GROUPS_PER_TICK);
         if (hasNews || loop.tick() % (loop.tick() - awakeAt <= period ? period : parts.ticks(1)) == 0) {
@@ -190,7 +191,7 @@ public final class HostRuntime implements RaftHost {
             hasCaughtUp = true;
         }
         if (!node.status().hasEnded()) {
-            sync.follow(replicas.running());
+            sync.follow(replicas.running().all());
             if (catalog.version() != copy.version()) {
                 loop.attempt(
                         "copy the catalog",
@@ -204,7 +205,7 @@ public final class HostRuntime implements RaftHost {
     }
 
     private boolean isBehind(CatalogGroup group, HostReport own) {
-        HostedReplica replica = replicas.running(group.id().number());
+        HostedReplica replica = replicas.running().get(group.id().number());
         return replica != null
                 && group.assignment().voters().contains(id())
                 && view.leader(group).term() > 0
@@ -245,7 +246,7 @@ public final class HostRuntime implements RaftHost {
     void gone(Sender host) {
         catalogLoop.execute(() -> {
             if (catalogLoop.view().hasMet(host)) {
-                ElectionLimit.replace(host.node(), replicas.running());
+                ElectionLimit.replace(host.node(), replicas.running().all());
             }
         });
     }

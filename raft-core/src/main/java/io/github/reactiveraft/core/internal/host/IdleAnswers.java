@@ -1,8 +1,8 @@
 package io.github.reactiveraft.core.internal.host;
 
 import io.github.reactiveraft.api.NodeId;
-import io.github.reactiveraft.core.internal.host.replica.HostedReplica;
 import io.github.reactiveraft.core.internal.host.replica.IdleBeat;
+import io.github.reactiveraft.core.internal.host.replica.IdleTracker;
 import java.util.List;
 
 /**
@@ -12,11 +12,11 @@ import java.util.List;
 final class IdleAnswers {
 
     private final NodeId host;
-    private final Replicas replicas;
+    private final RunningReplicas replicas;
     private List<IdleBeat> beats = List.of();
     private List<IdleBeat.Answer> answers = List.of();
 
-    IdleAnswers(NodeId host, Replicas replicas) {
+    IdleAnswers(NodeId host, RunningReplicas replicas) {
         this.host = host;
         this.replicas = replicas;
     }
@@ -48,9 +48,9 @@ final class IdleAnswers {
     }
 
     private void tell(IdleBeat beat, IdleBeat.Answer answer) {
-        HostedReplica replica = replicas.running(beat.group());
-        if (replica != null) {
-            replica.idle().answered(host, beat, answer);
+        IdleTracker idle = replicas.tracker(beat.group());
+        if (idle != null) {
+            idle.answered(host, beat, answer);
         }
     }
 }

@@ -10,12 +10,11 @@ import io.github.reactiveraft.core.internal.host.plan.HostReport;
 import io.github.reactiveraft.core.internal.host.replica.HostBudgets;
 import io.github.reactiveraft.core.internal.host.replica.HostedReplica;
 import io.github.reactiveraft.core.internal.host.replica.SerialScheduler;
+import io.github.reactiveraft.core.protocol.RaftView;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,16 +42,12 @@ final class Replicas {
     private static final int RETRY_TIMEOUTS = 10;
 
     private static final int OVERDUE_TIMEOUTS = 10;
-    private static final Comparator<HostedReplica> BY_NUMBER =
-            Comparator.comparingLong(replica -> replica.group().number());
 
     private final HostParts parts;
     private final HostLoop loop;
     private final HostBudgets budgets;
     private final SortedMap<String, ReplicaSlot> slots = new TreeMap<>();
-    private final List<HostedReplica> running = new ArrayList<>();
-    /** The same, for the look-ups of each heartbeat. */
-    private final Map<Long, HostedReplica> byNumber = new LinkedHashMap<>();
+    private final RunningReplicas running = new RunningReplicas();
 
     private final Map<String, HostedReplica> routes = new ConcurrentSkipListMap<>();
     private final Sinks.Many<LocalReplica> started = Sinks.many().multicast().directBestEffort();
@@ -74,14 +69,8 @@ final class Replicas {
         onDisk.forEach(id -> slots.put(id.toString(), new ReplicaSlot(id)));
     }
 
-    /** In the order of their numbers. */
-    List<HostedReplica> running() {
-        return Collections.unmodifiableList(running);
-    }
-
-    @Nullable
-    HostedReplica running(long group) {
-        return byNumber.get(group);
+    RunningReplicas running() {
+        return running;
     }
 
     /** By the text of the group's id; from any thread. */
@@ -93,7 +82,7 @@ final class Replicas {
     Flux<LocalReplica> started() {
         return started.asFlux()
                 .onBackpressureBuffer()
-                .mergeWith(Flux.defer(() -> Flux.fromIterable(List.copyOf(running()))));
+                .mergeWith(Flux.defer(() -> Flux.fromIterable(List.copyOf(running.all()))));
     }
 
     /** A host that was removed gets no news from the catalog, so it runs no replicas. */
@@ -107,16 +96,25 @@ final class Replicas {
 
     /** @param current false for the copy from before the start: a group that it calls new may have data by now */
     void reconcile(Catalog latest, boolean current) {
+        boolean hasNews = latest.version() != catalog.version() || current != isCurrent;
         catalog = latest;
         isCurrent = current;
-        for (CatalogGroup group : latest.groups().values()) {
-            if (current && !group.isDeleted() && group.assignment().holders().contains(parts.self())) {
-                slots.computeIfAbsent(group.id().toString(), name -> new ReplicaSlot(group.id()));
-            }
+        if (hasNews && current) {
+            latest.groups().values().forEach(this::addSlot);
         }
         waiting.clear();
-        waiting.addAll(slots.values());
+        for (ReplicaSlot slot : slots.values()) {
+            if (isClosing || isRemoved || !slot.isUnchanged(latest)) {
+                waiting.add(slot);
+            }
+        }
         proceed();
+    }
+
+    private void addSlot(@Nullable CatalogGroup group) {
+        if (group != null && !group.isDeleted() && group.assignment().holders().contains(parts.self())) {
+            slots.computeIfAbsent(group.id().toString(), name -> new ReplicaSlot(group.id()));
+        }
     }
 
     private void proceed() {
@@ -126,7 +124,7 @@ final class Replicas {
                 advance(slot);
             }
         }
-        if (isClosing && running.isEmpty() && slots.values().stream().noneMatch(slot -> slot.isBusy)) {
+        if (isClosing && running.all().isEmpty() && slots.values().stream().noneMatch(slot -> slot.isBusy)) {
             started.tryEmitComplete();
             closed.tryEmitEmpty();
         }
@@ -139,6 +137,7 @@ final class Replicas {
             slot.retryAt = 0;
             slot.closedWith = null;
         }
+        RaftView view = slot.view();
         ReplicaSlot.Goal goal = isClosing ? ReplicaSlot.Goal.STOP : slot.goal(catalog, isCurrent, parts.self());
         goal = isRemoved && goal == ReplicaSlot.Goal.RUN ? ReplicaSlot.Goal.STOP : goal;
         HostedReplica replica = slot.replica;
@@ -146,6 +145,8 @@ final class Replicas {
         if (replica != null) {
             if (goal != ReplicaSlot.Goal.RUN) {
                 work(slot, replica.node().close());
+            } else if (isCurrent && view != null) {
+                slot.confirm(catalog, view);
             }
         } else if (goal == ReplicaSlot.Goal.DELETE && (isDue || slot.retryAt == Long.MAX_VALUE)) {
             work(slot, delete(slot));
@@ -224,8 +225,7 @@ final class Replicas {
                     replica.started(node);
                     slot.replica = replica;
                     slot.problem = "";
-                    running.add(-Collections.binarySearch(running, replica, BY_NUMBER) - 1, replica);
-                    byNumber.put(slot.id.number(), replica);
+                    running.add(replica);
                     routes.put(slot.id.toString(), replica);
                     loop.spawn(node.terminated()
                             .materialize()
@@ -239,7 +239,7 @@ final class Replicas {
     private void ended(ReplicaSlot slot, HostedReplica replica, @Nullable Throwable failure) {
         slot.replica = null;
         running.remove(replica);
-        byNumber.remove(slot.id.number());
+
         routes.remove(slot.id.toString());
         if (failure == null) {
             slot.closedWith = replica.view();
@@ -255,6 +255,8 @@ final class Replicas {
                 .publishOn(loop.scheduler())
                 .then(Mono.fromRunnable(() -> {
                     slots.remove(slot.id.toString());
+                    // The group may have moved back meanwhile.
+                    addSlot(catalog.group(slot.id));
                     LOG.info(
                             "node={} group={} was deleted or has moved, so its directory is deleted",
                             parts.self(),
@@ -264,7 +266,7 @@ final class Replicas {
 
     HostReport report(boolean isSettled, StorageHealth catalogDisk) {
         boolean canWrite = catalogDisk.isWritable()
-                && running().stream()
+                && running.all().stream()
                         .allMatch(replica -> replica.idle().isIdle()
                                 || replica.node().status().storage().isWritable());
         SortedMap<Long, HostReport.Replica> reports = new TreeMap<>();

@@ -24,6 +24,7 @@ final class IdleLeader {
     private final SortedMap<NodeId, IdleBeat.Answer> answers = new TreeMap<>();
     private final SilentFollowers silent;
     private int probeCount;
+    private boolean isDecided;
 
     IdleLeader(long group, RaftView view, ReplicaPause pause, SilentFollowers silent) {
         this.pause = pause;
@@ -47,6 +48,7 @@ final class IdleLeader {
 
     void answered(NodeId host, IdleBeat.Answer answer) {
         answers.put(host, answer);
+        isDecided = false;
         if (answer != IdleBeat.Answer.ABSENT) {
             silent.answered(host);
         }
@@ -57,14 +59,20 @@ final class IdleLeader {
         return silent;
     }
 
+    /** Whether it is paused just as the present answers require. */
+    boolean isSettled() {
+        return isDecided && beat.isSame(pause.idleAt());
+    }
+
     /** Pauses or wakes the replica, as the answers require. */
     void decide(RaftView view) {
         List<NodeId> followers = hostsThatSay(IdleBeat.Answer.SAME);
         boolean isAnyBehind = !hostsThatSay(IdleBeat.Answer.DIFFERENT).isEmpty();
         probeCount = isAnyBehind ? probeCount : 0;
+        isDecided = !isAnyBehind && pause.isIdleWith(followers);
         if (!new Quorum(view.membership()).isReached(voter -> voter.equals(view.self()) || followers.contains(voter))) {
             pause.wake();
-        } else if (!isAnyBehind && !pause.isIdleWith(followers)) {
+        } else if (!isAnyBehind && !isDecided) {
             members.stream()
                     .filter(member -> !followers.contains(member) && !member.equals(view.self()))
                     .forEach(silent::missed);

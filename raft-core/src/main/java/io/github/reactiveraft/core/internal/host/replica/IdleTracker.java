@@ -97,6 +97,9 @@ public final class IdleTracker {
         if (staysIdle && leading == null) {
             return null;
         }
+        if (leading != null && progress < 0 && leading.isSettled()) {
+            return leading.beat();
+        }
         RaftView view = pause.view();
         if (view.role() == Role.LEADER) {
             return lead(view);

@@ -17,6 +17,7 @@ import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.PayloadCodec;
 import io.github.reactiveraft.api.session.UserCodeGuard;
@@ -56,7 +57,7 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
     private final Cluster cluster;
     private final OptionalLong groupNumber;
     private final NodeMeters meters;
-    private final Sinks.Many<Members> knownMembers = Sinks.many().replay().latest();
+    private final Sinks.Many<Membership> knownMembers = Sinks.many().replay().latest();
 
     /** What answers requests about the cluster as a whole. */
     record Cluster(
@@ -227,6 +228,7 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
     public Flux<Members> knownMembers() {
         return UserCodeGuard.around(knownMembers
                 .asFlux()
+                .map(MembershipRequests::members)
                 .onBackpressureLatest()
                 .takeUntilOther(publisher.leaders().ignoreElements()));
     }
@@ -234,7 +236,7 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
     /** The membership has changed, and the transport knows the addresses; on the loop only. */
     void located(RaftView view) {
         if (!view.membership().voters().isEmpty()) {
-            knownMembers.emitNext(MembershipRequests.members(view.membership()), FAIL_FAST);
+            knownMembers.emitNext(view.membership(), FAIL_FAST);
         }
     }
 }
