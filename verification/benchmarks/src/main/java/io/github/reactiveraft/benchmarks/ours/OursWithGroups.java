@@ -17,12 +17,11 @@ import io.github.reactiveraft.benchmarks.system.GroupSystem;
 import io.github.reactiveraft.benchmarks.system.MemberSpec;
 import io.github.reactiveraft.core.HostServer;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -50,9 +49,9 @@ public final class OursWithGroups implements GroupSystem {
                 .warmUp(!Boolean.getBoolean(Ours.NO_WARM_UP))
                 .start()
                 .block());
-        Set<String> names = ConcurrentHashMap.newKeySet();
-        host.replicas().subscribe(replica -> names.add(replica.group().name()));
-        return new Host(host, names);
+        Map<String, LocalReplica> started = new ConcurrentHashMap<>();
+        host.replicas().subscribe(replica -> started.put(replica.group().name(), replica));
+        return new Host(host, started.values());
     }
 
     @Override
@@ -64,7 +63,7 @@ public final class OursWithGroups implements GroupSystem {
     }
 
     /** Asks the replicas themselves, because the placement is a few heartbeats old. */
-    private record Host(RaftHost host, Set<String> names) implements GroupHost {
+    private record Host(RaftHost host, Collection<LocalReplica> started) implements GroupHost {
 
         @Override
         public Map<String, Long> leaderTerms() {
@@ -90,7 +89,7 @@ public final class OursWithGroups implements GroupSystem {
         }
 
         private Stream<LocalReplica> replicas() {
-            return names.stream().map(host::replica).flatMap(Optional::stream);
+            return started.stream().filter(replica -> !replica.node().status().hasEnded());
         }
     }
 
