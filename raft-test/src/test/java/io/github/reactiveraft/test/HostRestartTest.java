@@ -6,6 +6,9 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.RaftTiming;
+import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.SnapshotPolicy;
 import io.github.reactiveraft.api.host.GroupId;
@@ -22,6 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
 /** A host returns to an idle group: slowly, far behind, empty, or with an old directory. */
@@ -198,5 +202,33 @@ class HostRestartTest {
                 .expectNext(2L)
                 .verifyComplete();
         assertThat(directory.groups()).isEmpty();
+    }
+
+    @Test
+    void hostThatMissedAMoveServesNoClientWhileItCatchesUpWithTheCatalog() {
+        create(A);
+        addOnes(1);
+        hosts.advance(Duration.ofSeconds(2));
+        run(node("h3").admin().takeSnapshot(node("h3").id()));
+        hosts.crash("h3");
+        run(admin.moveGroup(A.withHosts("h1", "h2")));
+        addOnes(1);
+
+        // Only h3 can answer, and its copy of the catalog still gives it the replica.
+        Stream.of("h1", "h2").forEach(hosts::crash);
+        hosts.restart("h3");
+        Duration timeout = RaftTiming.defaults().electionTimeoutMax();
+        hosts.advance(timeout.dividedBy(2));
+        ReadMode local = ReadMode.local(ReadToken.at(0));
+        Mono<Long> read = hosts.backgroundClient().group("a", new Sum()).read("sum", local);
+
+        assertThat(node("h3").status().lastApplied()).isPositive();
+        StepVerifier.create(hosts.drive(read.take(timeout, hosts.scheduler()))).verifyComplete();
+
+        Stream.of("h1", "h2").forEach(hosts::restart);
+        hosts.advance(Duration.ofSeconds(5));
+
+        StepVerifier.create(hosts.drive(read)).expectNext(2L).verifyComplete();
+        assertThat(hosts.simulator().host("h3").directory().groups()).isEmpty();
     }
 }

@@ -87,4 +87,33 @@ class IsolationTest {
             }
         }
     }
+
+    @Test
+    void factoryThatBlocksStallsNoLogOfAnotherGroup(@TempDir Path root) {
+        CompletableFuture<Boolean> entered = new CompletableFuture<>();
+        CompletableFuture<SumMachine> machine = new CompletableFuture<>();
+        // With one thread in each pool, the factory would take all of a pool that it shared.
+        try (LocalHosts hosts = new LocalHosts(
+                root,
+                server -> server.threads(1, 1).kind("slow", group -> {
+                    entered.complete(true);
+                    return machine.join();
+                }))) {
+            try {
+                await(hosts.admin.createGroup(GroupSpec.of("good", "sum").withHosts("h1")));
+                CompletableFuture<?> created = hosts.admin
+                        .createGroup(GroupSpec.of("slow", "slow").withHosts("h1"))
+                        .toFuture();
+                assertThat(entered).succeedsWithin(LocalHosts.TIMEOUT);
+
+                assertThat(value(hosts.group("good").submit(1L))).isEqualTo(1);
+
+                assertThat(created).isNotDone();
+                machine.complete(new SumMachine());
+                assertThat(created).succeedsWithin(LocalHosts.TIMEOUT);
+            } finally {
+                machine.complete(new SumMachine());
+            }
+        }
+    }
 }
