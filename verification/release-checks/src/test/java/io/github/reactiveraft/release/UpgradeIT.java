@@ -9,14 +9,20 @@ import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftSettings;
+import io.github.reactiveraft.api.host.GroupSpec;
+import io.github.reactiveraft.api.host.RaftHost;
 import io.github.reactiveraft.core.Backups;
+import io.github.reactiveraft.core.HostServer;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
 import io.github.reactiveraft.examples.counter.CounterQuery;
 import io.github.reactiveraft.examples.counter.CounterResult;
 import io.github.reactiveraft.examples.counter.CounterStateMachine;
 import io.github.reactiveraft.processes.ChildProcess;
+import io.github.reactiveraft.processes.FreePorts;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
+import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -146,11 +152,48 @@ class UpgradeIT {
         }
     }
 
+    @Test
+    void releasedClientsUseTheGroupMainOfAHost() throws IOException {
+        String address = "127.0.0.1:" + FreePorts.find(1).get(0);
+        RaftSettings settings =
+                RaftSettings.of(spec -> spec.cluster("counter").node("h1").members("h1"));
+        RaftHost host = Objects.requireNonNull(HostServer.of(settings)
+                .kind("counter", group -> new CounterStateMachine())
+                .transport(RSocketRaftTransport.listening(address))
+                .directory(directory.resolve("h1"))
+                .warmUp(false)
+                .start()
+                .block(SOON));
+        try (ChildProcess older = load("0.1", first, address);
+                ChildProcess newer = load("0.2", second, address)) {
+            host.admin()
+                    .createGroup(GroupSpec.of("main", "counter").withReplicas(1))
+                    .block(SOON);
+            older.awaitLine("running");
+            newer.awaitLine("running");
+
+            long acknowledged = finish(older) + finish(newer);
+
+            assertThat(host.group("main", new CounterStateMachine())
+                            .read(CounterQuery.VALUE)
+                            .block(SOON))
+                    .isInstanceOfSatisfying(
+                            CounterResult.Value.class,
+                            sum -> assertThat(sum.value()).isEqualTo(acknowledged));
+        } finally {
+            host.close().block(SOON);
+        }
+    }
+
     private ChildProcess load(String name, String classPath, CounterProcesses nodes) {
+        return load(name, classPath, nodes.seeds());
+    }
+
+    private ChildProcess load(String name, String classPath, String... seeds) {
         List<String> arguments =
                 new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classPath));
         arguments.add(CounterLoad.class.getName());
-        arguments.addAll(List.of(nodes.seeds()));
+        arguments.addAll(List.of(seeds));
         return ChildProcess.start(directory.resolve("client-" + name), ChildProcess.java("128m", arguments));
     }
 
