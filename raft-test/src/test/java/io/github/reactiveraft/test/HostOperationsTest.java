@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.RaftHost;
@@ -47,9 +49,11 @@ class HostOperationsTest {
         return hosts.host(name).orElseThrow();
     }
 
+    /** Of the latest group. */
     private long stepsInAMinute() {
         hosts.advance(Duration.ofSeconds(5));
-        SimGroup group = hosts.simulator().group(hosts.simulator().groups().get(0));
+        List<GroupId> groups = hosts.simulator().groups();
+        SimGroup group = hosts.simulator().group(groups.get(groups.size() - 1));
         long before = group.stepCount();
         hosts.advance(Duration.ofMinutes(1));
         return group.stepCount() - before;
@@ -83,6 +87,58 @@ class HostOperationsTest {
                 .isNotEqualTo(leader);
         hosts.crash(leader);
         assertThat(stepsInAMinute()).isZero();
+    }
+
+    @Test
+    void groupIsIdleAgainAfterARead() {
+        run(admin.createGroup(A));
+        hosts.advance(Duration.ofSeconds(5));
+
+        run(hosts.backgroundClient().group("a", new NewerSum()).read("sum"));
+
+        assertThat(stepsInAMinute()).isZero();
+    }
+
+    @Test
+    void idleGroupIsDeletedAndALaterOneStaysIdle() {
+        run(admin.createGroup(GroupSpec.of("b", "sum")).then(admin.createGroup(A)));
+        hosts.advance(Duration.ofSeconds(5));
+
+        runFor(5, admin.deleteGroup("b"));
+
+        assertThat(stepsInAMinute()).isZero();
+        assertThat(hosts.simulator().host("h1").directory().groups())
+                .extracting(GroupId::name)
+                .containsExactly("a");
+    }
+
+    @Test
+    void lostDirectoryIsReplacedWithoutNewsFromTheCatalog() {
+        run(admin.createGroup(A));
+        hosts.advance(Duration.ofSeconds(5));
+        hosts.crash("h3");
+        hosts.simulator().host("h3").directory().wipe(hosts.simulator().groups().get(0));
+
+        hosts.restart("h3");
+        hosts.advance(Duration.ofSeconds(5));
+
+        assertThat(host("h3").replica("a")).isPresent();
+    }
+
+    @Test
+    void hostThatWasRemovedWhileCutOffStopsItsIdleReplica() {
+        run(admin.createGroup(A.withHosts("h3")));
+        hosts.advance(Duration.ofSeconds(2));
+        RaftNode<?, ?, ?> node = host("h3").replica("a").orElseThrow().node();
+        hosts.partition("h3");
+        runFor(5, admin.deleteGroup("a"));
+        run(admin.drainHost(H3).then(admin.removeHost(H3)));
+        hosts.advance(Duration.ofSeconds(5));
+
+        hosts.heal();
+        hosts.advance(Duration.ofSeconds(5));
+
+        assertThat(node.status().hasEnded()).isTrue();
     }
 
     @Test
