@@ -33,10 +33,6 @@ final class ReplicaSlot {
     /** The {@link CatalogGroup#restartedAt} that this host has seen. */
     long restartedAt;
 
-    // With these, the running replica was last found to be needed.
-    private long confirmedVersion;
-    private @Nullable RaftView confirmedView;
-
     ReplicaSlot(GroupId id) {
         this.id = id;
     }
@@ -54,29 +50,13 @@ final class ReplicaSlot {
         if (group == null || group.isDeleted()) {
             return isCurrent && catalog.hasDeleted(id) ? Goal.DELETE : Goal.STOP;
         }
-        RaftView view = view();
+        RaftView view = replica != null ? replica.view() : closedWith;
         if (view != null && hasOtherLog(view, group)) {
             return Goal.STOP;
         }
         return isCurrent && view != null && !group.assignment().holders().contains(self) && !mayBeNeeded(view, group)
                 ? Goal.DELETE
                 : Goal.RUN;
-    }
-
-    @Nullable
-    RaftView view() {
-        return replica != null ? replica.view() : closedWith;
-    }
-
-    /** The replica runs, and that was its goal with these. */
-    void confirm(Catalog catalog, RaftView view) {
-        confirmedVersion = catalog.version();
-        confirmedView = view;
-    }
-
-    @SuppressWarnings("ReferenceEquality") // A view is replaced when it changes.
-    boolean isUnchanged(Catalog catalog) {
-        return replica != null && confirmedVersion == catalog.version() && confirmedView == replica.view();
     }
 
     static boolean hasOtherLog(RaftView view, CatalogGroup group) {

@@ -10,7 +10,6 @@ import io.github.reactiveraft.core.internal.host.plan.HostReport;
 import io.github.reactiveraft.core.internal.host.replica.HostBudgets;
 import io.github.reactiveraft.core.internal.host.replica.HostedReplica;
 import io.github.reactiveraft.core.internal.host.replica.SerialScheduler;
-import io.github.reactiveraft.core.protocol.RaftView;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -96,25 +95,16 @@ final class Replicas {
 
     /** @param current false for the copy from before the start: a group that it calls new may have data by now */
     void reconcile(Catalog latest, boolean current) {
-        boolean hasNews = latest.version() != catalog.version() || current != isCurrent;
         catalog = latest;
         isCurrent = current;
-        if (hasNews && current) {
-            latest.groups().values().forEach(this::addSlot);
-        }
-        waiting.clear();
-        for (ReplicaSlot slot : slots.values()) {
-            if (isClosing || isRemoved || !slot.isUnchanged(latest)) {
-                waiting.add(slot);
+        for (CatalogGroup group : latest.groups().values()) {
+            if (current && !group.isDeleted() && group.assignment().holders().contains(parts.self())) {
+                slots.computeIfAbsent(group.id().toString(), name -> new ReplicaSlot(group.id()));
             }
         }
+        waiting.clear();
+        waiting.addAll(slots.values());
         proceed();
-    }
-
-    private void addSlot(@Nullable CatalogGroup group) {
-        if (group != null && !group.isDeleted() && group.assignment().holders().contains(parts.self())) {
-            slots.computeIfAbsent(group.id().toString(), name -> new ReplicaSlot(group.id()));
-        }
     }
 
     private void proceed() {
@@ -137,7 +127,6 @@ final class Replicas {
             slot.retryAt = 0;
             slot.closedWith = null;
         }
-        RaftView view = slot.view();
         ReplicaSlot.Goal goal = isClosing ? ReplicaSlot.Goal.STOP : slot.goal(catalog, isCurrent, parts.self());
         goal = isRemoved && goal == ReplicaSlot.Goal.RUN ? ReplicaSlot.Goal.STOP : goal;
         HostedReplica replica = slot.replica;
@@ -145,8 +134,6 @@ final class Replicas {
         if (replica != null) {
             if (goal != ReplicaSlot.Goal.RUN) {
                 work(slot, replica.node().close());
-            } else if (isCurrent && view != null) {
-                slot.confirm(catalog, view);
             }
         } else if (goal == ReplicaSlot.Goal.DELETE && (isDue || slot.retryAt == Long.MAX_VALUE)) {
             work(slot, delete(slot));
@@ -239,7 +226,6 @@ final class Replicas {
     private void ended(ReplicaSlot slot, HostedReplica replica, @Nullable Throwable failure) {
         slot.replica = null;
         running.remove(replica);
-
         routes.remove(slot.id.toString());
         if (failure == null) {
             slot.closedWith = replica.view();
@@ -255,8 +241,6 @@ final class Replicas {
                 .publishOn(loop.scheduler())
                 .then(Mono.fromRunnable(() -> {
                     slots.remove(slot.id.toString());
-                    // The group may have moved back meanwhile.
-                    addSlot(catalog.group(slot.id));
                     LOG.info(
                             "node={} group={} was deleted or has moved, so its directory is deleted",
                             parts.self(),

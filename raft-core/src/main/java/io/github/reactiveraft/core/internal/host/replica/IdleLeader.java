@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A leader for as long as it has no news: its beat, and what the other hosts answer to it. It pauses while a majority
@@ -24,7 +25,8 @@ final class IdleLeader {
     private final SortedMap<NodeId, IdleBeat.Answer> answers = new TreeMap<>();
     private final SilentFollowers silent;
     private int probeCount;
-    private boolean isDecided;
+    /** The followers with which it has decided to pause; null if it has not, or an answer has come since. */
+    private @Nullable List<NodeId> decidedWith;
 
     IdleLeader(long group, RaftView view, ReplicaPause pause, SilentFollowers silent) {
         this.pause = pause;
@@ -48,7 +50,7 @@ final class IdleLeader {
 
     void answered(NodeId host, IdleBeat.Answer answer) {
         answers.put(host, answer);
-        isDecided = false;
+        decidedWith = null;
         if (answer != IdleBeat.Answer.ABSENT) {
             silent.answered(host);
         }
@@ -61,7 +63,7 @@ final class IdleLeader {
 
     /** Whether it is paused just as the present answers require. */
     boolean isSettled() {
-        return isDecided && beat.isSame(pause.idleAt());
+        return decidedWith != null && beat.isSame(pause.idleAt()) && pause.isIdleWith(decidedWith);
     }
 
     /** Pauses or wakes the replica, as the answers require. */
@@ -69,10 +71,12 @@ final class IdleLeader {
         List<NodeId> followers = hostsThatSay(IdleBeat.Answer.SAME);
         boolean isAnyBehind = !hostsThatSay(IdleBeat.Answer.DIFFERENT).isEmpty();
         probeCount = isAnyBehind ? probeCount : 0;
-        isDecided = !isAnyBehind && pause.isIdleWith(followers);
-        if (!new Quorum(view.membership()).isReached(voter -> voter.equals(view.self()) || followers.contains(voter))) {
+        boolean hasQuorum = new Quorum(view.membership())
+                .isReached(voter -> voter.equals(view.self()) || followers.contains(voter));
+        decidedWith = hasQuorum && !isAnyBehind ? followers : null;
+        if (!hasQuorum) {
             pause.wake();
-        } else if (!isAnyBehind && !isDecided) {
+        } else if (!isAnyBehind && !pause.isIdleWith(followers)) {
             members.stream()
                     .filter(member -> !followers.contains(member) && !member.equals(view.self()))
                     .forEach(silent::missed);

@@ -83,7 +83,7 @@ final class LogRecovery {
         for (Segment leftOver : files.release(leftOverCount)) {
             disk.delete(leftOver.name());
         }
-        if (lastKnown.equals(EntryId.NONE) && files.names().contains(MissingTailFile.NAME)) {
+        if (lastKnown.equals(EntryId.NONE)) {
             // Only now, because the entries that make it obsolete are durable only now.
             MissingTailFile.delete(disk);
         }

@@ -30,7 +30,6 @@ record OpenDirectoryFiles(
     static OpenDirectoryFiles open(Disk disk, List<String> names, StorageIdentity asked) throws IOException {
         IdentityFile identity = IdentityFile.read(disk);
         identity.requireSame(asked, disk.locate(""));
-
         if (!names.contains(HardStateFile.NAME)) {
             throw StorageErrors.corrupt(disk.locate(HardStateFile.NAME), 0, "it is missing");
         }
