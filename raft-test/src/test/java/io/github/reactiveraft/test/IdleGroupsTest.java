@@ -95,6 +95,23 @@ class IdleGroupsTest {
     }
 
     @Test
+    @Tag("sweep")
+    void replicaWhoseElectionWaitsRemembersWhyItHasNoLeader() {
+        create(A.withShards(70).withHosts("h1", "h3"));
+        hosts.wipe("h3");
+        hosts.restart("h3");
+        hosts.advance(Duration.ofSeconds(12));
+
+        for (int i = 0; i < 5; i++) {
+            hosts.advance(Duration.ofSeconds(1));
+            assertThat(nodes("h1"))
+                    .hasSize(70)
+                    .extracting(node -> node.diagnosis().cause())
+                    .containsOnly(Diagnosis.Cause.DATA_LOST);
+        }
+    }
+
+    @Test
     void idleLeaderDoesNotCountOnADeadFollower() {
         create(A);
         String leader = leader();

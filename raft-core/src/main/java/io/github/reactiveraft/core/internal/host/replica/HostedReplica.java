@@ -197,6 +197,11 @@ public final class HostedReplica implements LocalReplica, GroupHost {
     }
 
     @Override
+    public int timerSlowdown() {
+        return idle.possibleSlowdown();
+    }
+
+    @Override
     public Duration silence(NodeId follower) {
         return idle.silence(follower);
     }

@@ -40,6 +40,7 @@ public final class IdleTracker {
     private long pausedTicks;
     private long electionTicks;
     private boolean isSlowed;
+    private volatile boolean hasWaited;
 
     IdleTracker(long group, SerialScheduler loop, ReplicaPause pause, RaftTiming timing) {
         this.group = group;
@@ -66,6 +67,11 @@ public final class IdleTracker {
         isSlowed = mustWait;
     }
 
+    /** More than 1 from the time that an election has to wait until there is a leader; from any thread. */
+    int possibleSlowdown() {
+        return hasWaited ? SLOWDOWN : 1;
+    }
+
     /** Whether the group's tasks have not got on for an election timeout. */
     boolean isStuck() {
         return stuckTicks >= timeoutTicks;
@@ -81,6 +87,9 @@ public final class IdleTracker {
     public @Nullable IdleBeat tick() {
         tick++;
         electionTicks = needsElection() ? electionTicks + (isSlowed ? 0 : 1) : 0;
+        if (isSlowed || hasWaited) {
+            hasWaited = needsElection();
+        }
         pausedTicks = isIdle() ? pausedTicks + 1 : 0;
         if (pausedTicks == timeoutTicks) {
             pause.execute(pause.node().control()::releaseBuffers);

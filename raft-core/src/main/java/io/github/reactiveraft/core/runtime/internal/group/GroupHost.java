@@ -31,6 +31,11 @@ public interface GroupHost {
         return time;
     }
 
+    /** By what factor its timers may be slower than that clock at present; from any thread. */
+    default int timerSlowdown() {
+        return 1;
+    }
+
     /** For how long a follower has missed the heartbeats that the host sends for this leader while it is idle. */
     default Duration silence(NodeId follower) {
         return Duration.ZERO;

@@ -60,7 +60,7 @@ public final class PeerClient implements RaftPeer {
         this.id = id;
         this.onVerdict = onVerdict;
         this.handshaker = handshaker;
-        this.contact = new PeerContactHistory(group.time(), group.timing());
+        this.contact = new PeerContactHistory(group.time(), group.timing(), group.host()::timerSlowdown);
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import java.time.Duration;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ public final class PeerContactHistory {
 
     private final NodeTime time;
     private final RaftTiming timing;
+    private final IntSupplier slowdown;
     private final long origin;
 
     /** All times are nanoseconds since this object was made, from 1; 0 stands for never. */
@@ -51,7 +53,9 @@ public final class PeerContactHistory {
     private volatile @Nullable Refused entriesRefusal;
     private volatile @Nullable Status status;
 
-    PeerContactHistory(NodeTime time, RaftTiming timing) {
+    /** @param slowdown by what factor this node may ask less often than its timing says */
+    PeerContactHistory(NodeTime time, RaftTiming timing, IntSupplier slowdown) {
+        this.slowdown = slowdown;
         this.time = time;
         this.timing = timing;
         this.origin = time.nanos() - 1;
@@ -187,7 +191,7 @@ public final class PeerContactHistory {
 
     /** A node without a leader asks more often than that. */
     private boolean isFresh(long at, long now) {
-        return at > 0 && now - at <= 3 * timing.electionTimeoutMax().toNanos();
+        return at > 0 && now - at <= 3 * timing.electionTimeoutMax().toNanos() * slowdown.getAsInt();
     }
 
     private long now() {
