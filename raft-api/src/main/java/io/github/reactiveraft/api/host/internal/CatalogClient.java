@@ -31,11 +31,26 @@ public final class CatalogClient implements HostClient, HostAdmin {
     private static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(30);
 
     private final GroupConnector connector;
-    private final RaftClient<String, String, String> catalog;
+    private final Mono<RaftClient<String, String, String>> catalog;
 
+    /** Connects at once, and so keeps to the cluster that it finds now. */
     public CatalogClient(GroupConnector connector) {
+        this(connector, Mono.just(connect(connector)));
+    }
+
+    private CatalogClient(GroupConnector connector, Mono<RaftClient<String, String, String>> catalog) {
         this.connector = connector;
-        this.catalog = connector.connect(CATALOG_GROUP, new CatalogCodecs());
+        this.catalog = catalog;
+    }
+
+    /** Has no connection to keep alive until it is first used. */
+    public static CatalogClient lazy(GroupConnector connector) {
+        return new CatalogClient(
+                connector, Mono.fromSupplier(() -> connect(connector)).cache());
+    }
+
+    private static RaftClient<String, String, String> connect(GroupConnector connector) {
+        return connector.connect(CATALOG_GROUP, new CatalogCodecs());
     }
 
     @Override
@@ -55,7 +70,8 @@ public final class CatalogClient implements HostClient, HostAdmin {
 
     @Override
     public Mono<Placement> placement() {
-        Mono<Placement> local = catalog.read(CatalogCodecs.PLACEMENT, ReadMode.local(ReadToken.at(0)))
+        Mono<Placement> local = catalog.flatMap(
+                        client -> client.read(CatalogCodecs.PLACEMENT, ReadMode.local(ReadToken.at(0))))
                 .map(PlacementReport::decode);
         return read("").onErrorComplete(RaftException.Unavailable.class)
                 .take(LEADER_TIMEOUT, connector.timers())
@@ -144,12 +160,12 @@ public final class CatalogClient implements HostClient, HostAdmin {
 
     @Override
     public Flux<Placement> addHost(NodeId host, String address) {
-        Mono<Void> added = catalog.admin()
-                .members()
+        Mono<Void> added = catalog.flatMap(client -> client.admin().members())
                 .flatMap(now -> now.voters().contains(host) || now.learners().contains(host)
                         ? requireAddress(now, host, address).then(cancelDrain(host))
-                        : catalog.admin()
-                                .changeMembers(now.withLearner(host.value()).at(host.value(), address))
+                        : catalog.flatMapMany(client -> client.admin()
+                                        .changeMembers(
+                                                now.withLearner(host.value()).at(host.value(), address)))
                                 .then())
                 .retryWhen(Retry.fixedDelay(PROGRESS_TIMEOUT.dividedBy(POLL_INTERVAL), POLL_INTERVAL)
                         .scheduler(connector.timers())
@@ -234,13 +250,14 @@ public final class CatalogClient implements HostClient, HostAdmin {
     }
 
     private Mono<Void> submit(Object... command) {
-        return Mono.defer(() -> catalog.submit(Fields.line(command)))
+        return catalog.flatMap(client -> client.submit(Fields.line(command)))
                 .filter(result -> !result.equals(CatalogCodecs.DONE))
                 .flatMap(reason -> Mono.error(new RaftException.Rejected(reason, null)));
     }
 
     private Mono<Placement> read(String name) {
-        return catalog.read(CatalogCodecs.PLACEMENT + name).map(PlacementReport::decode);
+        return catalog.flatMap(client -> client.read(CatalogCodecs.PLACEMENT + name))
+                .map(PlacementReport::decode);
     }
 
     /** Once it has had an answer, it outlasts a time without a leader. */

@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
@@ -23,6 +24,9 @@ final class HostLoop {
 
     /** Bounded: a few for each replica, and the heartbeats until their timeout. */
     private final Sinks.Many<Mono<?>> spawned = Sinks.many().unicast().onBackpressureBuffer();
+
+    /** One for each replica. They are kept apart, because {@code flatMap} visits all its work whenever one ends. */
+    private final Sinks.Many<Mono<?>> watches = Sinks.many().unicast().onBackpressureBuffer();
 
     private final SortedSet<String> attempts = new TreeSet<>();
     private long tick;
@@ -48,8 +52,18 @@ final class HostLoop {
             onTick.run();
         });
         return Mono.when(
-                spawned.asFlux().flatMap(work -> work.doOnError(onBug).onErrorComplete(), Integer.MAX_VALUE),
+                runAll(spawned, onBug),
+                runAll(watches, onBug),
                 once.doOnError(onBug).onErrorComplete().repeat());
+    }
+
+    private static Flux<?> runAll(Sinks.Many<Mono<?>> all, Consumer<Throwable> onBug) {
+        return all.asFlux().flatMap(work -> work.doOnError(onBug).onErrorComplete(), Integer.MAX_VALUE);
+    }
+
+    /** For what may wait as long as the host runs. */
+    void watch(Mono<?> event) {
+        watches.emitNext(event, Sinks.EmitFailureHandler.FAIL_FAST);
     }
 
     void spawn(Mono<?> work) {

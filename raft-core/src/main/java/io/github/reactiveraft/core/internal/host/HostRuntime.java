@@ -54,8 +54,10 @@ public final class HostRuntime implements RaftHost {
      */
     private static final int SYNC_TICKS = 2;
 
-    /** Each so many groups add one interval to {@link #SYNC_TICKS}, up to an election timeout. */
-    private static final int GROUPS_PER_TICK = 300;
+    /** Each so many groups add an interval to that, or an election timeout while all are idle. */
+    private static final int GROUPS_PER_STEP = 300;
+
+    private static final int MAX_IDLE_SYNC_TIMEOUTS = 4;
 
     /**
      * In election timeouts: a host that has started gets no leaders or moved replicas for so long. It may crash again.
@@ -104,7 +106,7 @@ public final class HostRuntime implements RaftHost {
         heartbeats = new HostHeartbeats(
                 parts, loop, replicas.running(), context.random().nextLong(1, Long.MAX_VALUE / 2));
         sync = new CatalogSync(parts, loop, node, machine::catalog);
-        client = new CatalogClient(parts.transport().connector(parts.settings()));
+        client = CatalogClient.lazy(parts.transport().connector(parts.settings()));
     }
 
     /**
@@ -162,14 +164,20 @@ public final class HostRuntime implements RaftHost {
             budgets.divide(replicas.running().all());
             ElectionLimit.apply(replicas.running().all(), view);
         }
-        long period = Math.min(parts.ticks(1), SYNC_TICKS + catalog().groups().size() / GROUPS_PER_TICK);
-        if (hasNews || loop.tick() % (loop.tick() - awakeAt <= period ? period : parts.ticks(1)) == 0) {
+        if (hasNews || loop.tick() % syncPeriod() == 0) {
             synchronize();
         }
         publishView();
         if (sync.isCurrent() && node.status().role() == Role.LEADER) {
             heartbeats.order(sync.plan(view));
         }
+    }
+
+    /** Each comparison visits all groups, so it is rarer with many, unless the host's readiness waits for it. */
+    private long syncPeriod() {
+        int steps = hasCaughtUp || replicas.isStarting() ? catalog().groups().size() / GROUPS_PER_STEP : 0;
+        long awake = Math.min(parts.ticks(1), SYNC_TICKS + steps);
+        return loop.tick() - awakeAt <= awake ? awake : parts.ticks(Math.min(MAX_IDLE_SYNC_TIMEOUTS, 1 + steps));
     }
 
     private void synchronize() {

@@ -214,7 +214,7 @@ final class Replicas {
                     slot.problem = "";
                     running.add(replica);
                     routes.put(slot.id.toString(), replica);
-                    loop.spawn(node.terminated()
+                    loop.watch(node.terminated()
                             .materialize()
                             .publishOn(loop.scheduler())
                             .doOnNext(end -> ended(slot, replica, end.getThrowable())));
