@@ -72,6 +72,9 @@ final class IdleGroupsCommand implements Callable<Integer> {
             description = "Stop before a step that would give a host more threads (default: ${DEFAULT-VALUE}).")
     private int maxThreads;
 
+    @Option(names = "--same-host", description = "Kill the same host in each round, so that the others stay warm.")
+    private boolean killsSameHost;
+
     @Mixin
     private HostOptions options = new HostOptions();
 
@@ -252,8 +255,9 @@ final class IdleGroupsCommand implements Callable<Integer> {
         Pause.of(ELECTION_WATCH);
         int groups = cluster.awaitLeaders().size();
         List<Integer> led = cluster.ledGroups().stream().map(List::size).toList();
-        // The host that is nearest to a third; hosts that are as near take turns.
-        int victim = IntStream.range(number, number + led.size())
+        // The host that is nearest to a third; of those that are as near, the first from here on.
+        int first = killsSameHost ? 0 : number;
+        int victim = IntStream.range(first, first + led.size())
                 .mapToObj(turn -> turn % led.size())
                 .min(Comparator.comparingInt(host ->
                         led.get(host) == 0 ? groups : Math.abs(led.get(host) * led.size() - groups) / led.size()))
