@@ -29,7 +29,8 @@ public final class JsonMessage implements ServiceMessage {
 
         @Override
         public int encodedLength(ServiceMessage message) {
-            return of(message).length;
+            JsonMessage own = of(message);
+            return own.start.length + (own.lastValue == null ? 0 : own.lastValue.length + END.length);
         }
     };
 
@@ -39,7 +40,6 @@ public final class JsonMessage implements ServiceMessage {
     private final byte[] start;
 
     private final byte @Nullable [] lastValue;
-    private final int length;
 
     /** The codecs of every service. */
     public static class JsonCodecs implements Codecs<ServiceMessage, ServiceMessage, ServiceMessage> {
@@ -68,7 +68,6 @@ public final class JsonMessage implements ServiceMessage {
     public JsonMessage(byte[] bytes) {
         this.start = bytes;
         this.lastValue = null;
-        this.length = bytes.length;
     }
 
     /**
@@ -77,7 +76,6 @@ public final class JsonMessage implements ServiceMessage {
     JsonMessage(byte[] start, byte[] lastValue) {
         this.start = start;
         this.lastValue = lastValue;
-        this.length = start.length + lastValue.length + END.length;
     }
 
     private static JsonMessage of(ServiceMessage message) {

@@ -31,6 +31,7 @@ import java.util.Map;
 final class LogRecovery {
 
     static final int SCAN_BYTES = 1024 * 1024;
+    private static final int NO_READ_AHEAD = 0;
 
     private final Disk disk;
     private final OpenDirectoryFiles files;
@@ -144,7 +145,7 @@ final class LogRecovery {
     private void makeDurable(SegmentScan.End end) throws IOException {
         disk.forceDirectory("");
         Segment last = files.lastSegment();
-        SegmentReadBuffer buffer = new SegmentReadBuffer(last, 0);
+        SegmentReadBuffer buffer = new SegmentReadBuffer(last, NO_READ_AHEAD);
         long upTo = last.header().blankEnd(end.position());
         for (long position = end.groupStart(); position < upTo; ) {
             int length = (int) Math.min(SCAN_BYTES, upTo - position);

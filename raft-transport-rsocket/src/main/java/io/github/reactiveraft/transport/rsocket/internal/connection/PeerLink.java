@@ -14,6 +14,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,9 @@ import reactor.core.publisher.Sinks;
  * to the next, and only the thread that makes the step acts on it.
  */
 public final class PeerLink {
+
+    /** The native transports put this before the reason. */
+    private static final Pattern SYSTEM_CALL = Pattern.compile("^\\w+\\(\\.\\.\\) failed[^:]*: ");
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
 
@@ -69,7 +73,7 @@ public final class PeerLink {
     private record Connecting(int failures, Sinks.One<Open> result, Disposable.Composite work, Future<?> pause)
             implements State {}
 
-    private record BackingOff(int failures, Throwable cause, String reason) implements State {}
+    private record BackingOff(int failures, Throwable cause) implements State {}
 
     private record Closed() implements State {}
 
@@ -160,10 +164,7 @@ public final class PeerLink {
             if (now instanceof Connecting connecting) {
                 return connecting.result.asMono();
             }
-            return Mono.error(
-                    now instanceof BackingOff backingOff
-                            ? unreachable(backingOff.reason, backingOff.cause)
-                            : unreachable(null));
+            return Mono.error(unreachable(now instanceof BackingOff backingOff ? backingOff.cause : null));
         });
     }
 
@@ -211,7 +212,7 @@ public final class PeerLink {
     }
 
     private boolean backOff(State from, int failures, Throwable cause, Future<?> pause) {
-        BackingOff backingOff = new BackingOff(failures, cause, describe(cause));
+        BackingOff backingOff = new BackingOff(failures, cause);
         if (!state.compareAndSet(from, backingOff)) {
             return false;
         }
@@ -274,17 +275,12 @@ public final class PeerLink {
 
     private PeerException unreachable(@Nullable Throwable cause) {
         String why = state.get() instanceof Closed ? "the transport is stopped" : "not connected";
-        return unreachable(cause == null ? why : describe(cause), cause);
+        return new PeerException(name + " cannot be reached: " + (cause == null ? why : describe(cause)), false, cause);
     }
 
-    private PeerException unreachable(String reason, @Nullable Throwable cause) {
-        return new PeerException(name + " cannot be reached: " + reason, false, cause);
-    }
-
-    /** The native transports put the name of a system call before the reason. */
     private static String describe(Throwable cause) {
         return cause instanceof ConnectException && cause.getMessage() != null
-                ? cause.getMessage().replaceFirst("^\\w+\\(\\.\\.\\) failed[^:]*: ", "")
+                ? SYSTEM_CALL.matcher(cause.getMessage()).replaceFirst("")
                 : cause.toString();
     }
 }
