@@ -225,6 +225,10 @@ class HostRestartTest {
         assertThat(node("h3").status().lastApplied()).isPositive();
         StepVerifier.create(hosts.drive(read.take(timeout, hosts.scheduler()))).verifyComplete();
 
+        // It has tried long enough, and goes by its copy.
+        hosts.advance(timeout);
+        StepVerifier.create(hosts.drive(read)).expectNext(1L).verifyComplete();
+
         Stream.of("h1", "h2").forEach(hosts::restart);
         hosts.advance(Duration.ofSeconds(5));
 

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.LogEntry;
+import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.core.storage.internal.file.MissingTailFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -332,5 +334,19 @@ class TamperingTest {
             assertThat(finding.lastIndex()).isZero();
         });
         assertThat(readable(true)).isEqualTo(indexes(1, 2, 3));
+    }
+
+    @Test
+    void recordOfMissingEntriesIsDeletedOnceTheLogHasThem() throws IOException {
+        MissingTailFile.write(new SystemDisk(directory), new EntryId(3, 6));
+        assertThat(file("doubt")).exists();
+
+        LogStorage storage = RaftStorage.in(directory).log();
+        EntryId lastKnown = storage.open(GoldenFiles.IDENTITY).lastKnown();
+        storage.close();
+
+        assertThat(lastKnown).isEqualTo(EntryId.NONE);
+
+        assertThat(file("doubt")).doesNotExist();
     }
 }

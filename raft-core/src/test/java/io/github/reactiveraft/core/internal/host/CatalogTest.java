@@ -121,4 +121,30 @@ class CatalogTest {
                         "host h3  k ACTIVE",
                         "group a.00000000000003e9 a:k:1:3:: h1,h2,h3 h1,h2,h3 h1,h2,h3 5 00000000000000070000000000000007 0 0");
     }
+
+    /** The golden directory has a sole host, so its log cannot have these. */
+    @Test
+    void commandsOfFormatOneKeepTheirMeaning() {
+        fixture.addHost("");
+        create(A);
+
+        Stream.of("drain h4", "remove h4").forEach(fixture::apply);
+        assertThat(fixture.catalog.encode().lines()).contains("host h4  k LEAVING");
+
+        Stream.of(
+                        "forget h4",
+                        "replace a.00000000000003e9 h2",
+                        "create b:k:1:1::",
+                        "move b.00000000000003eb  h1",
+                        "renew b.00000000000003eb")
+                .forEach(fixture::apply);
+        assertThat(fixture.catalog.encode().lines())
+                .containsExactly(
+                        "catalog-1 14 1000 4  false",
+                        "host h1  k ACTIVE",
+                        "host h2  k ACTIVE",
+                        "host h3  k ACTIVE",
+                        "group a.00000000000003ea a:k:1:3::h2 h2  h2 0  0 0",
+                        "group b.00000000000003ec b:k:1:1::    0  0 0");
+    }
 }

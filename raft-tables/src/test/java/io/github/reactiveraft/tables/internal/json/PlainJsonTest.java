@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -195,5 +196,18 @@ class PlainJsonTest {
         assertThat(type.isAlwaysReadable()).isTrue();
         assertThat(IntStream.rangeClosed(0, Character.MAX_VALUE).mapToObj(each -> "a" + (char) each))
                 .allMatch(text -> type.decode(type.encode(text, Scope.LENIENT)).equals(text));
+    }
+
+    @Test
+    void anyBytesAreReadBackSoTheirRowsNeedNoCheck() {
+        JsonType type = TypeMapper.of(byte[].class);
+        Random random = new Random(1);
+
+        assertThat(type.isAlwaysReadable()).isTrue();
+        for (int length = 0; length < 300; length++) {
+            byte[] bytes = new byte[length];
+            random.nextBytes(bytes);
+            assertThat(type.decode(type.encode(bytes, Scope.LENIENT))).isEqualTo(bytes);
+        }
     }
 }
