@@ -13,7 +13,8 @@ public interface HostTransport extends RaftTransport {
 
     /**
      * Connects this host as a client of all groups, with the rights of a member and the timeout and limits of its
-     * settings. Usable after the start.
+     * settings. Usable after the start. Once the host has joined a cluster, its clients must use no host of another
+     * one.
      */
     GroupConnector connector(RaftSettings host);
 }

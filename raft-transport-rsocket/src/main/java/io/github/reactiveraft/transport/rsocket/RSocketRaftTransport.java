@@ -274,7 +274,9 @@ public final class RSocketRaftTransport implements HostTransport {
                         .distinct()
                         .toList());
         return new SharedConnector(
-                client, ClientConnections.ofHost(client, gatekeeper == null ? null : gatekeeper.dialer(null)));
+                client,
+                ClientConnections.ofHost(
+                        client, gatekeeper == null ? null : gatekeeper.dialer(null), running.clients()));
     }
 
     @Override

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.host.GroupSpec;
+import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
@@ -163,6 +164,37 @@ class HostsTest {
 
             assertThat(value(hosts.group("b").submit(1L))).isEqualTo(8);
             assertThat(value(original.read(0L))).isEqualTo(7);
+        }
+    }
+
+    @Test
+    void ownClientOfAHostIgnoresAnotherClusterAtTheAddressesOfRemovedHosts() throws IOException {
+        try (LocalHosts hosts = new LocalHosts(root, server -> server)) {
+            GroupSpec spec = GroupSpec.of("a", "sum").withReplicas(1);
+            await(hosts.admin.createGroup(spec).then(hosts.group("a").submit(7L)));
+            hosts.start(4);
+            HostAdmin own = hosts.host(4).admin();
+            await(own.addHost(id(4), hosts.address(4)));
+            await(Flux.just(id(1), id(2), id(3))
+                    .concatMap(host -> own.drainHost(host).then(own.removeHost(host))));
+            for (int host = 1; host <= 3; host++) {
+                hosts.stop(host);
+                Files.move(hosts.directory(host), root.resolve("removed" + host));
+            }
+            IntStream.of(1, 2, 3).forEach(hosts::start);
+            await(hosts.host(1).admin().createGroup(spec));
+            RaftClient<Long, Long, Long> other = hosts.host(1).group("a", new SumMachine());
+            await(other.submit(100L));
+
+            assertThat(value(hosts.host(4).group("a", new SumMachine()).submit(1L)))
+                    .isEqualTo(8);
+
+            hosts.stop(4);
+            hosts.start(4);
+            await(hosts.host(4).admin().deleteGroup("a"));
+
+            assertThat(hosts.groupDirectories(4)).isEmpty();
+            assertThat(value(other.read(0L))).isEqualTo(100);
         }
     }
 }

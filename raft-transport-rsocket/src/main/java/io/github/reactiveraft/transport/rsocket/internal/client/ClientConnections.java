@@ -1,6 +1,8 @@
 package io.github.reactiveraft.transport.rsocket.internal.client;
 
 import io.github.reactiveraft.api.RaftLimits;
+import io.github.reactiveraft.api.host.HostAdmin;
+import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Connector;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import io.github.reactiveraft.transport.rsocket.internal.connection.EventLoops;
@@ -45,7 +47,10 @@ public final class ClientConnections {
     private static final Duration LONGEST_WAIT_WHEN_SERVED = Duration.ofSeconds(1);
 
     private final ClientSettings settings;
-    private final String setupMime;
+
+    /** Null unless the client belongs to a host. */
+    private final @Nullable SameClusterCheck hostCheck;
+
     private final EventLoops loops = EventLoops.shared();
     private final OpenChannels channels = new OpenChannels();
     private final Map<Endpoint, PeerLink> links = new ConcurrentHashMap<>();
@@ -60,10 +65,11 @@ public final class ClientConnections {
     private volatile boolean isServed;
     private volatile boolean isClosed;
 
-    private ClientConnections(ClientSettings settings, @Nullable TlsDialer dialer, String setupMime) {
+    private ClientConnections(
+            ClientSettings settings, @Nullable TlsDialer dialer, @Nullable SameClusterCheck hostCheck) {
         this.settings = settings;
         this.dialer = dialer;
-        this.setupMime = setupMime;
+        this.hostCheck = hostCheck;
         UnaryOperator<TcpClient> tcp = dialer == null ? settings.tcp() : this::withTcpTimeout;
         this.connector = new Connector(loops, channels, tcp, PAYLOAD_BYTES, FRAGMENT_BYTES);
         this.admission = StartQueue.SHARED.admission(settings.seeds(), started.asMono(), earlyEnds(), timers());
@@ -72,12 +78,15 @@ public final class ClientConnections {
 
     /** Plain connections if the dialer is null. Its watch is closed with them. */
     public static ClientConnections of(ClientSettings settings, @Nullable TlsDialer dialer) {
-        return new ClientConnections(settings, dialer, ClientRequest.SETUP_MIME);
+        return new ClientConnections(settings, dialer, null);
     }
 
     /** For a host as a client of the others. The dialer belongs to its transport. */
-    public static ClientConnections ofHost(ClientSettings settings, @Nullable TlsDialer dialer) {
-        return new ClientConnections(settings, dialer, ClientRequest.HOST_SETUP_MIME);
+    public static ClientConnections ofHost(ClientSettings settings, @Nullable TlsDialer dialer, ClientGateway catalog) {
+        return new ClientConnections(
+                settings,
+                dialer,
+                new SameClusterCheck(catalog, ClientRequest.prefix(settings.cluster(), HostAdmin.CATALOG_GROUP)));
     }
 
     Scheduler timers() {
@@ -158,9 +167,11 @@ public final class ClientConnections {
         boolean canWait = !isServed && (link == null || !link.hasWorked());
         Duration handshake = canWait ? HANDSHAKE_TIMEOUT_WITH_WAIT : HANDSHAKE_TIMEOUT;
         Duration timeout = settings.connectTimeout().plus(dialer == null ? Duration.ZERO : handshake);
+        String setupMime = hostCheck == null ? ClientRequest.SETUP_MIME : ClientRequest.HOST_SETUP_MIME;
         return connector
                 .connect(node, setupMime, dialer, canWait)
-                .timeout(timeout, Mono.error(() -> PeerLink.connectTimedOut(timeout)), timers());
+                .timeout(timeout, Mono.error(() -> PeerLink.connectTimedOut(timeout)), timers())
+                .flatMap(socket -> hostCheck == null ? Mono.just(socket) : hostCheck.admit(socket, timers()));
     }
 
     /** The cluster has answered, so this client need not wait in the {@link StartQueue} any more. */
@@ -206,7 +217,7 @@ public final class ClientConnections {
         return Mono.defer(() -> {
             isClosed = true;
             subscription.dispose();
-            if (dialer != null && setupMime.equals(ClientRequest.SETUP_MIME)) {
+            if (dialer != null && hostCheck == null) {
                 dialer.watch().close();
             }
             links.values().forEach(PeerLink::close);

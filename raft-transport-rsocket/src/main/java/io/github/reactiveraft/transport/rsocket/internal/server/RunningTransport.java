@@ -2,6 +2,7 @@ package io.github.reactiveraft.transport.rsocket.internal.server;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.HostHandler;
 import io.github.reactiveraft.api.spi.LocalNode;
 import io.github.reactiveraft.api.spi.RaftPeer;
@@ -184,6 +185,11 @@ public final class RunningTransport {
     @Nullable
     public ConnectionAuthorizer gatekeeper() {
         return gatekeeper;
+    }
+
+    /** On a host, this is the gateway of the catalog. */
+    public ClientGateway clients() {
+        return handler.clients();
     }
 
     /** The address of a member, or of this node; empty if it is unknown. */
