@@ -74,13 +74,13 @@ final class HostHeartbeats {
         transfers.addAll(planned);
     }
 
-    /** Returns whether all replicas are idle. */
+    /** Returns whether all replicas are idle, and none is blocked. */
     boolean tick(RaftView catalog) {
         boolean areIdle = true;
         forgetSilentHosts();
         for (IdleTracker idle : replicas.trackers()) {
             IdleBeat beat = idle.tick();
-            areIdle &= idle.isIdle();
+            areIdle &= idle.isIdle() && !idle.isStuck();
             if (beat != null) {
                 outgoing.add(beat, idle.members());
             }

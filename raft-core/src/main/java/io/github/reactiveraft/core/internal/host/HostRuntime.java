@@ -87,6 +87,8 @@ public final class HostRuntime implements RaftHost {
     private Catalog copy;
     private long startedAt = Long.MAX_VALUE;
     private long awakeAt;
+    private boolean isReportHealthy;
+    private int reportedReplicas;
 
     private HostRuntime(
             HostParts parts,
@@ -177,7 +179,16 @@ public final class HostRuntime implements RaftHost {
     private long syncPeriod() {
         int steps = hasCaughtUp || replicas.isStarting() ? catalog().groups().size() / GROUPS_PER_STEP : 0;
         long awake = Math.min(parts.ticks(1), SYNC_TICKS + steps);
-        return loop.tick() - awakeAt <= awake ? awake : parts.ticks(Math.min(MAX_IDLE_SYNC_TIMEOUTS, 1 + steps));
+        long idle = parts.ticks(isStillHealthy() ? Math.min(MAX_IDLE_SYNC_TIMEOUTS, 1 + steps) : 1);
+        return loop.tick() - awakeAt <= awake ? awake : idle;
+    }
+
+    /** Whether the last report had no problem, and nothing suggests that the next one would have one. */
+    private boolean isStillHealthy() {
+        return isReportHealthy
+                && reportedReplicas == replicas.running().all().size()
+                && node.status().storage().isWritable()
+                && !isRemoved();
     }
 
     private void synchronize() {
@@ -192,6 +203,8 @@ public final class HostRuntime implements RaftHost {
                 loop.tick() - parts.ticks(SETTLE_TIMEOUTS) >= startedAt,
                 node.status().storage());
         heartbeats.publish(own);
+        isReportHealthy = own.isHealthy();
+        reportedReplicas = own.replicas().size();
         publishView();
         if (!hasCaughtUp
                 && loop.tick() > startedAt
@@ -216,7 +229,7 @@ public final class HostRuntime implements RaftHost {
         HostedReplica replica = replicas.running().get(group.id().number());
         return replica != null
                 && group.assignment().voters().contains(id())
-                && view.leader(group).term() > 0
+                && (view.leader(group).term() > 0 || replica.view().leader() != null)
                 && !own.replicas()
                         .getOrDefault(group.id().number(), HostReport.Replica.NOT_RUNNING)
                         .isReady();

@@ -16,6 +16,15 @@ public record HostReport(
         long catalogVersion, boolean isSettled, boolean canWrite, SortedMap<Long, Replica> replicas, String problem) {
     public static final HostReport NONE = new HostReport(0, false, false, Collections.emptySortedMap(), "");
 
+    public boolean isHealthy() {
+        return isSettled
+                && canWrite
+                && problem.isEmpty()
+                && replicas.values().stream()
+                        .allMatch(replica ->
+                                replica.isReady() && replica.problem().isEmpty());
+    }
+
     /** How far a replica is. */
     public enum State {
         STOPPED,

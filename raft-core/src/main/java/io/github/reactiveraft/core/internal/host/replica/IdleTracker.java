@@ -73,7 +73,7 @@ public final class IdleTracker {
     }
 
     /** Whether the group's tasks have not got on for an election timeout. */
-    boolean isStuck() {
+    public boolean isStuck() {
         return stuckTicks >= timeoutTicks;
     }
 
