@@ -2,12 +2,16 @@ package io.github.reactiveraft.transport.rsocket.internal.client;
 
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.session.NodeReport;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
+import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import java.net.ProtocolException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -24,42 +28,59 @@ import reactor.core.scheduler.Scheduler;
 record SameClusterCheck(ClientGateway catalog, String prefix) {
     private static final Logger LOG = LoggerFactory.getLogger(SameClusterCheck.class);
 
-    /** The other host answers only when it has an id. */
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
 
     /** Emits the connection if it may be used, and closes it otherwise. */
     Mono<RSocket> admit(RSocket socket, Scheduler timers) {
         Optional<ClusterIdentity> own = catalog.clusterIdentity();
-        if (own.isPresent()) {
-            return require(own.get().id(), socket)
-                    .timeout(
-                            ANSWER_TIMEOUT,
-                            Mono.error(() -> new ProtocolException("it has not told its cluster id in time")),
-                            timers)
-                    .doOnError(failure -> socket.dispose())
-                    .doOnCancel(socket::dispose)
-                    .thenReturn(socket);
+        if (own.isEmpty()) {
+            checkAfterJoining(socket);
+            return Mono.just(socket);
         }
-        // A host that has not joined yet may ask to be added, so its connections are checked afterwards.
+        AtomicBoolean hasPassed = new AtomicBoolean();
+        return Mono.defer(() -> socket.requestResponse(identityRequest()))
+                .map(answer -> NodeReport.parse("", NodeDiscovery.text(answer)))
+                .flatMap(report -> requireSame(own.get().id(), report.clusterId()))
+                .timeout(
+                        ANSWER_TIMEOUT,
+                        Mono.error(() -> new ProtocolException("it has not told its cluster id in time")),
+                        timers)
+                .doOnSuccess(none -> hasPassed.set(true))
+                // Only after a cancellation has reached the request, or its failure would be logged as dropped.
+                .doFinally(end -> {
+                    if (!hasPassed.get()) {
+                        socket.dispose();
+                    }
+                })
+                .thenReturn(socket);
+    }
+
+    /** A host that has not joined yet may ask to be added. The stream answers when the other host has an id too. */
+    private void checkAfterJoining(RSocket socket) {
         catalog.clusterIds()
                 .next()
-                .flatMap(id -> require(id, socket))
+                .flatMap(own -> socket.requestStream(identityRequest())
+                        .map(NodeDiscovery::text)
+                        .single()
+                        .flatMap(other -> requireSame(own, ClusterId.parse(other))))
                 .takeUntilOther(socket.onClose().onErrorComplete())
                 .subscribe(none -> {}, failure -> {
                     LOG.debug("Closing a connection from before this host joined: {}", failure.toString());
                     socket.dispose();
                 });
-        return Mono.just(socket);
     }
 
-    private Mono<Void> require(ClusterId own, RSocket socket) {
-        return socket.requestStream(
-                        ClientRequest.of(ClientRequest.Operation.IDENTITY).payload(prefix))
-                .map(NodeDiscovery::text)
-                .single()
-                .map(ClusterId::parse)
-                .filter(other -> !other.equals(own))
-                .flatMap(other -> Mono.error(
-                        new ProtocolException("it belongs to cluster " + other + ", but this host to " + own)));
+    private Payload identityRequest() {
+        return ClientRequest.of(ClientRequest.Operation.IDENTITY).payload(prefix);
+    }
+
+    private static Mono<Void> requireSame(ClusterId own, @Nullable ClusterId other) {
+        return own.equals(other)
+                ? Mono.empty()
+                : Mono.error(new ProtocolException(
+                        other == null
+                                ? "it has not joined a cluster yet"
+                                : "it belongs to cluster " + other + ", but this host to " + own
+                                        + ": take it out of this host's peers, and restart this host"));
     }
 }

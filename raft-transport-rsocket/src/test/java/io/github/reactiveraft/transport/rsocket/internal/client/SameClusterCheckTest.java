@@ -33,6 +33,7 @@ class SameClusterCheckTest {
         private final Sinks.One<ClusterId> id = Sinks.one();
         private final Sinks.Empty<Void> closed = Sinks.empty();
         private boolean isDisposed;
+        private boolean wasClosedDuringRequest;
 
         @Override
         public Flux<Payload> requestStream(Payload request) {
@@ -43,6 +44,15 @@ class SameClusterCheckTest {
         }
 
         @Override
+        public Mono<Payload> requestResponse(Payload request) {
+            request.release();
+            return id.asMono()
+                    .map(ClusterId::toString)
+                    .defaultIfEmpty("-")
+                    .map(told -> ByteBufPayload.create("h2 " + told + " 3"));
+        }
+
+        @Override
         public Mono<Void> onClose() {
             return closed.asMono();
         }
@@ -50,6 +60,7 @@ class SameClusterCheckTest {
         @Override
         public void dispose() {
             isDisposed = true;
+            wasClosedDuringRequest |= id.currentSubscriberCount() > 0;
             closed.tryEmitEmpty();
         }
 
@@ -117,7 +128,7 @@ class SameClusterCheckTest {
     }
 
     @Test
-    void joinedHostGivesUpOnAHostThatTellsNoId() {
+    void joinedHostGivesUpOnASilentHost() {
         join();
 
         StepVerifier.create(admit())
@@ -135,5 +146,31 @@ class SameClusterCheckTest {
         admit().subscribe().dispose();
 
         assertThat(connection.isDisposed()).isTrue();
+        assertThat(connection.wasClosedDuringRequest).isFalse();
+    }
+
+    @Test
+    void joinedHostDoesNotWaitForAHostWithoutAnId() {
+        join();
+        connection.id.tryEmitEmpty().orThrow();
+
+        StepVerifier.create(admit())
+                .expectErrorMessage("it has not joined a cluster yet")
+                .verify(LIMIT);
+
+        assertThat(connection.isDisposed()).isTrue();
+    }
+
+    @Test
+    void cancellingAfterTheCheckKeepsTheConnection() {
+        join();
+        connection.id.tryEmitValue(OWN).orThrow();
+
+        StepVerifier.create(admit().flux().take(1))
+                .expectNextCount(1)
+                .expectComplete()
+                .verify(LIMIT);
+
+        assertThat(connection.isDisposed()).isFalse();
     }
 }
