@@ -20,8 +20,6 @@ import io.github.reactiveraft.core.runtime.internal.log.LogCache;
 import io.github.reactiveraft.core.runtime.internal.loop.Throttle;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
-import io.github.reactiveraft.core.runtime.internal.peer.PeerRequestSizer;
-import io.github.reactiveraft.core.runtime.internal.role.ReplicationCursor;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
 import java.time.Duration;
 import java.util.List;
@@ -30,11 +28,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
 import reactor.core.publisher.Mono;
+import reactor.test.StepVerifier;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
 /** What n1 of three is plugged into, all in the test's hand: virtual time, a scheduler for files, two peers. */
 public final class Bench {
+
+    /** How long, in real time, a {@link #script} waits for a signal that does not come. */
+    public static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     public final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
     public final CountingScheduler loop = new CountingScheduler(clock);
@@ -107,11 +110,10 @@ public final class Bench {
         return new PeerClients(group(), transport(), views, verdict -> {}, null);
     }
 
-    /** A cursor in front of so much of a log. */
-    public ReplicationCursor cursor(LogCache tail, RaftView view) {
-
-        PeerRequestSizer size = new PeerRequestSizer(limits.batchBytes(), limits.windowCount(), group().timing(), time);
-        return new ReplicationCursor(limits, size, tail, view);
+    /** A script for a flow, in the virtual time of this bench. That time ends with the script. */
+    public <T> StepVerifier.Step<T> script(Supplier<? extends Publisher<? extends T>> flow) {
+        return StepVerifier.<T>withVirtualTime(flow, () -> clock, Long.MAX_VALUE)
+                .expectSubscription();
     }
 
     public void pass(Duration duration) {

@@ -12,14 +12,17 @@ import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftPeer;
 import java.util.ArrayList;
 import java.util.List;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
+import reactor.core.publisher.Sinks;
 
 /** A peer that answers when the test says so. */
 public final class ScriptedPeer implements RaftPeer {
 
     private final NodeId id;
     private final List<Call> calls = new ArrayList<>();
+    private final Sinks.Many<Call> arrivals = Sinks.many().multicast().directBestEffort();
 
     public ScriptedPeer(NodeId id) {
         this.id = id;
@@ -41,7 +44,13 @@ public final class ScriptedPeer implements RaftPeer {
             Call call = new Call(request, sink);
             calls.add(call);
             sink.onCancel(() -> call.isCancelled = true);
+            arrivals.emitNext(call, Sinks.EmitFailureHandler.FAIL_FAST);
         });
+    }
+
+    /** What it is asked from now on. */
+    public Flux<Call> arrivals() {
+        return arrivals.asFlux();
     }
 
     /** Everything it was asked, in order. */

@@ -90,7 +90,7 @@ final class IdleLeader {
             pause.wake();
         } else {
             List<NodeId> behind = hostsThatSay(IdleBeat.Answer.DIFFERENT);
-            pause.execute(() -> behind.forEach(pause.node().control().roles()::probe));
+            pause.execute(() -> behind.forEach(pause.node().control().roles().followers()::probe));
         }
     }
 

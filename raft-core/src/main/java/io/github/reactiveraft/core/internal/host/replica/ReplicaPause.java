@@ -14,7 +14,7 @@ import io.github.reactiveraft.core.protocol.Event.AppendReceived;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.runtime.StepObserver;
-import io.github.reactiveraft.core.runtime.internal.role.RoleFlows;
+import io.github.reactiveraft.core.runtime.internal.role.Followers;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -136,21 +136,21 @@ final class ReplicaPause implements StepObserver {
             if (!waits) {
                 timers.resume();
             }
-            node().control().roles().disconnected(leader);
+            node().control().roles().electionTimer().disconnected(leader);
         });
     }
 
     void pauseLeader(IdleBeat at, long round, List<NodeId> followers) {
         execute(() -> {
             RaftView view = view();
-            RoleFlows roles = node().control().roles();
+            Followers known = node().control().roles().followers();
             if (view.role() == Role.LEADER
                     && view.readRound() == round
                     && isIdleAt(at, view)
-                    && followers.stream().allMatch(roles::isReady)) {
+                    && followers.stream().allMatch(known::isReady)) {
                 pausedWith = followers;
                 // By the paused clock, the last answer of a dead follower would stay recent.
-                roles.onlyAnswering(followers);
+                known.onlyAnswering(followers);
                 pauseAt(at);
             } else {
                 resume();

@@ -17,7 +17,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
-import io.github.reactiveraft.core.runtime.internal.role.RoleFlows;
+import io.github.reactiveraft.core.runtime.internal.role.Followers;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,15 +36,15 @@ final class AutomaticMembershipChanges {
     private final GroupContext group;
     private final RaftLoop loop;
     private final PeerClients peers;
-    private final RoleFlows roles;
+    private final Followers followers;
     private final LegacyMemberCheck legacy;
 
     AutomaticMembershipChanges(
-            GroupContext group, RaftLoop loop, PeerClients peers, RoleFlows roles, LegacyMemberCheck legacy) {
+            GroupContext group, RaftLoop loop, PeerClients peers, Followers followers, LegacyMemberCheck legacy) {
         this.group = group;
         this.loop = loop;
         this.peers = peers;
-        this.roles = roles;
+        this.followers = followers;
         this.legacy = legacy;
     }
 
@@ -61,7 +61,7 @@ final class AutomaticMembershipChanges {
                         isLeading ? Flux.interval(group.timing().electionTimeoutMax(), group.loop()) : Flux.empty())
                 .onBackpressureDrop();
         return Mono.when(
-                roles.otherData().doOnNext(from -> loop.execute(() -> admit(from))),
+                followers.otherData().doOnNext(from -> loop.execute(() -> admit(from))),
                 leading.doOnNext(tick -> switchFeatures(offerId))
                         .doOnNext(tick -> loop.execute(this::moveSelf))
                         .onBackpressureDrop()
@@ -70,7 +70,7 @@ final class AutomaticMembershipChanges {
 
     /** A member that is down may be about to come back with an earlier release. */
     private void switchFeatures(Runnable offerId) {
-        if (loop.view().membership().members().keySet().stream().allMatch(roles::isAnswering)) {
+        if (loop.view().membership().members().keySet().stream().allMatch(followers::isAnswering)) {
             offerId.run();
         }
     }
@@ -98,7 +98,7 @@ final class AutomaticMembershipChanges {
         // Without a majority of the others, the step could not be committed, and the old directory would not count
         // again.
         boolean mayReplace = group.settings().readmitsEmptyMembers()
-                && new Quorum(now).isReached(voter -> !voter.equals(node) && roles.isAnswering(voter));
+                && new Quorum(now).isReached(voter -> !voter.equals(node) && followers.isAnswering(voter));
         if (named == 0 || mayReplace) {
             long next = named != 0 && now.hasVoter(node) ? 0 : directory;
             if (propose(node, member -> member.withData(next)) && named != 0) {
@@ -145,7 +145,7 @@ final class AutomaticMembershipChanges {
 
     private @Nullable NodeId move(NodeId node) {
         String address = peers.movedTo(node);
-        if (address == null || !roles.isAnswering(node) || !propose(node, member -> member.at(address))) {
+        if (address == null || !followers.isAnswering(node) || !propose(node, member -> member.at(address))) {
             return null;
         }
         LOG.info("node={} {} has moved to {}", group.logName(), node, address);

@@ -9,7 +9,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
-import io.github.reactiveraft.core.runtime.internal.role.RoleFlows;
+import io.github.reactiveraft.core.runtime.internal.role.Followers;
 import java.util.Collections;
 import reactor.core.publisher.Mono;
 
@@ -26,15 +26,15 @@ public final class MemberParts {
             GroupContext group,
             RaftLoop loop,
             PeerClients peers,
-            RoleFlows roles,
+            Followers followers,
             StatusPublisher publisher,
             Replica<?, ?> replica,
             ClientFrontend<?, ?, ?> frontend,
             LegacyMemberCheck legacy) {
-        MembershipProposer proposer = new MembershipProposer(group, loop, peers, roles);
+        MembershipProposer proposer = new MembershipProposer(group, loop, peers, followers);
         versions = new VersionSwitch(group, loop, peers, proposer, legacy, replica, frontend);
         NewMemberCheck newcomers = new NewMemberCheck(group, loop, peers, versions);
-        upkeep = new AutomaticMembershipChanges(group.pausable(), loop, peers, roles, legacy);
+        upkeep = new AutomaticMembershipChanges(group.pausable(), loop, peers, followers, legacy);
         answers = new MembershipRequestHandler(group, loop, proposer, versions, newcomers, legacy);
         requests = new MembershipRequests(group, publisher, peers, answers);
         readmissionsWithoutId = new LegacyReadmission(
@@ -43,7 +43,7 @@ public final class MemberParts {
                         legacy,
                         node -> newcomers.ask(node, "", 0).map(NewMemberCheck.Newcomer::sender),
                         (wanted, node) -> proposer.begin(0, wanted, Collections.singleton(node)))
-                .run(roles.otherData());
+                .run(followers.otherData());
     }
 
     public MembershipRequestHandler answers() {

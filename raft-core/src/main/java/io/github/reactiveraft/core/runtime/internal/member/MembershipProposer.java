@@ -11,7 +11,7 @@ import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
-import io.github.reactiveraft.core.runtime.internal.role.RoleFlows;
+import io.github.reactiveraft.core.runtime.internal.role.Followers;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,13 +25,13 @@ final class MembershipProposer {
     private final GroupContext group;
     private final RaftLoop loop;
     private final PeerClients peers;
-    private final RoleFlows roles;
+    private final Followers followers;
 
-    MembershipProposer(GroupContext group, RaftLoop loop, PeerClients peers, RoleFlows roles) {
+    MembershipProposer(GroupContext group, RaftLoop loop, PeerClients peers, Followers followers) {
         this.group = group;
         this.loop = loop;
         this.peers = peers;
-        this.roles = roles;
+        this.followers = followers;
     }
 
     RaftView leading() {
@@ -47,7 +47,7 @@ final class MembershipProposer {
         long last = Math.max(1, view.log().lastIndex());
         SortedMap<NodeId, Integer> percents = new TreeMap<>();
         for (NodeId node : view.membership().members().keySet()) {
-            long match = node.equals(group.self()) ? last : Math.min(last, roles.matchIndex(node));
+            long match = node.equals(group.self()) ? last : Math.min(last, followers.matchIndex(node));
             percents.put(node, (int) (match * 100 / last));
         }
         // A change is under way until its last step is committed: before, the former voters may still be needed.
@@ -58,7 +58,7 @@ final class MembershipProposer {
 
     List<NodeId> silent(Membership wanted, Set<NodeId> newcomers) {
         return wanted.voters().stream()
-                .filter(node -> !newcomers.contains(node) && !roles.isAnswering(node))
+                .filter(node -> !newcomers.contains(node) && !followers.isAnswering(node))
                 .toList();
     }
 

@@ -101,7 +101,7 @@ final class EffectRunner implements Effect.Handler {
         }
         loop.step(new Persisted(group.get(group.size() - 1).writeId()));
         log.trim(loop.view().durableIndex());
-        log.release(Math.min(applier.lastApplied(), roles.lowestMatch()));
+        log.release(Math.min(applier.lastApplied(), roles.followers().lowestMatch()));
     }
 
     @Override
@@ -132,7 +132,7 @@ final class EffectRunner implements Effect.Handler {
 
     @Override
     public void handOver(Effect.HandOver effect) {
-        roles.handOver(effect);
+        roles.handovers().ask(effect);
     }
 
     @Override

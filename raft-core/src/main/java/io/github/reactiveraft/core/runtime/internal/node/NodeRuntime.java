@@ -136,13 +136,14 @@ public final class NodeRuntime<C, Q, R> {
                 group.pausable(), peers, loop::view, loop.views(), loop.milestones(), log, snapshots, disk);
         frontend = new ClientFrontend<>(
                 loop, machine, group, transport, publisher, base.logClock::now, Mono.defer(this::versions), meters);
-        state = new StateParts<>(group, storage, machine, base, log, snapshots, roles, frontend);
+        state = new StateParts<>(group, storage, machine, base, log, snapshots, roles.followers(), frontend);
 
         LegacyIdentityChecks withoutId =
                 new LegacyIdentityChecks(group, transport, loop, log, recovered, publisher, peers);
         NodeIdentity own = new NodeIdentity(group, storage, loop, peers, publisher, loggers);
         identity = new PeerParts(storage, loop, base.handshaker, own, withoutId);
-        members = new MemberParts(group, loop, peers, roles, publisher, state.replica, frontend, withoutId.legacy());
+        members = new MemberParts(
+                group, loop, peers, roles.followers(), publisher, state.replica, frontend, withoutId.legacy());
         upgrades = new UpgradeCommandSwitch<>(group, loop, peers, machine, frontend.proposals());
 
         survey = new MemberStatusCollector(group, transport, peers::members, loop::view, publisher);
@@ -152,7 +153,7 @@ public final class NodeRuntime<C, Q, R> {
 
         var cluster = new NodeClientGateway.Cluster(members.requests().once(), survey, diagnosis, operators);
         clients = new NodeClientGateway<>(machine, frontend, state.watches, publisher, group, meters, cluster);
-        rpcs = new InboundRpcs(loop, publisher, roles::preVoted, group::isMachineBehind, router(log));
+        rpcs = new InboundRpcs(loop, publisher, roles.candidacy()::preVoted, group::isMachineBehind, router(log));
         effects = new EffectRunner(
                 group, loop, log, writer, disk, rpcs, roles, frontend, state.applier, state.taker, fetcher);
         control = new GroupControl(group, storage, loop, roles, log, state.watches, members.requests(), this::isReady);
@@ -161,7 +162,7 @@ public final class NodeRuntime<C, Q, R> {
     private RequestRouter router(LogCache log) {
         return new RequestRouter(
                 loop,
-                roles,
+                roles.electionTimer(),
                 members.answers(),
                 upgrades,
                 operators,
@@ -181,7 +182,7 @@ public final class NodeRuntime<C, Q, R> {
                 loop,
                 publisher,
                 peers,
-                roles::isReady,
+                roles.followers()::isReady,
                 frontend.reads().caughtUp(),
                 requests);
     }

@@ -22,7 +22,7 @@ import io.github.reactiveraft.core.runtime.internal.member.UpgradeCommandSwitch;
 import io.github.reactiveraft.core.runtime.internal.monitor.NodeMeters;
 import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
 import io.github.reactiveraft.core.runtime.internal.peer.RepairEntrySource;
-import io.github.reactiveraft.core.runtime.internal.role.RoleFlows;
+import io.github.reactiveraft.core.runtime.internal.role.ElectionTimer;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
 import io.github.reactiveraft.core.runtime.internal.state.StateDigests;
 import reactor.core.publisher.Mono;
@@ -30,7 +30,7 @@ import reactor.core.publisher.Mono;
 /** Leads each request that needs no step of the core to the part that answers it. */
 record RequestRouter(
         RaftLoop loop,
-        RoleFlows roles,
+        ElectionTimer electionTimer,
         MembershipRequestHandler memberships,
         UpgradeCommandSwitch<?> upgrades,
         OperatorRequests operators,
@@ -86,6 +86,6 @@ record RequestRouter(
 
     @Override
     public void gone(Sender from) {
-        loop.execute(() -> roles.disconnected(from));
+        loop.execute(() -> electionTimer.disconnected(from));
     }
 }

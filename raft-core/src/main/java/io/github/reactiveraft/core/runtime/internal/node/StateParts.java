@@ -13,7 +13,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.log.LogCache;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.Stopwatch;
-import io.github.reactiveraft.core.runtime.internal.role.RoleFlows;
+import io.github.reactiveraft.core.runtime.internal.role.Followers;
 import io.github.reactiveraft.core.runtime.internal.state.Applier;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotTaker;
@@ -29,7 +29,7 @@ final class StateParts<C, R> {
     final SnapshotTaker taker;
     private final ClientFrontend<C, ?, R> frontend;
     private final SnapshotCatalog snapshots;
-    private final RoleFlows roles;
+    private final Followers followers;
 
     StateParts(
             GroupContext group,
@@ -38,11 +38,11 @@ final class StateParts<C, R> {
             LoopParts base,
             LogCache log,
             SnapshotCatalog snapshots,
-            RoleFlows roles,
+            Followers followers,
             ClientFrontend<C, ?, R> frontend) {
         this.frontend = frontend;
         this.snapshots = snapshots;
-        this.roles = roles;
+        this.followers = followers;
         RaftLoop loop = base.loop;
         SnapshotMeta snapshot = snapshots.newest();
         // The changes before this state are not told to anybody.
@@ -59,7 +59,7 @@ final class StateParts<C, R> {
                 storage,
                 replica,
                 index -> loop.view().memberships().at(index),
-                roles::lowestOffer,
+                followers::retainedIndex,
                 log.throttle());
     }
 
@@ -75,7 +75,7 @@ final class StateParts<C, R> {
             watches.restored(applier.lastApplied(), snapshots.newest());
         }
         taker.applied(slice);
-        roles.announceCommit(watches.lastWithTopic());
+        followers.announceCommit(watches.lastWithTopic());
         frontend.applied(slice.last().term());
         frontend.reads().waiters().applied(applier.lastApplied());
     }

@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.runtime.internal.role;
 
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
+import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.ContactLapsed;
 import io.github.reactiveraft.core.protocol.Event.ElectionTimeout;
@@ -21,7 +22,7 @@ import reactor.core.publisher.Sinks;
  *
  * <p>A contact only stores the time. The running delay compares it at its end, and waits for the rest: so a contact
  * costs one clock reading, not a cancelled and a new timer. If this node itself stalled ({@link StallDetector}), the
- * silence proves nothing and starts again, a few times.
+ * silence proves nothing and starts again, a few times. On the loop only.
  */
 public final class ElectionTimer {
 
@@ -56,6 +57,19 @@ public final class ElectionTimer {
         RaftView view = views.get();
         if (view.leader() != null) {
             punctuality.heard(view.term(), lastContact);
+        }
+    }
+
+    /**
+     * A connection over which a member sent requests has ended. A leader that dies loses its connections long before
+     * anybody misses its heartbeats.
+     */
+    public void disconnected(Sender from) {
+        RaftView view = views.get();
+        if (from.node().equals(view.leader())
+                && view.hasMet(from)
+                && view.membership().hasVoter(group.self())) {
+            expireEarly(AdaptiveElectionTimeout.turnAfter(from.node(), view));
         }
     }
 
@@ -105,7 +119,8 @@ public final class ElectionTimer {
                 .asFlux()
                 .map(turn -> early(epoch, turn).concatWith(silences))
                 .startWith(silences)
-                .switchMap(events -> events);
+                .switchMap(events -> events)
+                .doFirst(this::restart);
     }
 
     private Flux<Event> early(long epoch, int turn) {

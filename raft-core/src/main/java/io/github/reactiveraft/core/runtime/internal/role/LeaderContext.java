@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.runtime.internal.role;
 
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.log.LogCache;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
 import java.util.function.Consumer;
@@ -9,7 +10,7 @@ import java.util.function.Supplier;
 import reactor.core.publisher.Flux;
 
 /**
- * What the pipelines of one leadership share.
+ * What the streams of one leadership share.
  *
  * @param epoch identifies the leadership
  * @param views supplies the core's view after the latest step
@@ -18,6 +19,7 @@ import reactor.core.publisher.Flux;
  * @param otherData told of senders that are not the member that was known under their name
  */
 record LeaderContext(
+        GroupContext group,
         long epoch,
         Supplier<RaftView> views,
         Flux<RaftView> changes,

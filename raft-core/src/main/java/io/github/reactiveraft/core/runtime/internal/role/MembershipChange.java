@@ -7,7 +7,6 @@ import io.github.reactiveraft.core.protocol.Event.HandoverAsked;
 import io.github.reactiveraft.core.protocol.Event.MembershipProposed;
 import io.github.reactiveraft.core.protocol.MembershipSteps;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
@@ -19,13 +18,11 @@ import reactor.core.publisher.Mono;
  */
 final class MembershipChange {
 
-    private final GroupContext group;
     private final LeaderContext leadership;
     private final Predicate<NodeId> isReady;
 
     /** @param isReady whether a member answers and has almost the whole log */
-    MembershipChange(GroupContext group, LeaderContext leadership, Predicate<NodeId> isReady) {
-        this.group = group;
+    MembershipChange(LeaderContext leadership, Predicate<NodeId> isReady) {
         this.leadership = leadership;
         this.isReady = isReady;
     }
@@ -45,7 +42,9 @@ final class MembershipChange {
 
     /** One after each heartbeat interval; the core ignores those that come too early. */
     private Flux<Event> proposals() {
-        return Mono.delay(group.timing().heartbeat(), group.loop())
+        return Mono.delay(
+                        leadership.group().timing().heartbeat(),
+                        leadership.group().loop())
                 .mapNotNull(waited -> next(leadership.view()))
                 .repeat();
     }

@@ -1,7 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.role;
 
 import io.github.reactiveraft.api.NodeId;
-import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -9,14 +8,12 @@ import org.slf4j.LoggerFactory;
 final class PeerWarnings {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicationPipeline.class);
 
-    private final GroupContext group;
     private final LeaderContext leadership;
     private final NodeId peer;
     private boolean hasWarned;
     private boolean hasWarnedOfLoss;
 
-    PeerWarnings(GroupContext group, LeaderContext leadership, NodeId peer) {
-        this.group = group;
+    PeerWarnings(LeaderContext leadership, NodeId peer) {
         this.leadership = leadership;
         this.peer = peer;
     }
@@ -39,6 +36,10 @@ final class PeerWarnings {
 
     private void warn(String problem) {
         LOG.warn(
-                "node={} term={} peer={} {}", group.logName(), leadership.view().term(), peer, problem);
+                "node={} term={} peer={} {}",
+                leadership.group().logName(),
+                leadership.view().term(),
+                peer,
+                problem);
     }
 }

@@ -5,7 +5,6 @@ import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.HandoverAsked;
 import io.github.reactiveraft.core.protocol.RaftView;
-import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import java.time.Duration;
 import java.util.function.Predicate;
 import reactor.core.publisher.Flux;
@@ -23,13 +22,11 @@ final class PreferredLeaders {
      */
     private static final int ATTEMPT_TIMEOUTS = 5;
 
-    private final GroupContext group;
     private final LeaderContext leadership;
     private final Predicate<NodeId> isReady;
 
     /** @param isReady whether a member answers and has almost the whole log */
-    PreferredLeaders(GroupContext group, LeaderContext leadership, Predicate<NodeId> isReady) {
-        this.group = group;
+    PreferredLeaders(LeaderContext leadership, Predicate<NodeId> isReady) {
         this.leadership = leadership;
         this.isReady = isReady;
     }
@@ -53,8 +50,8 @@ final class PreferredLeaders {
 
     /** The members take turns, because one may refuse. */
     private Flux<Event> attempts() {
-        Duration interval = group.timing().electionTimeoutMax().multipliedBy(ATTEMPT_TIMEOUTS);
-        return Mono.delay(interval, group.loop())
+        Duration interval = leadership.group().timing().electionTimeoutMax().multipliedBy(ATTEMPT_TIMEOUTS);
+        return Mono.delay(interval, leadership.group().loop())
                 .flatMapIterable(waited -> leadership.view().membership().voters())
                 .filter(voter -> leadership.view().membership().isPreferred(voter) && isReady.test(voter))
                 .collectList()

@@ -21,21 +21,20 @@ final class SnapshotOffer {
     private final SnapshotCatalog snapshots;
     private final NodeId peer;
     private @Nullable SnapshotReader reader;
-    private PeerProgress progress;
+    private ProgressTimeout progress;
     private long logBytesBeforeStall;
     private boolean isOpening;
     private boolean isEnded;
 
     SnapshotOffer(GroupContext group, SnapshotCatalog snapshots, NodeId peer) {
         this.group = group;
-        this.progress = new PeerProgress(group);
+        this.progress = new ProgressTimeout(group);
         this.peer = peer;
         this.snapshots = snapshots;
     }
 
     /** Announces the offered snapshot, or else the newest one; empty if there is none. */
     Mono<InstallSnapshot> announcement(RaftView view) {
-
         SnapshotReader open = reader;
         if (open != null) {
             return Mono.just(announcement(view, open));
@@ -63,7 +62,7 @@ final class SnapshotOffer {
             snapshots.close(opened);
         } else {
             reader = opened;
-            progress = new PeerProgress(group);
+            progress = new ProgressTimeout(group);
             snapshots.offered(peer, opened.meta().lastIncluded());
         }
     }

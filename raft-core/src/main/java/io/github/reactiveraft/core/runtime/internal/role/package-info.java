@@ -1,6 +1,6 @@
 /**
- * Roles as streams: election timer and vote round, and for a leader replication to each peer and check-quorum.
- * {@code RoleFlows} switches between them. Errors here may cost time, but never data. Internal.
+ * The roles as streams. Begin with {@code RoleFlows}, which switches between them; then read {@code ElectionTimer},
+ * {@code VoteRound} and {@code ReplicationPipeline}. Errors here may cost time, but never data. Internal.
  */
 @NullMarked
 package io.github.reactiveraft.core.runtime.internal.role;

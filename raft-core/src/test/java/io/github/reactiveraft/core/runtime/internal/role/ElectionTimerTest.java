@@ -2,6 +2,8 @@ package io.github.reactiveraft.core.runtime.internal.role;
 
 import static io.github.reactiveraft.core.runtime.Words.MAX;
 import static io.github.reactiveraft.core.runtime.Words.MIN;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.Role;
@@ -23,6 +25,9 @@ import reactor.core.Disposable;
 import reactor.test.StepVerifier;
 
 class ElectionTimerTest {
+
+    private static final Event LAPSED = new ContactLapsed(1);
+    private static final Event TIMED_OUT = new ElectionTimeout(1);
 
     private final Bench bench = new Bench();
     private RaftView view = Words.view(Role.FOLLOWER, Words.N3, 1);
@@ -52,98 +57,78 @@ class ElectionTimerTest {
 
     @Test
     void contactLapsesAtTheMinimumAndTheElectionIsDueAtTheDrawnTime() {
-        drawing(Duration.ofMillis(777));
+        drawing(ofMillis(777));
+        ElectionTimer timer = timer();
 
-        StepVerifier.withVirtualTime(() -> timer().follower(3), () -> bench.clock, Long.MAX_VALUE)
-                .expectSubscription()
-                .expectNoEvent(Duration.ofMillis(500).minusNanos(1))
-                .thenAwait(Duration.ofNanos(1))
-                .expectNext(new ContactLapsed(3))
-                .expectNoEvent(Duration.ofMillis(277).minusNanos(1))
-                .thenAwait(Duration.ofNanos(1))
-                .expectNext(new ElectionTimeout(3))
+        bench.script(() -> timer.follower(1))
+                .expectNoEvent(MIN)
+                .expectNext(LAPSED)
+                .expectNoEvent(ofMillis(277))
+                .expectNext(TIMED_OUT)
                 .thenCancel()
-                .verify();
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
     void contactRestartsTheSilence() {
-        List<Event> events = new ArrayList<>();
         ElectionTimer timer = timer();
-        Disposable following = timer.follower(1).subscribe(events::add);
 
+        StepVerifier.Step<Event> script = bench.script(() -> timer.follower(1));
         for (int i = 0; i < 100; i++) {
-            bench.passMillis(499);
-            timer.restart();
+            script = script.expectNoEvent(ofMillis(499)).then(timer::restart);
         }
-        bench.passMillis(499);
-        List<Event> whileHeard = List.copyOf(events);
-        bench.passMillis(1);
-
-        assertThat(whileHeard).isEmpty();
-        assertThat(events).containsExactly(new ContactLapsed(1));
-        following.dispose();
+        script.expectNoEvent(MIN)
+                .expectNext(LAPSED)
+                .expectNoEvent(Duration.ofNanos(1))
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
     void contactAfterTheLapseMakesItLapseAnewBeforeAnElection() {
-        drawing(Duration.ofMillis(900));
-        List<Event> events = new ArrayList<>();
+        drawing(ofMillis(900));
         ElectionTimer timer = timer();
-        Disposable following = timer.follower(1).subscribe(events::add);
 
-        bench.passMillis(700);
-        timer.restart();
-        bench.passMillis(499);
-        List<Event> heard = List.copyOf(events);
-        bench.passMillis(1);
-        List<Event> lapsed = List.copyOf(events);
-        bench.passMillis(399);
-        List<Event> almost = List.copyOf(events);
-        bench.passMillis(1);
-
-        assertThat(heard).containsExactly(new ContactLapsed(1));
-        assertThat(lapsed).containsExactly(new ContactLapsed(1), new ContactLapsed(1));
-        assertThat(almost).isEqualTo(lapsed);
-        assertThat(events).endsWith(new ElectionTimeout(1)).hasSize(3);
-        following.dispose();
+        bench.script(() -> timer.follower(1))
+                .expectNoEvent(MIN)
+                .expectNext(LAPSED)
+                .expectNoEvent(ofMillis(200))
+                .then(timer::restart)
+                .expectNoEvent(MIN)
+                .expectNext(LAPSED)
+                .expectNoEvent(ofMillis(400))
+                .expectNext(TIMED_OUT)
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
     void leaderThatIsHeardAfterAStallWasNotSilent() {
-        List<Event> events = new ArrayList<>();
         ElectionTimer timer = timer();
-        Disposable following = timer.follower(1).subscribe(events::add);
 
-        bench.standStill(2_000);
-        bench.passMillis(899);
-        timer.restart();
-        bench.passMillis(499);
-        List<Event> whileHeard = List.copyOf(events);
-        bench.passMillis(1);
-
-        assertThat(whileHeard).isEmpty();
-        assertThat(events).containsExactly(new ContactLapsed(1));
-        following.dispose();
+        bench.script(() -> timer.follower(1))
+                .then(() -> bench.standStill(2_000))
+                .expectNoEvent(ofMillis(899))
+                .then(timer::restart)
+                .expectNoEvent(MIN)
+                .expectNext(LAPSED)
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
     void silenceAfterAStallIsMeasuredAsAlways() {
-        drawing(Duration.ofMillis(777));
-        List<Event> events = new ArrayList<>();
-        Disposable following = timer().follower(1).subscribe(events::add);
+        drawing(ofMillis(777));
+        ElectionTimer timer = timer();
 
-        bench.standStill(2_000);
-        bench.passMillis(900);
-        List<Event> lapsed = List.copyOf(events);
-        bench.passMillis(276);
-        List<Event> almost = List.copyOf(events);
-        bench.passMillis(1);
-
-        assertThat(lapsed).containsExactly(new ContactLapsed(1));
-        assertThat(almost).isEqualTo(lapsed);
-        assertThat(events).containsExactly(new ContactLapsed(1), new ElectionTimeout(1));
-        following.dispose();
+        bench.script(() -> timer.follower(1))
+                .then(() -> bench.standStill(2_000))
+                .expectNoEvent(ofMillis(900))
+                .expectNext(LAPSED)
+                .expectNoEvent(ofMillis(277))
+                .expectNext(TIMED_OUT)
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
@@ -156,7 +141,7 @@ class ElectionTimerTest {
             bench.passMillis(50);
         }
 
-        assertThat(events).contains(new ContactLapsed(1), new ElectionTimeout(1));
+        assertThat(events).contains(LAPSED, TIMED_OUT);
         following.dispose();
     }
 
@@ -165,7 +150,7 @@ class ElectionTimerTest {
         List<Event> events = new ArrayList<>();
         Disposable following = timer().follower(1).subscribe(events::add);
 
-        bench.pass(Duration.ofSeconds(60));
+        bench.pass(ofSeconds(60));
 
         assertThat(events).filteredOn(ElectionTimeout.class::isInstance).hasSizeBetween(60, 120);
         assertThat(bench.loop.runCount()).isLessThanOrEqualTo(4L * events.size());
@@ -189,14 +174,13 @@ class ElectionTimerTest {
     @Test
     @DisplayName("§5.2: a candidate times out, too, and starts a new election")
     void ballotEndsOnceAtTheDrawnTime() {
-        drawing(Duration.ofMillis(640));
+        drawing(ofMillis(640));
 
-        StepVerifier.withVirtualTime(() -> timer().ballot(9), () -> bench.clock, Long.MAX_VALUE)
-                .expectSubscription()
-                .expectNoEvent(Duration.ofMillis(639))
-                .thenAwait(Duration.ofMillis(1))
+        bench.script(() -> timer().ballot(9))
+                .expectNoEvent(ofMillis(640))
                 .expectNext(new ElectionTimeout(9))
-                .verifyComplete();
+                .expectComplete()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
@@ -206,7 +190,7 @@ class ElectionTimerTest {
 
         following.dispose();
         long before = bench.loop.runCount();
-        bench.pass(Duration.ofSeconds(10));
+        bench.pass(ofSeconds(10));
 
         assertThat(bench.loop.runCount()).isEqualTo(before);
     }
@@ -230,66 +214,65 @@ class ElectionTimerTest {
 
     @Test
     void refusedPreVoteEndsTheWaitAfterLapsedContact() {
-        drawing(Duration.ofMillis(900));
-        List<Event> events = new ArrayList<>();
+        drawing(ofMillis(900));
         ElectionTimer timer = timer();
-        Disposable following = timer.follower(1).subscribe(events::add);
 
-        bench.passMillis(600);
-        timer.refusedPreVote();
-
-        assertThat(events).containsExactly(new ContactLapsed(1), new ElectionTimeout(1));
-        following.dispose();
+        bench.script(() -> timer.follower(1))
+                .expectNoEvent(MIN)
+                .expectNext(LAPSED)
+                .expectNoEvent(ofMillis(100))
+                .then(timer::refusedPreVote)
+                .expectNext(TIMED_OUT)
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
     void refusedPreVoteDoesNotShortenTheShortestTimeout() {
-        drawing(Duration.ofMillis(900));
-        List<Event> events = new ArrayList<>();
+        drawing(ofMillis(900));
         ElectionTimer timer = timer();
-        Disposable following = timer.follower(1).subscribe(events::add);
 
-        bench.passMillis(400);
-        timer.refusedPreVote();
-        bench.passMillis(99);
-        List<Event> early = List.copyOf(events);
-        bench.passMillis(1);
-
-        assertThat(early).isEmpty();
-        assertThat(events).containsExactly(new ContactLapsed(1), new ElectionTimeout(1));
-        following.dispose();
+        bench.script(() -> timer.follower(1))
+                .expectNoEvent(ofMillis(400))
+                .then(timer::refusedPreVote)
+                .expectNoEvent(ofMillis(100))
+                .expectNext(LAPSED, TIMED_OUT)
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
     void refusedPreVoteCountsOnlyInItsOwnSilence() {
-        drawing(Duration.ofMillis(900));
-        List<Event> events = new ArrayList<>();
+        drawing(ofMillis(900));
         ElectionTimer timer = timer();
-        Disposable following = timer.follower(1).subscribe(events::add);
 
-        bench.passMillis(600);
-        timer.contact();
-        timer.refusedPreVote();
-        bench.passMillis(100);
-        timer.contact();
-        bench.passMillis(899);
-
-        assertThat(events).containsOnly(new ContactLapsed(1));
-        following.dispose();
+        bench.script(() -> timer.follower(1))
+                .expectNoEvent(MIN)
+                .expectNext(LAPSED)
+                .expectNoEvent(ofMillis(100))
+                .then(timer::contact)
+                .then(timer::refusedPreVote)
+                .expectNoEvent(ofMillis(100))
+                .then(timer::contact)
+                .expectNoEvent(MIN)
+                .expectNext(LAPSED)
+                .expectNoEvent(ofMillis(399))
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
     void refusedPreVoteEndsTheWaitForATurn() {
-        List<Event> events = new ArrayList<>();
         ElectionTimer timer = timer();
-        Disposable following = timer.follower(1).subscribe(events::add);
 
-        timer.expireEarly(1);
-        bench.passMillis(10);
-        timer.refusedPreVote();
-
-        assertThat(events).containsExactly(new ContactLapsed(1), new ElectionTimeout(1));
-        following.dispose();
+        bench.script(() -> timer.follower(1))
+                .then(() -> timer.expireEarly(1))
+                .expectNext(LAPSED)
+                .expectNoEvent(ofMillis(10))
+                .then(timer::refusedPreVote)
+                .expectNext(TIMED_OUT)
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
@@ -301,7 +284,7 @@ class ElectionTimerTest {
 
     /** The leader sends heartbeats for a time, leaves a gap, sends more, and falls silent; all in milliseconds. */
     private long timeoutAfter(long before, long gap, long punctual) {
-        drawing(Duration.ofMillis(800));
+        drawing(ofMillis(800));
         ElectionTimer timer = timer();
         List<Long> timeouts = new ArrayList<>();
         timer.follower(1).ofType(ElectionTimeout.class).next().subscribe(timeout -> timeouts.add(bench.time.nanos()));

@@ -17,13 +17,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * An answer counts for the round of reads that was the latest when its request was cut, however late it comes (thesis
+ * An answer counts for the round of reads that was the latest when its request was built, however late it comes (thesis
  * §6.4): it says nothing of whether this node still led when later reads came.
  */
 class ReadRoundAnswersTest extends PipelineFixture {
 
     @Test
-    void entriesAndHeartbeatsAnswerForTheRoundTheyWereCutIn() {
+    void entriesAndHeartbeatsAnswerForTheRoundTheyWereBuiltIn() {
         log(1, 10);
         follow(2);
         agree(10);

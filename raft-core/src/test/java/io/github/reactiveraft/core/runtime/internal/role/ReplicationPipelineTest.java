@@ -1,77 +1,88 @@
 package io.github.reactiveraft.core.runtime.internal.role;
 
+import static io.github.reactiveraft.core.runtime.Words.HEARTBEAT;
 import static io.github.reactiveraft.core.runtime.Words.N2;
 import static io.github.reactiveraft.core.runtime.Words.entries;
 import static io.github.reactiveraft.core.runtime.Words.sender;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.Proposal;
+import io.github.reactiveraft.api.model.RaftResponse.AppendRejected;
 import io.github.reactiveraft.api.model.RaftResponse.Appended;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.core.protocol.Event.AppendAnswered;
+import io.github.reactiveraft.core.runtime.Bench;
 import io.github.reactiveraft.core.runtime.HookedStorage;
 import io.github.reactiveraft.core.runtime.ScriptedPeer;
 import io.github.reactiveraft.core.runtime.Words;
-import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import reactor.core.Disposable;
+import reactor.test.StepVerifier;
 
+/** The stream of appends: probing, the window as backpressure, backing up, and its end. */
 class ReplicationPipelineTest extends PipelineFixture {
 
     @Test
     @DisplayName("§5.3: the first request finds out whether the logs agree")
     void probesWithOneEntryAndSendsNothingMoreUntilItIsAnswered() {
         log(1, 10);
-        follow(2);
 
-        assertThat(ranges()).containsExactly("10..10");
+        requests(2)
+                .expectNext("append 10..10")
+                .expectNoEvent(HEARTBEAT.minus(MOMENT))
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
     void everyAnswerComesOutRawWithWhatItsRequestSpokeAbout() {
         log(1, 10);
-        follow(2);
 
-        peer.last().reject(4);
-        peer.last().answer(new Appended(7, 3));
-
-        assertThat(events)
-                .hasSize(2)
-                .first()
-                .satisfies(event ->
-                        assertThat(((AppendAnswered) event).verifiedIndex()).isEqualTo(10));
-        assertThat(events.get(1)).isEqualTo(new AppendAnswered(4, sender(N2), 5, new Appended(7, 3)));
+        answers()
+                .then(() -> peer.last().reject(4))
+                .expectNext(new AppendAnswered(4, sender(N2), 10, new AppendRejected(7, 4, 0, 5)))
+                .then(() -> peer.last().answer(new Appended(7, 3)))
+                .expectNext(new AppendAnswered(4, sender(N2), 5, new Appended(7, 3)))
+                .expectNoEvent(MOMENT)
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
-    void afterTheFirstSuccessAWindowIsInFlight() {
+    void backsUpByTheHintOfARejectionAndOpensTheWindowWhereTheLogsAgree() {
         log(1, 20);
-        follow(2);
 
-        peer.last().reject(1);
-        peer.last().accept();
-
-        assertThat(ranges()).containsExactly("20..20", "2..2", "3..4", "5..6", "7..8", "9..10");
+        requests(2)
+                .expectNext("append 20..20")
+                .then(() -> peer.last().reject(1))
+                .expectNext("append 2..2")
+                .then(() -> peer.last().accept())
+                .expectNext("append 3..4", "append 5..6", "append 7..8", "append 9..10")
+                .expectNoEvent(MOMENT)
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
-    void windowStaysNoLargerHoweverOftenThePipelineIsWoken() {
+    void fullWindowIsBackpressureAndEachAnswerRequestsOneMoreBatch() {
         log(1, 20);
-        agreedAt(2, 2);
 
-        for (int i = 0; i < 100; i++) {
-            changed();
-        }
-
-        assertThat(open()).isEqualTo(WINDOW);
-        peer.appends().get(3).accept();
-        assertThat(open()).isEqualTo(WINDOW);
+        requestsAfterMatch(2, 2)
+                .expectNext("append 3..4", "append 5..6", "append 7..8", "append 9..10")
+                .then(() -> IntStream.range(0, 100).forEach(i -> changed()))
+                .then(() -> assertThat(open()).isEqualTo(WINDOW))
+                .then(() -> peer.appends().get(3).accept())
+                .expectNext("append 11..12")
+                .then(() -> assertThat(open()).isEqualTo(WINDOW))
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
@@ -91,63 +102,62 @@ class ReplicationPipelineTest extends PipelineFixture {
     @Test
     void whatIsAppendedWhileTheWindowIsFullTravelsInOneRequest() {
         log(1, 10);
-        agreedAt(100, 10);
-        for (int i = 11; i <= 14; i++) {
-            append(i, i);
-        }
-        for (int i = 15; i <= 50; i++) {
-            append(i, i);
-        }
 
-        List<String> full = ranges();
-        peer.appends().get(1).accept();
-
-        assertThat(full).containsExactly("10..10", "11..11", "12..12", "13..13", "14..14");
-        assertThat(peer.last().range()).isEqualTo("15..50");
+        requestsAfterMatch(100, 10)
+                .then(() -> IntStream.rangeClosed(11, 50).forEach(index -> append(index, index)))
+                .expectNext("append 11..11", "append 12..12", "append 13..13", "append 14..14")
+                .then(() -> assertThat(open()).isEqualTo(WINDOW))
+                .then(() -> peer.appends().get(1).accept())
+                .expectNext("append 15..50")
+                .expectNoEvent(MOMENT)
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
     void laterRejectionsOfAWindowCountOnce() {
         log(1, 20);
-        agreedAt(1, 10);
 
-        List<ScriptedPeer.Call> window = peer.appends().subList(3, 6);
-        List.copyOf(window).forEach(call -> call.reject(10));
+        requestsAfterMatch(1, 10)
+                .expectNext("append 11..11", "append 12..12", "append 13..13", "append 14..14")
+                .then(() -> peer.appends().subList(3, 6).forEach(call -> call.reject(10)))
+                .expectNext("append 11..11")
+                .expectNoEvent(MOMENT)
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
 
-        assertThat(ranges()).hasSize(7).endsWith("11..11");
         assertThat(events).hasSize(2 + 3);
     }
 
     @Test
     void failureIsRetriedOnlyWithTheHeartbeats() {
         log(1, 10);
-        follow(2);
 
+        StepVerifier.Step<String> script = requests(2).expectNext("append 10..10");
         for (int i = 0; i < 10; i++) {
-            peer.appends().get(i).fail(false);
-            assertThat(peer.appends()).hasSize(i + 1);
-            bench.pass(Words.HEARTBEAT);
-            assertThat(peer.appends()).hasSize(i + 2);
+            script = script.then(() -> peer.last().fail(false))
+                    .expectNoEvent(HEARTBEAT)
+                    .expectNext("append 10..10");
         }
-
-        assertThat(ranges()).containsOnly("10..10");
-        assertThat(peer.calls()).hasSameSizeAs(peer.appends());
-        assertThat(failures).isEmpty();
+        script.expectNoEvent(MOMENT).thenCancel().verify(Bench.TIMEOUT);
     }
 
     @Test
     void silentPeerIsGivenUpAfterTheLongestElectionTimeoutAndProbedAgain() {
         log(1, 20);
-        agreedAt(2, 2);
-        bench.pass(Words.MAX.minusMillis(1));
-        int before = peer.appends().size();
 
-        bench.passMillis(101);
-
-        assertThat(peer.appends().stream().filter(ScriptedPeer.Call::isCancelled))
-                .hasSize(WINDOW);
-        assertThat(peer.appends()).hasSize(before + 1);
-        assertThat(peer.appends().get(before).range()).isEqualTo("3..3");
+        requestsAfterMatch(2, 2)
+                .expectNext("append 3..4", "append 5..6", "append 7..8", "append 9..10")
+                .thenAwait(Words.MAX.minus(MOMENT))
+                .then(() -> assertThat(peer.appends()).hasSize(2 + WINDOW))
+                .thenAwait(HEARTBEAT.plus(MOMENT))
+                .thenConsumeWhile("heartbeat after 2"::equals)
+                .expectNext("append 3..3")
+                .then(() -> assertThat(peer.appends())
+                        .filteredOn(ScriptedPeer.Call::isCancelled)
+                        .hasSize(WINDOW))
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     /** Else a slow link would carry it again and again, and nothing else. */
@@ -158,7 +168,7 @@ class ReplicationPipelineTest extends PipelineFixture {
         Proposal large = Proposal.command(Bytes.of(new byte[3 * 1024 * 1024]));
         tail.append(EntryBatch.encode(2, 7, 2000, List.of(large)));
         view = Words.leader(2);
-        bench.pass(Words.HEARTBEAT);
+        bench.pass(HEARTBEAT);
         ScriptedPeer.Call sent = peer.appends().get(peer.appends().size() - 1);
         assertThat(sent.range()).isEqualTo("2..2");
 
@@ -172,13 +182,15 @@ class ReplicationPipelineTest extends PipelineFixture {
     @Test
     void transportThatBreaksItsContractCostsTimeOnly() {
         log(1, 10);
-        follow(2);
 
-        peer.last().fail(new IllegalStateException("not what the contract says"));
-        bench.pass(Words.HEARTBEAT);
-
-        assertThat(failures).isEmpty();
-        assertThat(ranges()).containsExactly("10..10", "10..10");
+        requests(2)
+                .expectNext("append 10..10")
+                .then(() -> peer.last().fail(new IllegalStateException("not what the contract says")))
+                .expectNoEvent(HEARTBEAT)
+                .expectNext("append 10..10")
+                .expectNoEvent(MOMENT)
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
@@ -187,17 +199,24 @@ class ReplicationPipelineTest extends PipelineFixture {
         bench.storage.holding(entries(1, 50));
         tail.truncateFrom(1);
         tail.append(entries(41, 50));
-        follow(10);
 
-        peer.last().reject(0);
-        boolean isAskedBeforeRead = peer.appends().size() > 1;
-        bench.io.runAll();
-        append(51, 51);
-        acceptAll();
+        requests(10)
+                .expectNext("append 50..50")
+                .then(() -> peer.last().reject(0))
+                .expectNoEvent(MOMENT)
+                .then(() -> assertThat(peer.calls()).as("before the read").hasSize(1))
+                .then(bench.io::runAll)
+                .expectNext("append 1..1")
+                .then(() ->
+                        assertThat(bench.io.waitingCount()).as("further reads").isZero())
+                .then(() -> append(51, 51))
+                .then(this::acceptAll)
+                .expectNext("append 2..11", "append 12..21", "append 22..31", "append 32..41", "append 42..51")
+                .expectNoEvent(MOMENT)
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
 
-        assertThat(isAskedBeforeRead).isFalse();
         assertThat(bench.storage.reads()).isNotEmpty();
-        assertThat(ranges()).containsExactly("50..50", "1..1", "2..11", "12..21", "22..31", "32..41", "42..51");
     }
 
     @Test
@@ -212,10 +231,7 @@ class ReplicationPipelineTest extends PipelineFixture {
             throw broken;
         });
 
-        follow(10);
-        bench.io.runAll();
-
-        assertThat(failures).containsExactly(broken);
+        answers().then(bench.io::runAll).expectErrorMatches(broken::equals).verify(Bench.TIMEOUT);
     }
 
     @Test
@@ -224,64 +240,72 @@ class ReplicationPipelineTest extends PipelineFixture {
         bench.storage.holding(entries(1, 50));
         tail.truncateFrom(1);
         tail.append(entries(50, 50));
-        follow(10);
-        peer.last().reject(29);
-        bench.io.runAll();
-        peer.last().reject(9);
-        bench.io.runAll();
 
-        acceptAll();
-
-        assertThat(ranges()).startsWith("50..50", "30..30", "10..10", "11..20").endsWith("41..50");
+        requests(10)
+                .expectNext("append 50..50")
+                .then(() -> peer.last().reject(29))
+                .then(bench.io::runAll)
+                .expectNext("append 30..30")
+                .then(() -> peer.last().reject(9))
+                .then(bench.io::runAll)
+                .expectNext("append 10..10")
+                .then(this::acceptAll)
+                .expectNext("append 11..20", "append 21..30", "append 31..40", "append 41..50")
+                .expectNoEvent(MOMENT)
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
     void refusalIsNoErrorAndIsRetriedWithTheHeartbeats() {
         log(1, 10);
-        follow(2);
 
+        StepVerifier.Step<String> script = requests(2).expectNext("append 10..10");
         for (int i = 0; i < 5; i++) {
-            peer.appends().get(i).answer(new Refused(Refused.Reason.SENDER, "who are you?"));
-            bench.pass(Words.HEARTBEAT);
+            script = script.then(() -> peer.last().answer(new Refused(Refused.Reason.SENDER, "who are you?")))
+                    .expectNoEvent(HEARTBEAT)
+                    .expectNext("append 10..10");
         }
+        script.expectNoEvent(MOMENT).thenCancel().verify(Bench.TIMEOUT);
 
-        assertThat(failures).isEmpty();
         assertThat(events).isEmpty();
-        assertThat(peer.appends()).hasSize(6);
     }
 
     @Test
     void answerOfALaterTermComesOutAndNothingMoreIsSentForAWhile() {
         log(1, 10);
-        follow(2);
 
-        peer.last().answer(new Appended(8, 3));
+        answers()
+                .then(() -> peer.last().answer(new Appended(8, 3)))
+                .expectNext(new AppendAnswered(4, sender(N2), 10, new Appended(8, 3)))
+                .expectNoEvent(MOMENT)
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
 
-        assertThat(events).containsExactly(new AppendAnswered(4, sender(N2), 10, new Appended(8, 3)));
         assertThat(peer.calls()).hasSize(1);
     }
 
     @Test
-    void endOfTheLeadershipEndsEverything() {
+    void endOfTheLeadershipCancelsRequestsAndTimers() {
         log(1, 20);
-        bench.limits = bench.limits.withBatch(1, 1024).withWindow(WINDOW, 1024 * 1024);
-        ReplicationPipeline pipeline = pipeline();
-        Disposable leading = pipeline.answers().subscribe(events::add, failures::add);
-        peer.last().accept();
-        bench.pass(Words.HEARTBEAT);
-        int asked = peer.calls().size();
-        int heard = events.size();
+        long[] taskCount = {0};
 
-        leading.dispose();
-        long before = bench.loop.runCount();
-        changed();
-        peer.calls().forEach(ScriptedPeer.Call::accept);
-        bench.pass(Duration.ofSeconds(10));
+        requestsAfterMatch(1, 20)
+                .then(() -> append(21, 22))
+                .expectNext("append 21..21", "append 22..22")
+                .expectNoEvent(HEARTBEAT)
+                .expectNext("heartbeat after 20")
+                .then(this::endLeadership)
+                .then(() -> taskCount[0] = bench.loop.runCount())
+                .then(() -> append(23, 23))
+                .then(() -> peer.calls().forEach(ScriptedPeer.Call::accept))
+                .expectNoEvent(ofSeconds(10))
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
 
-        assertThat(peer.calls().stream().skip(1)).allMatch(ScriptedPeer.Call::isCancelled);
-        assertThat(peer.calls()).hasSize(asked);
-        assertThat(events).hasSize(heard);
-        assertThat(bench.loop.runCount()).isEqualTo(before);
+        assertThat(peer.calls().stream().skip(1)).hasSize(3).allMatch(ScriptedPeer.Call::isCancelled);
+        assertThat(events).hasSize(1);
+        assertThat(bench.loop.runCount()).isEqualTo(taskCount[0]);
     }
 
     @Test
@@ -316,7 +340,7 @@ class ReplicationPipelineTest extends PipelineFixture {
             }
             bench.passMillis(random.nextInt(20));
         }
-        bench.pass(Duration.ofSeconds(5));
+        bench.pass(ofSeconds(5));
 
         assertThat(failures).isEmpty();
         assertThat(stored).isGreaterThanOrEqualTo(view.log().lastIndex() - 30);

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.role;
 
+import static io.github.reactiveraft.core.runtime.Words.HEARTBEAT;
 import static io.github.reactiveraft.core.runtime.Words.N1;
 import static io.github.reactiveraft.core.runtime.Words.N2;
 import static io.github.reactiveraft.core.runtime.Words.entries;
@@ -14,16 +15,15 @@ import io.github.reactiveraft.api.model.RaftResponse.Appended;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.RaftResponse.SnapshotWanted;
 import io.github.reactiveraft.core.protocol.Event.AppendAnswered;
+import io.github.reactiveraft.core.runtime.Bench;
 import io.github.reactiveraft.core.runtime.HookedSnapshots;
 import io.github.reactiveraft.core.runtime.HookedStorage;
 import io.github.reactiveraft.core.runtime.Images;
-import io.github.reactiveraft.core.runtime.ScriptedPeer;
 import io.github.reactiveraft.core.runtime.Words;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import reactor.core.Disposable;
+import reactor.test.StepVerifier;
 
 /** A peer that needs entries which are gone: the log starts behind entry 10. */
 class ReplicationSnapshotTest extends PipelineFixture {
@@ -41,29 +41,30 @@ class ReplicationSnapshotTest extends PipelineFixture {
     @Test
     @DisplayName("§7: a follower whose next entries are gone is offered the snapshot")
     void rejectionThatLeadsBeforeTheLogBringsTheSnapshotInsteadOfHeartbeats() {
-        follow(2);
-
-        peer.last().reject(3);
-        assertThat(peer.calls()).hasSize(1);
-        beat();
+        requests(2)
+                .expectNext("append 20..20")
+                .then(() -> peer.last().reject(3))
+                .expectNoEvent(HEARTBEAT)
+                .then(() -> assertThat(peer.calls()).hasSize(1))
+                .then(bench.io::runAll)
+                .expectNext("offer snapshot 10")
+                .expectNoEvent(MOMENT)
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
 
         assertThat(peer.last().request()).isEqualTo(announcement());
-        assertThat(failures).isEmpty();
     }
 
     @Test
     void isRepeatedLikeAHeartbeatForAsLongAsThePeerWantsIt() {
-        offered();
-
-        for (int i = 1; i <= 50; i++) {
-            wants();
-            bench.passMillis(99);
-            assertThat(peer.calls()).hasSize(1 + i);
-            bench.passMillis(1);
-            assertThat(peer.calls()).hasSize(2 + i);
-            assertThat(peer.last().request()).isEqualTo(announcement());
+        StepVerifier.Step<String> script = requestsAfterOffer();
+        for (int i = 0; i < 50; i++) {
+            script = script.then(this::wants).expectNoEvent(HEARTBEAT).expectNext("offer snapshot 10");
         }
+        script.expectNoEvent(MOMENT).thenCancel().verify(Bench.TIMEOUT);
 
+        assertThat(peer.calls().stream().skip(1))
+                .allMatch(call -> call.request().equals(announcement()));
         assertThat(snapshots.calls("open")).hasSize(1);
         assertThat(bench.storage.reads()).isEmpty();
         assertThat(events).hasSize(1 + 50).endsWith(new AppendAnswered(4, sender(N2), 10, new SnapshotWanted(7)));
@@ -71,28 +72,30 @@ class ReplicationSnapshotTest extends PipelineFixture {
 
     @Test
     void whenThePeerHasItTheWindowGoesOnBehindItAndTheOfferIsClosed() {
-        offered();
-        wants();
-        beat();
+        requestsAfterOffer()
+                .then(this::wants)
+                .expectNoEvent(HEARTBEAT)
+                .expectNext("offer snapshot 10")
+                .then(() -> peer.last().answer(new Appended(7, 10)))
+                .expectNext("append 11..11")
+                .then(() -> peer.last().accept())
+                .expectNext("append 12..13", "append 14..15", "append 16..17", "append 18..19")
+                .then(() -> assertOpenSnapshots(0))
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
 
-        peer.last().answer(new Appended(7, 10));
-        peer.last().accept();
-        bench.io.runAll();
-
-        List<String> sent =
-                peer.calls().stream().skip(3).map(ScriptedPeer.Call::range).toList();
-        assertThat(sent).containsExactly("11..11", "12..13", "14..15", "16..17", "18..19");
         assertThat(events).contains(new AppendAnswered(4, sender(N2), 10, new Appended(7, 10)));
-        assertThat(snapshots.openCount()).isZero();
     }
 
     @Test
     void logStaysBehindTheSnapshotUntilThePeerStalls() {
-        ReplicationPipeline pipeline = offered();
-        assertThat(pipeline.offeredIndex()).isEqualTo(10);
+        ReplicationPipeline pipeline = follow(2);
+        peer.last().reject(3);
+        beat();
+        assertThat(pipeline.retention().retainedIndex()).isEqualTo(10);
 
         peer.last().answer(new Appended(7, 10));
-        assertThat(pipeline.offeredIndex()).isEqualTo(10);
+        assertThat(pipeline.retention().retainedIndex()).isEqualTo(10);
 
         // It answers, but its disk takes nothing more.
         for (int i = 0; i < 220; i++) {
@@ -100,114 +103,121 @@ class ReplicationSnapshotTest extends PipelineFixture {
             peer.last().answer(new Appended(7, 10));
         }
 
-        assertThat(pipeline.isAnswering()).isTrue();
-        assertThat(pipeline.offeredIndex()).isEqualTo(Long.MAX_VALUE);
+        assertThat(pipeline.link().isAnswering()).isTrue();
+        assertThat(pipeline.retention().retainedIndex()).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test
     void olderOfferStaysThoughTheLogStartsLaterByNow() {
-        offered();
-        Images.putInForce(bench.storage, snapshot(15), Images.state(100));
-        shelf.adopted(snapshot(15));
-        view = leaderBehind(15, 20);
-
-        wants();
-        beat();
+        requestsAfterOffer()
+                .then(() -> compactUpTo(15))
+                .then(this::wants)
+                .expectNoEvent(HEARTBEAT)
+                .expectNext("offer snapshot 10")
+                .expectNoEvent(MOMENT)
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
 
         assertThat(peer.last().request()).isEqualTo(announcement());
     }
 
     @Test
     void silentPeerIsOfferedTheNewestNextTime() {
-        offered();
-        Images.putInForce(bench.storage, snapshot(15), Images.state(100));
-        shelf.adopted(snapshot(15));
-        view = leaderBehind(15, 20);
-
-        bench.pass(Words.MAX);
-        bench.io.runAll();
-        beat();
-
-        assertThat(((InstallSnapshot) peer.last().request()).snapshot()).isEqualTo(snapshot(15));
-        assertThat(snapshots.openCount()).isEqualTo(1);
-        assertThat(failures).isEmpty();
+        requestsAfterOffer()
+                .then(() -> compactUpTo(15))
+                .thenAwait(Words.MAX)
+                .then(bench.io::runAll)
+                .then(this::beat)
+                .thenConsumeWhile("offer snapshot 10"::equals)
+                .expectNext("offer snapshot 15")
+                .then(() -> assertOpenSnapshots(1))
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
     void refusalOrLaterTermClosesTheOfferAndIsPassedOn() {
-        offered();
-        peer.last().answer(new Refused(Refused.Reason.SENDER, "who are you?"));
-        bench.io.runAll();
-        int afterRefusal = snapshots.openCount();
-        beat();
-        peer.last().answer(new AppendRejected(8, 3, 0, 4));
-        bench.io.runAll();
+        requestsAfterOffer()
+                .then(() -> peer.last().answer(new Refused(Refused.Reason.SENDER, "who are you?")))
+                .then(() -> assertOpenSnapshots(0))
+                .then(this::beat)
+                .expectNext("offer snapshot 10")
+                .then(() -> peer.last().answer(new AppendRejected(8, 3, 0, 4)))
+                .then(() -> assertOpenSnapshots(0))
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
 
-        assertThat(afterRefusal).isZero();
-        assertThat(snapshots.openCount()).isZero();
         assertThat(events).endsWith(new AppendAnswered(4, sender(N2), 10, new AppendRejected(8, 3, 0, 4)));
     }
 
     @Test
     void answerOfALaterTermMovesNothing() {
-        offered();
-
-        peer.last().answer(new Appended(8, 10));
-        beat();
-
-        assertThat(peer.last().request()).isInstanceOf(InstallSnapshot.class);
+        requestsAfterOffer()
+                .then(() -> peer.last().answer(new Appended(8, 10)))
+                .then(this::beat)
+                .expectNext("offer snapshot 10")
+                .expectNoEvent(MOMENT)
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
     void endOfTheLeadershipClosesTheOffer() {
-        Disposable leading = followed();
-        peer.last().reject(3);
-        beat();
-        assertThat(snapshots.openCount()).isEqualTo(1);
-
-        leading.dispose();
-        bench.io.runAll();
-
-        assertThat(peer.last().isCancelled()).isTrue();
-        assertThat(snapshots.openCount()).isZero();
+        requestsAfterOffer()
+                .then(() -> assertOpenSnapshots(1))
+                .then(this::endLeadership)
+                .then(() -> assertOpenSnapshots(0))
+                .then(() -> assertThat(peer.last().isCancelled()).isTrue())
+                .expectNoEvent(Words.MAX)
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
     void endOfTheLeadershipClosesTheOfferThatIsStillBeingOpened() {
-        Disposable leading = followed();
-        peer.last().reject(3);
-        bench.pass(Words.HEARTBEAT);
-        assertThat(bench.io.waitingCount()).isEqualTo(1);
-
-        leading.dispose();
-        bench.io.runAll();
+        requests(2)
+                .expectNext("append 20..20")
+                .then(() -> peer.last().reject(3))
+                .expectNoEvent(HEARTBEAT)
+                .then(() -> assertThat(bench.io.waitingCount()).isEqualTo(1))
+                .then(this::endLeadership)
+                .then(() -> assertOpenSnapshots(0))
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
 
         assertThat(snapshots.calls("open")).hasSize(1);
-        assertThat(snapshots.openCount()).isZero();
     }
 
     @Test
     void unreadableSnapshotFailsTheFlow() {
         RuntimeException broken = HookedStorage.broken("Sector 7 cannot be read");
         snapshots.failing("open", broken);
-        follow(2);
 
-        peer.last().reject(3);
-        beat();
-
-        assertThat(failures).containsExactly(broken);
+        requests(2)
+                .expectNext("append 20..20")
+                .then(() -> peer.last().reject(3))
+                .then(this::beat)
+                .expectErrorMatches(broken::equals)
+                .verify(Bench.TIMEOUT);
     }
 
-    /** A pipeline whose peer was offered the snapshot: its last call. */
-    private ReplicationPipeline offered() {
-        ReplicationPipeline pipeline = follow(2);
-        peer.last().reject(3);
-        beat();
-        return pipeline;
+    private StepVerifier.Step<String> requestsAfterOffer() {
+        return requests(2)
+                .expectNext("append 20..20")
+                .then(() -> peer.last().reject(3))
+                .then(this::beat)
+                .expectNext("offer snapshot 10");
     }
 
-    private Disposable followed() {
-        return pipeline().answers().subscribe(events::add, failures::add);
+    private void compactUpTo(long index) {
+        Images.putInForce(bench.storage, snapshot(index), Images.state(100));
+        shelf.adopted(snapshot(index));
+        view = leaderBehind(index, 20);
+    }
+
+    private void assertOpenSnapshots(int count) {
+        bench.io.runAll();
+        assertThat(snapshots.openCount()).isEqualTo(count);
     }
 
     private void wants() {
@@ -215,7 +225,7 @@ class ReplicationSnapshotTest extends PipelineFixture {
     }
 
     private void beat() {
-        bench.pass(Words.HEARTBEAT);
+        bench.pass(HEARTBEAT);
         bench.io.runAll();
     }
 

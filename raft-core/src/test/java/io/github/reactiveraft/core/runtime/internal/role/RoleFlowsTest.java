@@ -1,15 +1,18 @@
 package io.github.reactiveraft.core.runtime.internal.role;
 
 import static io.github.reactiveraft.core.runtime.Words.MAX;
+import static io.github.reactiveraft.core.runtime.Words.MIN;
 import static io.github.reactiveraft.core.runtime.Words.N1;
 import static io.github.reactiveraft.core.runtime.Words.N2;
 import static io.github.reactiveraft.core.runtime.Words.entries;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.EntryId;
-import io.github.reactiveraft.api.model.RaftRequest.AppendEntries;
 import io.github.reactiveraft.api.model.RaftRequest.PreVote;
 import io.github.reactiveraft.api.model.RaftRequest.RequestVote;
 import io.github.reactiveraft.api.model.RaftResponse.Appended;
@@ -40,80 +43,79 @@ import org.junit.jupiter.params.provider.EnumSource;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
+import reactor.test.StepVerifier;
 
 class RoleFlowsTest {
 
     private final Bench bench = new Bench();
     private final LogCache tail = bench.logCache(1024 * 1024);
     private final List<Event> events = new ArrayList<>();
-    private final List<Throwable> failures = new ArrayList<>();
     private final Sinks.Many<RaftView> views = Sinks.many().multicast().directBestEffort();
     private RaftView view = Words.view(Role.FOLLOWER, null, 5);
     private final DiskHealth disk = new DiskHealth(bench.group());
     private final RoleFlows roles = roles();
-    private final Disposable following = roles.events().subscribe(events::add, failures::add);
 
     @Test
     void followerIsItsElectionTimer() {
-        enter(Role.FOLLOWER, 1);
+        as(Role.FOLLOWER, 1)
+                .expectNoEvent(MIN)
+                .expectNext(new ContactLapsed(1))
+                .thenAwait(MAX.minus(MIN))
+                .expectNext(new ElectionTimeout(1))
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
 
-        bench.pass(MAX);
-
-        assertThat(events).startsWith(new ContactLapsed(1), new ElectionTimeout(1));
         assertThat(bench.n2.calls()).isEmpty();
     }
 
     @Test
     void contactRestartsTheTimer() {
-        enter(Role.FOLLOWER, 1);
-
+        StepVerifier.Step<Event> script = as(Role.FOLLOWER, 1);
         for (int i = 0; i < 20; i++) {
-            bench.passMillis(400);
-            roles.electionTimer().restart();
+            script = script.expectNoEvent(ofMillis(400)).then(roles.electionTimer()::contact);
         }
-
-        assertThat(events).isEmpty();
+        script.thenCancel().verify(Bench.TIMEOUT);
     }
 
     @Test
     void enteringTheRoleOfAFollowerRestartsTheTimer() {
-        enter(Role.LEADER, 1);
-        bench.passMillis(450);
-
-        enter(Role.FOLLOWER, 2);
-        events.clear();
-        bench.passMillis(499);
-
-        assertThat(events).isEmpty();
+        as(Role.LEADER, 1)
+                .expectNoEvent(ofMillis(450))
+                .then(() -> enter(Role.FOLLOWER, 2))
+                .expectNoEvent(MIN)
+                .expectNext(new ContactLapsed(2))
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
     void candidateIsItsVoteRoundBesideTheTimer() {
-        enter(Role.CANDIDATE, 2);
-
-        assertThat(bench.n2.last().request()).isInstanceOf(RequestVote.class);
-        bench.pass(MAX);
-
-        assertThat(events).startsWith(new ElectionTimeout(2)).containsOnly(new ElectionTimeout(2));
-        bench.n3.last().answer(new VoteReply(7, true));
-        assertThat(events).last().isInstanceOf(BallotClosed.class);
+        as(Role.CANDIDATE, 2)
+                .then(() -> assertThat(bench.n2.last().request()).isInstanceOf(RequestVote.class))
+                .expectNoEvent(MIN)
+                .thenAwait(MAX.minus(MIN))
+                .expectNext(new ElectionTimeout(2))
+                .then(() -> bench.n3.last().answer(new VoteReply(7, true)))
+                .expectNextMatches(BallotClosed.class::isInstance)
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
     void preCandidateIsItsPreVoteRound() {
-        enter(Role.PRE_CANDIDATE, 2);
+        runAs(Role.PRE_CANDIDATE, 2);
 
         assertThat(bench.n3.last().request()).isInstanceOf(PreVote.class);
     }
 
     @Test
     void firstPreVoteGivesWayToALongerLog() {
-        enter(Role.FOLLOWER, 1);
+        runAs(Role.FOLLOWER, 1);
         enter(Role.PRE_CANDIDATE, 2);
 
-        roles.preVoted(rival(0), true);
+        roles.candidacy().preVoted(rival(0), true);
         boolean isCancelledByEqual = bench.n3.last().isCancelled();
-        roles.preVoted(rival(1), true);
+        roles.candidacy().preVoted(rival(1), true);
 
         assertThat(isCancelledByEqual).as("whose name comes later").isFalse();
         assertThat(bench.n3.last().isCancelled()).isTrue();
@@ -121,11 +123,11 @@ class RoleFlowsTest {
 
     @Test
     void secondPreVoteGivesWayToNobody() {
-        enter(Role.FOLLOWER, 1);
+        runAs(Role.FOLLOWER, 1);
         enter(Role.PRE_CANDIDATE, 2);
         enter(Role.PRE_CANDIDATE, 3);
 
-        roles.preVoted(rival(1), true);
+        roles.candidacy().preVoted(rival(1), true);
 
         assertThat(bench.n3.last().isCancelled()).isFalse();
     }
@@ -137,37 +139,35 @@ class RoleFlowsTest {
 
     @Test
     void nextRoundEndsTheBallotsOfTheLast() {
-        enter(Role.CANDIDATE, 2);
-        ScriptedPeer.Call old = bench.n2.last();
-
-        enter(Role.PRE_CANDIDATE, 3);
-        old.answer(new VoteReply(7, true));
-        bench.pass(MAX);
-
-        assertThat(old.isCancelled()).isTrue();
-        assertThat(events).startsWith(new ElectionTimeout(3)).containsOnly(new ElectionTimeout(3));
+        as(Role.CANDIDATE, 2)
+                .then(() -> enter(Role.PRE_CANDIDATE, 3))
+                .then(() -> assertThat(bench.n2.calls().get(0).isCancelled()).isTrue())
+                .then(() -> bench.n2.calls().get(0).answer(new VoteReply(7, true)))
+                .thenAwait(MAX)
+                .expectNext(new ElectionTimeout(3))
+                .expectNoEvent(Duration.ofNanos(1))
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
     void leaderReplicatesToEveryPeerAndWatchesItsMajority() {
-        enter(Role.LEADER, 4);
-
-        List<AppendEntries> first =
-                List.of(bench.n2.last().append(), bench.n3.last().append());
-        bench.n2.last().accept();
-        bench.pass(Duration.ofSeconds(2));
-
-        assertThat(first)
-                .allSatisfy(append -> assertThat(append.entries().lastIndex()).isEqualTo(5));
-        assertThat(events)
-                .startsWith(new AppendAnswered(4, Words.sender(N2), 5, new Appended(7, 5)))
-                .contains(new QuorumLost(4))
-                .noneMatch(ElectionTimeout.class::isInstance);
+        as(Role.LEADER, 4)
+                .then(() -> assertThat(List.of(bench.n2.last(), bench.n3.last()))
+                        .allMatch(call -> call.range().equals("5..5")))
+                .then(() -> bench.n2.last().accept())
+                .expectNext(accepted(4))
+                .expectNoEvent(MAX)
+                .thenAwait(MIN)
+                .expectNext(new QuorumLost(4))
+                .expectNoEvent(MAX)
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
     void leaderThatHearsAMajorityStays() {
-        enter(Role.LEADER, 4);
+        runAs(Role.LEADER, 4);
 
         for (int i = 0; i < 100; i++) {
             bench.n2.calls().forEach(ScriptedPeer.Call::accept);
@@ -179,53 +179,55 @@ class RoleFlowsTest {
 
     @Test
     void viewWithMoreEntriesSendsThem() {
-        enter(Role.LEADER, 4);
-        bench.n2.last().accept();
-
-        tail.append(entries(6, 6));
-        view = Words.view(Role.LEADER, N1, 6);
-        views.tryEmitNext(view);
-
-        assertThat(bench.n2.last().range()).isEqualTo("6..6");
+        as(Role.LEADER, 4)
+                .then(() -> bench.n2.last().accept())
+                .expectNext(accepted(4))
+                .then(() -> tail.append(entries(6, 6)))
+                .then(() -> view = Words.view(Role.LEADER, N1, 6))
+                .then(this::changed)
+                .then(() -> assertThat(bench.n2.last().range()).isEqualTo("6..6"))
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
     void endOfTheLeadershipEndsItsRequestsTimersAndWakes() {
-        enter(Role.LEADER, 4);
-        bench.n2.last().accept();
-        bench.pass(Words.HEARTBEAT);
-        int asked = bench.n2.calls().size() + bench.n3.calls().size();
-        events.clear();
-
-        enter(Role.FOLLOWER, 5);
-        Stream.concat(bench.n2.calls().stream(), bench.n3.calls().stream()).forEach(ScriptedPeer.Call::accept);
+        StepVerifier.Step<Event> script = as(Role.LEADER, 4)
+                .then(() -> bench.n2.last().accept())
+                .expectNext(accepted(4))
+                .expectNoEvent(Words.HEARTBEAT)
+                .then(() ->
+                        assertThat(calls()).as("a probe and a heartbeat each").hasSize(4))
+                .then(() -> enter(Role.FOLLOWER, 5))
+                .then(() ->
+                        assertThat(List.of(bench.n2.last(), bench.n3.last())).allMatch(ScriptedPeer.Call::isCancelled))
+                .then(() -> calls().forEach(ScriptedPeer.Call::accept));
         for (int i = 0; i < 20; i++) {
-            views.tryEmitNext(view);
-            roles.electionTimer().restart();
-            bench.pass(Words.HEARTBEAT);
+            script = script.then(this::changed)
+                    .then(roles.electionTimer()::restart)
+                    .expectNoEvent(Words.HEARTBEAT);
         }
+        script.thenCancel().verify(Bench.TIMEOUT);
 
-        assertThat(bench.n2.last().isCancelled()).isTrue();
-        assertThat(bench.n3.last().isCancelled()).isTrue();
-        assertThat(bench.n2.calls().size() + bench.n3.calls().size()).isEqualTo(asked);
-        assertThat(events).isEmpty();
+        assertThat(calls()).hasSize(4);
     }
 
     @Test
     void newLeadershipStartsWithNothingOfTheOldOne() {
-        enter(Role.LEADER, 4);
-        ScriptedPeer.Call old = bench.n2.last();
-        enter(Role.FOLLOWER, 5);
-        enter(Role.LEADER, 6);
-
-        old.accept();
-        bench.n2.last().accept();
-
-        assertThat(events).containsExactly(new AppendAnswered(6, Words.sender(N2), 5, new Appended(7, 5)));
+        as(Role.LEADER, 4)
+                .then(() -> enter(Role.FOLLOWER, 5))
+                .then(() -> enter(Role.LEADER, 6))
+                .then(() -> bench.n2.calls().get(0).accept())
+                .then(() -> bench.n2.last().accept())
+                .expectNext(accepted(6))
+                .expectNoEvent(Words.HEARTBEAT)
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
     void timersOfAnEarlierFollowerAreGone() {
+        runAs(Role.FOLLOWER, 0);
         for (int epoch = 1; epoch <= 50; epoch++) {
             enter(Role.FOLLOWER, epoch);
             bench.passMillis(10);
@@ -241,7 +243,7 @@ class RoleFlowsTest {
 
     @Test
     void leaderWhoseDiskHasStalledSaysSo() {
-        enter(Role.LEADER, 4);
+        runAs(Role.LEADER, 4);
         disk.writing();
 
         for (int i = 0; i < 40; i++) {
@@ -256,8 +258,8 @@ class RoleFlowsTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "LEADER")
     void nobodyWhoseDiskHasStalledStartsAnElectionUntilItMoves(Role role) {
         disk.writing();
-        bench.pass(Duration.ofSeconds(3));
-        enter(role, 2);
+        bench.pass(ofSeconds(3));
+        runAs(role, 2);
         bench.pass(Duration.ofMinutes(1));
         assertThat(events).doesNotContain(new ElectionTimeout(2));
 
@@ -269,13 +271,13 @@ class RoleFlowsTest {
 
     @Test
     void cancelLeavesNothingBehind() {
-        enter(Role.LEADER, 4);
+        Disposable following = runAs(Role.LEADER, 4);
         bench.pass(Words.HEARTBEAT);
 
         following.dispose();
         long before = bench.loop.runCount();
-        bench.pass(Duration.ofSeconds(10));
-        views.tryEmitNext(view);
+        bench.pass(ofSeconds(10));
+        changed();
 
         assertThat(bench.loop.runCount()).isEqualTo(before);
         assertThat(bench.n2.last().isCancelled()).isTrue();
@@ -288,10 +290,35 @@ class RoleFlowsTest {
         RuntimeException broken = HookedStorage.broken("Sector 7 cannot be read");
         bench.storage.beforeRead(HookedStorage.failing(broken));
 
-        enter(Role.LEADER, 4);
-        bench.io.runAll();
+        as(Role.LEADER, 4)
+                .then(bench.io::runAll)
+                .expectErrorMatches(broken::equals)
+                .verify(Bench.TIMEOUT);
+    }
 
-        assertThat(failures).containsExactly(broken);
+    /** A script of the events of a node that begins in this role. */
+    private StepVerifier.Step<Event> as(Role role, long epoch) {
+        return bench.<Event>script(roles::events).then(() -> enter(role, epoch));
+    }
+
+    /** Collects the events instead, for tests of many or of none in particular. */
+    private Disposable runAs(Role role, long epoch) {
+        Disposable running = roles.events().subscribe(events::add);
+        enter(role, epoch);
+        return running;
+    }
+
+    private static Event accepted(long epoch) {
+        return new AppendAnswered(epoch, Words.sender(N2), 5, new Appended(7, 5));
+    }
+
+    private List<ScriptedPeer.Call> calls() {
+        return Stream.concat(bench.n2.calls().stream(), bench.n3.calls().stream())
+                .toList();
+    }
+
+    private void changed() {
+        views.emitNext(view, FAIL_FAST);
     }
 
     private RoleFlows roles() {

@@ -99,9 +99,7 @@ class SlowLineTest extends PipelineFixture {
                 1, 7, 0, Collections.nCopies(entryCount, Proposal.command(Bytes.of(new byte[entryBytes])))));
         view = leader(entryCount);
         bench.limits = RaftLimits.defaults();
-        new ReplicationPipeline(bench.group(), bench.peer(line), leadership(whole))
-                .answers()
-                .subscribe(events::add, failures::add);
+        new ReplicationPipeline(bench.peer(line), leadership(whole)).answers().subscribe(events::add, failures::add);
         long begin = bench.time.nanos();
         for (int i = 0; i < 30_000 && line.lastIndex < entryCount; i++) {
             bench.passMillis(10);

@@ -23,13 +23,14 @@ class ThrottledCatchUpTest extends PipelineFixture {
         ReplicationPipeline pipeline = behind(LAST);
 
         run(40, 1);
-        assertThat(pipeline.matchIndex()).isBetween(8L, 13L);
-        assertThat(pipeline.offeredIndex()).isEqualTo(pipeline.matchIndex());
+        assertThat(pipeline.progress().matchIndex()).isBetween(8L, 13L);
+        assertThat(pipeline.retention().retainedIndex())
+                .isEqualTo(pipeline.progress().matchIndex());
 
         run(100, 1);
-        assertThat(pipeline.matchIndex()).isEqualTo(LAST);
+        assertThat(pipeline.progress().matchIndex()).isEqualTo(LAST);
         run(1_000, 1);
-        assertThat(pipeline.offeredIndex()).isEqualTo(Long.MAX_VALUE);
+        assertThat(pipeline.retention().retainedIndex()).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test
@@ -38,7 +39,7 @@ class ThrottledCatchUpTest extends PipelineFixture {
 
         run(1, 1);
 
-        assertThat(pipeline.matchIndex()).isEqualTo(LAST);
+        assertThat(pipeline.progress().matchIndex()).isEqualTo(LAST);
     }
 
     @Test
@@ -47,7 +48,7 @@ class ThrottledCatchUpTest extends PipelineFixture {
 
         run(1, 0);
 
-        assertThat(pipeline.matchIndex()).isEqualTo(LAST);
+        assertThat(pipeline.progress().matchIndex()).isEqualTo(LAST);
     }
 
     /** By their bytes, all would be sent at once, and keep leader and peer busy for long. */
@@ -57,10 +58,10 @@ class ThrottledCatchUpTest extends PipelineFixture {
 
         run(100, 1);
         int before = peer.appends().size();
-        long matchBefore = pipeline.matchIndex();
+        long matchBefore = pipeline.progress().matchIndex();
         run(500, 1);
 
-        long sent = pipeline.matchIndex() - matchBefore;
+        long sent = pipeline.progress().matchIndex() - matchBefore;
         assertThat(sent).isBetween(5_000L, 7_000L);
         assertThat(sent / (peer.appends().size() - before)).isBetween(100L, 130L);
     }
@@ -72,7 +73,7 @@ class ThrottledCatchUpTest extends PipelineFixture {
         run(100, 100);
 
         // Twice the 10,000 commands, less what the last pause still holds back.
-        assertThat(pipeline.matchIndex()).isGreaterThan(19_000);
+        assertThat(pipeline.progress().matchIndex()).isGreaterThan(19_000);
     }
 
     private ReplicationPipeline behindBySmallEntries() {

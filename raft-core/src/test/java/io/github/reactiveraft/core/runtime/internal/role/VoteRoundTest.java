@@ -1,10 +1,13 @@
 package io.github.reactiveraft.core.runtime.internal.role;
 
+import static io.github.reactiveraft.core.runtime.Words.HEARTBEAT;
 import static io.github.reactiveraft.core.runtime.Words.N1;
 import static io.github.reactiveraft.core.runtime.Words.N2;
 import static io.github.reactiveraft.core.runtime.Words.N3;
 import static io.github.reactiveraft.core.runtime.Words.sender;
 import static io.github.reactiveraft.core.runtime.Words.view;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.NodeId;
@@ -27,173 +30,162 @@ import io.github.reactiveraft.core.protocol.ViewBuilder;
 import io.github.reactiveraft.core.runtime.Bench;
 import io.github.reactiveraft.core.runtime.ScriptedPeer;
 import io.github.reactiveraft.core.runtime.Words;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import reactor.core.Disposable;
 import reactor.test.StepVerifier;
 
 class VoteRoundTest {
 
     private static final RaftView CANDIDATE = view(Role.CANDIDATE, null, 5);
+    private static final NodeId N4 = NodeId.of("n4");
+    private static final NodeId N5 = NodeId.of("n5");
+    /** Too short for anybody to be asked again. */
+    private static final Duration MOMENT = ofMillis(1);
 
     private final Bench bench = new Bench();
     private final List<ScriptedPeer> peers = new ArrayList<>();
-    private final List<BallotClosed> closed = new ArrayList<>();
 
     @Test
     void candidateAsksEverybodyAtOnceForAVoteInItsTerm() {
-        collect(CANDIDATE, 3);
+        round(CANDIDATE).expectNoEvent(MOMENT).thenCancel().verify(Bench.TIMEOUT);
 
         assertThat(peers)
+                .hasSize(2)
                 .allSatisfy(peer -> assertThat(peer.calls())
-                        .singleElement()
-                        .satisfies(call ->
-                                assertThat(call.request()).isEqualTo(new RequestVote(7, N1, new EntryId(7, 5)))));
+                        .extracting(ScriptedPeer.Call::request)
+                        .containsExactly(new RequestVote(7, N1, new EntryId(7, 5))));
     }
 
     @Test
     void preCandidateAsksForTheTermItWouldHave() {
-        collect(view(Role.PRE_CANDIDATE, null, 0), 3);
+        round(view(Role.PRE_CANDIDATE, null, 0))
+                .expectNoEvent(MOMENT)
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
 
-        assertThat(peers.get(0).last().request()).isEqualTo(new PreVote(8, N1, EntryId.NONE));
+        assertThat(peer(N2).last().request()).isEqualTo(new PreVote(8, N1, EntryId.NONE));
     }
 
     @Test
     void closesAsSoonAsWonAndGivesUpTheSilentOnes() {
-        collect(CANDIDATE, 3);
+        round(CANDIDATE)
+                .expectNoEvent(MOMENT)
+                .then(() -> grant(N2))
+                .expectNext(closed(yes(N2)))
+                .expectComplete()
+                .verify(Bench.TIMEOUT);
 
-        answer(N2, new VoteReply(7, true));
-
-        assertThat(closed).containsExactly(new BallotClosed(4, List.of(new Ballot(sender(N2), 7, true))));
         assertThat(peer(N3).last().isCancelled()).isTrue();
     }
 
     @Test
     void majorityOfFiveTakesTwoMoreVotes() {
-        collect(ofFive(), 5);
-
-        answer(N2, new VoteReply(7, true));
-        List<BallotClosed> afterOne = List.copyOf(closed);
-        answer(NodeId.of("n5"), new VoteReply(7, true));
-
-        assertThat(afterOne).isEmpty();
-        assertThat(closed)
-                .singleElement()
-                .satisfies(ballot -> assertThat(ballot.ballots()).hasSize(2));
+        round(of(5))
+                .then(() -> grant(N2))
+                .expectNoEvent(MOMENT)
+                .then(() -> grant(N5))
+                .expectNext(closed(yes(N2), yes(N5)))
+                .expectComplete()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
     void closesAsSoonAsLost() {
-        collect(ofFive(), 5);
+        round(of(5))
+                .then(() -> deny(N2))
+                .then(() -> deny(N3))
+                .expectNoEvent(MOMENT)
+                .then(() -> deny(N4))
+                .expectNext(closed(no(N2), no(N3), no(N4)))
+                .expectComplete()
+                .verify(Bench.TIMEOUT);
 
-        for (NodeId node : List.of(N2, N3, NodeId.of("n4"))) {
-            assertThat(closed).isEmpty();
-            answer(node, new VoteReply(7, false));
-        }
-
-        assertThat(closed).hasSize(1);
-        assertThat(peer(NodeId.of("n5")).last().isCancelled()).isTrue();
+        assertThat(peer(N5).last().isCancelled()).isTrue();
     }
 
     @Test
     void closesAtTheFirstSightOfALaterTerm() {
-        collect(ofFive(), 5);
-
-        answer(N2, new VoteReply(8, false));
-
-        assertThat(closed).containsExactly(new BallotClosed(4, List.of(new Ballot(sender(N2), 8, false))));
+        round(of(5))
+                .then(() -> answer(N2, new VoteReply(8, false)))
+                .expectNext(closed(new Ballot(sender(N2), 8, false)))
+                .expectComplete()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
-    void closesUndecidedWhenEverybodyHasAnswered() {
-        collect(ofFour(), 4);
-
-        answer(N2, new VoteReply(7, true));
-        answer(N3, new VoteReply(7, false));
-        List<BallotClosed> before = List.copyOf(closed);
-        answer(NodeId.of("n4"), new Refused(Refused.Reason.NOT_RUNNING, "later"));
-
-        assertThat(before).isEmpty();
-        assertThat(closed)
-                .singleElement()
-                .satisfies(ballot -> assertThat(ballot.ballots()).hasSize(3));
+    void splitVoteClosesWithoutAMajorityWhenEverybodyHasAnswered() {
+        round(of(4))
+                .then(() -> grant(N2))
+                .then(() -> deny(N3))
+                .expectNoEvent(MOMENT)
+                .then(() -> answer(N4, new Refused(Refused.Reason.NOT_RUNNING, "later")))
+                .expectNext(closed(yes(N2), no(N3), new Ballot(sender(N4), 0, false)))
+                .expectComplete()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
     void asksAgainWhoeverDidNotAnswerForAHeartbeatInterval() {
-        collect(ofFive(), 5);
-        answer(N2, new VoteReply(7, true));
-        peer(N3).last().fail(true);
-        peer(NodeId.of("n4")).last().fail(new IllegalStateException("not what the contract says"));
+        round(of(5))
+                .then(() -> grant(N2))
+                .then(() -> peer(N3).last().fail(true))
+                .then(() -> peer(N4).last().fail(new IllegalStateException("not what the contract says")))
+                .expectNoEvent(ofMillis(99))
+                .then(() -> assertThat(askedTimes()).containsExactly(1, 1, 1, 1))
+                .expectNoEvent(ofMillis(1))
+                .then(() -> grant(N3))
+                .expectNext(closed(yes(N2), yes(N3)))
+                .expectComplete()
+                .verify(Bench.TIMEOUT);
 
-        bench.passMillis(99);
-        List<Integer> early = askedTimes();
-        bench.passMillis(1);
-        peer(N3).last().answer(new VoteReply(7, true));
-
-        assertThat(early).containsExactly(1, 1, 1, 1);
         assertThat(askedTimes()).containsExactly(1, 2, 2, 2);
-        assertThat(closed)
-                .containsExactly(
-                        new BallotClosed(4, List.of(new Ballot(sender(N2), 7, true), new Ballot(sender(N3), 7, true))));
     }
 
     /** A late answer to the first request is as good as one to the second, and no second one counts. */
     @Test
     void firstAnswerOfEachCounts() {
-        collect(ofFive(), 5);
-        bench.passMillis(100);
-
-        peer(N2).calls().get(0).answer(new VoteReply(7, true));
-        List<BallotClosed> before = List.copyOf(closed);
-        boolean isSecondOver = peer(N2).last().isCancelled();
-        answer(N3, new VoteReply(7, true));
-
-        assertThat(before).isEmpty();
-        assertThat(isSecondOver).isTrue();
-        assertThat(closed)
-                .containsExactly(
-                        new BallotClosed(4, List.of(new Ballot(sender(N2), 7, true), new Ballot(sender(N3), 7, true))));
+        round(of(5))
+                .expectNoEvent(HEARTBEAT)
+                .then(() -> peer(N2).calls().get(0).answer(new VoteReply(7, true)))
+                .expectNoEvent(MOMENT)
+                .then(() -> assertThat(peer(N2).last().isCancelled()).isTrue())
+                .then(() -> grant(N3))
+                .expectNext(closed(yes(N2), yes(N3)))
+                .expectComplete()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
     void keepsAsLittleAsItNeedsForAPeerThatNeverAnswers() {
-        collect(CANDIDATE, 3);
-
-        bench.passMillis(10_000);
+        round(CANDIDATE).expectNoEvent(ofSeconds(10)).thenCancel().verify(Bench.TIMEOUT);
 
         assertThat(peer(N3).calls()).hasSize(16);
-        assertThat(closed).isEmpty();
     }
 
     @Test
     void refusalIsNoVote() {
-        collect(CANDIDATE, 3);
-
-        answer(N2, new Refused(Refused.Reason.NOT_RUNNING, "later"));
-        answer(N3, new PreVoteReply(7, true));
-
-        assertThat(closed)
-                .singleElement()
-                .satisfies(ballot -> assertThat(ballot.ballots())
-                        .containsExactly(new Ballot(sender(N2), 0, false), new Ballot(sender(N3), 7, true)));
+        round(CANDIDATE)
+                .then(() -> answer(N2, new Refused(Refused.Reason.NOT_RUNNING, "later")))
+                .then(() -> answer(N3, new PreVoteReply(7, true)))
+                .expectNext(closed(new Ballot(sender(N2), 0, false), yes(N3)))
+                .expectComplete()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
     void yesOfWhoLostItsDataDoesNotEndTheRound() {
         Sender forgetful = new Sender(N2, Incarnation.of(99));
-        collect(CANDIDATE, 3);
 
-        peer(N2).last().answerAs(forgetful, new VoteReply(7, true));
-        List<BallotClosed> before = List.copyOf(closed);
-        answer(N3, new VoteReply(7, true));
-
-        assertThat(before).isEmpty();
-        assertThat(closed)
-                .containsExactly(
-                        new BallotClosed(4, List.of(new Ballot(forgetful, 7, true), new Ballot(sender(N3), 7, true))));
+        round(CANDIDATE)
+                .then(() -> peer(N2).last().answerAs(forgetful, new VoteReply(7, true)))
+                .expectNoEvent(MOMENT)
+                .then(() -> grant(N3))
+                .expectNext(closed(new Ballot(forgetful, 7, true), yes(N3)))
+                .expectComplete()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
@@ -203,39 +195,46 @@ class VoteRoundTest {
                 .log(LogTerms.EMPTY, 0, 0)
                 .build();
 
-        StepVerifier.create(new VoteRound(bench.group(), List::of).collect(alone))
-                .expectNext(new BallotClosed(4, List.of()))
-                .verifyComplete();
+        round(alone).expectNext(closed()).expectComplete().verify(Bench.TIMEOUT);
     }
 
     @Test
     void cancelGivesUpAllCalls() {
-        Disposable round = collect(CANDIDATE, 3);
+        round(CANDIDATE).expectNoEvent(MOMENT).thenCancel().verify(Bench.TIMEOUT);
 
-        round.dispose();
-
-        assertThat(peers)
-                .allSatisfy(peer -> assertThat(peer.last().isCancelled()).isTrue());
-        assertThat(closed).isEmpty();
+        assertThat(peers).hasSize(2).allMatch(peer -> peer.last().isCancelled());
     }
 
-    private Disposable collect(RaftView view, int memberCount) {
-        for (int i = 2; i <= memberCount; i++) {
-            peers.add(new ScriptedPeer(NodeId.of("n" + i)));
-        }
-        return new VoteRound(bench.group(), () -> peers).collect(view).subscribe(closed::add);
+    private StepVerifier.Step<BallotClosed> round(RaftView view) {
+        view.membership().voters().stream()
+                .filter(voter -> !voter.equals(N1))
+                .map(ScriptedPeer::new)
+                .forEach(peers::add);
+        return bench.script(() -> new VoteRound(bench.group(), () -> peers).collect(view));
+    }
+
+    private void grant(NodeId voter) {
+        answer(voter, new VoteReply(7, true));
+    }
+
+    private void deny(NodeId voter) {
+        answer(voter, new VoteReply(7, false));
+    }
+
+    private static Ballot yes(NodeId voter) {
+        return new Ballot(sender(voter), 7, true);
+    }
+
+    private static Ballot no(NodeId voter) {
+        return new Ballot(sender(voter), 7, false);
+    }
+
+    private static BallotClosed closed(Ballot... ballots) {
+        return new BallotClosed(4, List.of(ballots));
     }
 
     private List<Integer> askedTimes() {
         return peers.stream().map(peer -> peer.calls().size()).toList();
-    }
-
-    private static RaftView ofFour() {
-        return of(4);
-    }
-
-    private static RaftView ofFive() {
-        return of(5);
     }
 
     private static RaftView of(int memberCount) {

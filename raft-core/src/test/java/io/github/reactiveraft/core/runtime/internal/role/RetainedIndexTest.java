@@ -21,7 +21,7 @@ import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 
 /** What a leader of three must keep for the peers that it gives snapshots to. */
-class LowestOfferTest {
+class RetainedIndexTest {
 
     private final Bench bench = new Bench();
     private final LogCache tail = bench.logCache(1024 * 1024);
@@ -32,21 +32,21 @@ class LowestOfferTest {
 
     @Test
     void oldestOfAllOffersCounts() {
-        assertThat(roles.lowestOffer()).isEqualTo(Long.MAX_VALUE);
+        assertThat(roles.followers().retainedIndex()).isEqualTo(Long.MAX_VALUE);
         roles.enter(view);
 
         offer(bench.n3);
-        assertThat(roles.lowestOffer()).isEqualTo(10);
+        assertThat(roles.followers().retainedIndex()).isEqualTo(10);
         Images.putInForce(bench.storage, snapshot(15), Images.state(100));
         shelf.adopted(snapshot(15));
         view = leaderBehind(15, 20);
         offer(bench.n2);
-        assertThat(roles.lowestOffer()).isEqualTo(10);
+        assertThat(roles.followers().retainedIndex()).isEqualTo(10);
 
         bench.n3.last().answer(new RaftResponse.Refused(RaftResponse.Refused.Reason.NOT_RUNNING, "it stops"));
-        assertThat(roles.lowestOffer()).isEqualTo(15);
+        assertThat(roles.followers().retainedIndex()).isEqualTo(15);
         bench.n2.last().answer(new RaftResponse.Refused(RaftResponse.Refused.Reason.NOT_RUNNING, "it stops"));
-        assertThat(roles.lowestOffer()).isEqualTo(Long.MAX_VALUE);
+        assertThat(roles.followers().retainedIndex()).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test
@@ -58,7 +58,7 @@ class LowestOfferTest {
         roles.enter(Words.view(Role.FOLLOWER, null, 20));
         bench.io.runAll();
 
-        assertThat(roles.lowestOffer()).isEqualTo(Long.MAX_VALUE);
+        assertThat(roles.followers().retainedIndex()).isEqualTo(Long.MAX_VALUE);
         assertThat(bench.storage.snapshots().openCount()).isZero();
         following.dispose();
     }

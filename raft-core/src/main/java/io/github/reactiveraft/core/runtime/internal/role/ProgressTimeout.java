@@ -5,7 +5,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import java.time.Duration;
 
 /** Whether a peer for which the leader keeps its log still gets closer to its goal. On the loop only. */
-final class PeerProgress {
+final class ProgressTimeout {
 
     /** Enough for a restart. */
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -17,7 +17,7 @@ final class PeerProgress {
     private long leastLeft = Long.MAX_VALUE;
     private long advancedAt;
 
-    PeerProgress(GroupContext group) {
+    ProgressTimeout(GroupContext group) {
         time = group.time();
         timeoutNanos = Math.max(
                 TIMEOUT.toNanos(),

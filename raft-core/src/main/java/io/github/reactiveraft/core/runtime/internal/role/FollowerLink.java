@@ -1,0 +1,136 @@
+package io.github.reactiveraft.core.runtime.internal.role;
+
+import io.github.reactiveraft.api.model.RaftRequest;
+import io.github.reactiveraft.api.model.RaftResponse;
+import io.github.reactiveraft.api.model.RaftResponse.AppendRejected;
+import io.github.reactiveraft.api.model.RaftResponse.Appended;
+import io.github.reactiveraft.api.model.RaftResponse.Refused;
+import io.github.reactiveraft.api.model.RaftResponse.SnapshotWanted;
+import io.github.reactiveraft.api.spi.PeerReply;
+import io.github.reactiveraft.core.protocol.ClusterBindingState;
+import io.github.reactiveraft.core.protocol.Event.AppendAnswered;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
+import io.github.reactiveraft.core.runtime.internal.peer.PeerMismatch;
+import io.github.reactiveraft.core.runtime.internal.peer.PeerRequestSizer;
+import io.github.reactiveraft.core.runtime.internal.role.FollowerProgress.Append;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.SynchronousSink;
+
+/**
+ * Makes single calls to one follower, and notes what they show apart from its log: who answers, whether it is alive,
+ * and how much the connection carries. A call is empty if no answer came in time, whatever the reason, because that
+ * costs time only. Answers on the loop.
+ */
+final class FollowerLink {
+
+    private final GroupContext group;
+    private final PeerClient peer;
+    private final LeaderContext leadership;
+    private final FollowerProgress progress;
+    private final PeerRequestSizer size;
+    private final HeartbeatSchedule schedule;
+    private final PeerWarnings warnings;
+
+    FollowerLink(
+            PeerClient peer,
+            LeaderContext leadership,
+            FollowerProgress progress,
+            PeerRequestSizer size,
+            HeartbeatSchedule schedule) {
+        this.group = leadership.group();
+        this.peer = peer;
+        this.leadership = leadership;
+        this.progress = progress;
+        this.size = size;
+        this.schedule = schedule;
+        this.warnings = new PeerWarnings(leadership, peer.id());
+    }
+
+    /** Is empty for a refusal, too. Entries get as much time as all bytes in flight need. */
+    Mono<AppendAnswered> send(Append append) {
+        long sentAt = group.time().nanos();
+        long inFlightBytes = progress.inFlightBytes();
+        return call(append.request(), append.isHeartbeat() ? 0 : inFlightBytes)
+                .doOnSuccess(reply -> {
+                    learnSize(append, reply, sentAt, inFlightBytes);
+                    warnOfLoss(append, reply);
+                })
+                .handle(toAnswer(append.request().verifiedIndex(), append.round()));
+    }
+
+    /** Sends a request that carries no entries. */
+    Mono<PeerReply> call(RaftRequest request) {
+        return call(request, 0);
+    }
+
+    /** Passes on the replies that speak about the follower's log, as the core needs them, and drops refusals. */
+    BiConsumer<PeerReply, SynchronousSink<AppendAnswered>> toAnswer(long verifiedIndex, long round) {
+        return (reply, sink) -> {
+            RaftResponse answer = reply.response();
+            if (answer instanceof Appended || answer instanceof AppendRejected || answer instanceof SnapshotWanted) {
+                leadership.quorumCheck().heard(peer.id());
+                sink.next(new AppendAnswered(leadership.epoch(), reply.from(), verifiedIndex, round, answer));
+            } else if (!ClusterBindingState.asksForHandshake(answer)) {
+                warnings.problem("refuses: " + answer);
+            }
+        };
+    }
+
+    boolean isAnswering() {
+        return leadership.quorumCheck().isFresh(peer.id());
+    }
+
+    void forgetAnswers() {
+        leadership.quorumCheck().forget(peer.id());
+    }
+
+    private Mono<PeerReply> call(RaftRequest request, long byteCount) {
+        schedule.onSent(request);
+        return peer.ask(request, PeerRequestSizer.timeout(group.timing(), byteCount))
+                .handle(this::dropUnrecognised);
+    }
+
+    /** A member that lost its disk cannot help to commit, so it does not even count for check-quorum. */
+    private void dropUnrecognised(PeerReply reply, SynchronousSink<PeerReply> sink) {
+        Refused refusal = leadership.view().refusal(reply.from());
+        progress.onSender(refusal != null && refusal.reason() == Refused.Reason.SUPERSEDED);
+        if (refusal == null) {
+            sink.next(reply);
+            return;
+        }
+        if (refusal.reason() == Refused.Reason.INCARNATION) {
+            leadership.otherData().accept(reply.from());
+        }
+        Refused objection = PeerMismatch.to(reply.from(), leadership.view());
+        if (objection != null && objection.reason() != Refused.Reason.SENDER) {
+            warnings.problem("does not count: " + objection.message());
+        }
+    }
+
+    /** A member of release 0.1 refuses requests beyond its own limits, and cannot be asked for them. */
+    private void learnSize(Append append, @Nullable PeerReply reply, long sentAt, long inFlightBytes) {
+        if (reply == null) {
+            size.unanswered(sentAt);
+        } else if (append.isHeartbeat() && inFlightBytes == 0) {
+            size.answeredAlone(sentAt);
+        } else if (append.isHeartbeat()) {
+            size.answeredWithoutData(sentAt);
+        } else if (!(reply.response() instanceof Refused refused) || refused.reason() != Refused.Reason.MALFORMED) {
+            size.answered(append.byteCount(), sentAt);
+        } else if (append.request().entries().count() > 1 && append.byteCount() <= size.bytes()) {
+            size.refused();
+        }
+    }
+
+    private void warnOfLoss(Append append, @Nullable PeerReply reply) {
+        if (reply != null
+                && reply.response() instanceof AppendRejected rejected
+                && rejected.term() == append.request().term()
+                && progress.isLostIfRejected(append)) {
+            warnings.lostEntry(append.previousIndex());
+        }
+    }
+}

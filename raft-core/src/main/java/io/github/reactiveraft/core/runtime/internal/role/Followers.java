@@ -1,0 +1,141 @@
+package io.github.reactiveraft.core.runtime.internal.role;
+
+import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
+
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.api.model.Sender;
+import io.github.reactiveraft.core.protocol.Event.AppendAnswered;
+import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
+import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+/**
+ * The followers of this node while it leads: runs a {@link ReplicationPipeline} for each, and answers the other parts'
+ * questions about them. A node that does not lead has none. On the loop only.
+ */
+public final class Followers {
+
+    private final GroupContext group;
+    private final PeerClients peers;
+    private final SortedMap<NodeId, ReplicationPipeline> pipelines = new TreeMap<>();
+    private final Sinks.Many<Sender> otherData = Sinks.many().multicast().directBestEffort();
+    private long announcedCommit;
+
+    Followers(GroupContext group, PeerClients peers) {
+        this.group = group;
+        this.peers = peers;
+    }
+
+    /** The answers of all other members, including those that join during this leadership. */
+    Flux<AppendAnswered> replicate(LeaderContext leadership) {
+        return peers.arrivals(leadership.milestones())
+                .flatMap(peer -> replicate(peer, leadership), Membership.MAX_MEMBERS);
+    }
+
+    private Flux<AppendAnswered> replicate(PeerClient peer, LeaderContext leadership) {
+        return Flux.defer(() -> {
+            ReplicationPipeline pipeline = new ReplicationPipeline(peer, leadership);
+            pipelines.put(peer.id(), pipeline);
+            return pipeline.answers()
+                    .takeUntilOther(removal(peer.id(), leadership).or(replacement(peer.id(), leadership)))
+                    .doFinally(end -> pipelines.remove(peer.id(), pipeline));
+        });
+    }
+
+    /** Emits a little after the removal is committed, so that the peer learns of it. */
+    private Mono<RaftView> removal(NodeId peer, LeaderContext leadership) {
+        return leadership
+                .milestones()
+                .filter(view -> !view.membership().hasMember(peer)
+                        && view.commitIndex() >= view.memberships().index())
+                .next()
+                .delayElement(group.timing().electionTimeoutMin(), group.loop());
+    }
+
+    /** Emits when the membership names another directory for the peer. */
+    private static Mono<RaftView> replacement(NodeId peer, LeaderContext leadership) {
+        long data = leadership.view().membership().dataOf(peer);
+        return leadership
+                .milestones()
+                .filter(view ->
+                        view.membership().hasMember(peer) && view.membership().dataOf(peer) != data)
+                .next();
+    }
+
+    /** The index up to which a peer has this leader's log on disk. */
+    public long matchIndex(NodeId peer) {
+        ReplicationPipeline pipeline = pipelines.get(peer);
+        return pipeline == null ? 0 : pipeline.progress().matchIndex();
+    }
+
+    /** The index up to which all followers have this leader's log; very high if there are none. */
+    public long lowestMatch() {
+        long lowest = Long.MAX_VALUE;
+        for (ReplicationPipeline pipeline : pipelines.values()) {
+            lowest = Math.min(lowest, pipeline.progress().matchIndex());
+        }
+        return lowest;
+    }
+
+    /** The index behind which the log must stay for followers that catch up; very high if none does. */
+    public long retainedIndex() {
+        return pipelines.values().stream()
+                .mapToLong(pipeline -> pipeline.retention().retainedIndex())
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** Whether a member has answered lately; this node always has. */
+    public boolean isAnswering(NodeId node) {
+        ReplicationPipeline pipeline = pipelines.get(node);
+        return node.equals(group.self()) || (pipeline != null && pipeline.link().isAnswering());
+    }
+
+    /** Whether a member answers, and has everything that the log had a moment ago. */
+    public boolean isReady(NodeId node) {
+        ReplicationPipeline pipeline = pipelines.get(node);
+        return isAnswering(node) && (pipeline == null || pipeline.retention().isCaughtUp());
+    }
+
+    /** Senders that answer under the name of a member, but with other data: most likely it has lost its disk. */
+    public Flux<Sender> otherData() {
+        return otherData.asFlux();
+    }
+
+    void onOtherData(Sender from) {
+        otherData.emitNext(from, FAIL_FAST);
+    }
+
+    /** No other follower counts as answering until it answers again. */
+    public void onlyAnswering(List<NodeId> answering) {
+        pipelines.forEach((peer, pipeline) -> {
+            if (!answering.contains(peer)) {
+                pipeline.link().forgetAnswers();
+            }
+        });
+    }
+
+    /** Sends a heartbeat to a follower, and then what it lacks. */
+    public void probe(NodeId peer) {
+        ReplicationPipeline pipeline = pipelines.get(peer);
+        if (pipeline != null) {
+            pipeline.probe();
+        }
+    }
+
+    /** Watchers on other members may wait for this committed entry: they should not have to wait for a heartbeat. */
+    public void announceCommit(long index) {
+        if (index > announcedCommit) {
+            announcedCommit = index;
+            pipelines.values().forEach(pipeline -> pipeline.announceCommit(index));
+        }
+    }
+}

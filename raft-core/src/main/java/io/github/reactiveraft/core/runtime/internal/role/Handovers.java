@@ -1,0 +1,66 @@
+package io.github.reactiveraft.core.runtime.internal.role;
+
+import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
+
+import io.github.reactiveraft.api.model.RaftResponse.Standing;
+import io.github.reactiveraft.core.protocol.Effect.HandOver;
+import io.github.reactiveraft.core.protocol.Event;
+import io.github.reactiveraft.core.protocol.Event.HandoverAsked;
+import io.github.reactiveraft.core.protocol.Event.HandoverLapsed;
+import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+/** A leader's side of a leadership transfer (thesis §3.10): asks the successor to take over, and limits the wait. */
+public final class Handovers {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RoleFlows.class);
+
+    private final GroupContext group;
+    private final PeerClients peers;
+    private final Sinks.Many<HandOver> effects = Sinks.many().multicast().directBestEffort();
+
+    Handovers(GroupContext group, PeerClients peers) {
+        this.group = group;
+        this.peers = peers;
+    }
+
+    /** The successor has the whole log, and can be asked now; on the loop only. */
+    public void ask(HandOver effect) {
+        effects.emitNext(effect, FAIL_FAST);
+    }
+
+    /** Passes on what a leader proposes by itself, and adds {@link HandoverLapsed} for each handover that fails. */
+    Flux<Event> watch(RaftView view, Flux<Event> proposals) {
+        return proposals
+                .mergeWith(effects.asFlux().flatMap(handover -> refusal(handover, view.epoch())))
+                .publish(events -> events.mergeWith(timeouts(events, view.epoch())));
+    }
+
+    /** Asks the successor to start an election. If it refuses or does not answer, the leader goes on. */
+    private Mono<Event> refusal(HandOver handover, long epoch) {
+        return peers.client(handover.successor())
+                .ask(handover.request(), group.timing().electionTimeoutMax())
+                .map(reply -> reply.response() instanceof Standing answer && answer.isStanding())
+                .defaultIfEmpty(false)
+                .filter(isStanding -> !isStanding)
+                .doOnNext(refused -> LOG.info("{} does not take over", handover.successor()))
+                .map(refused -> new HandoverLapsed(epoch));
+    }
+
+    /** Ends each handover after an election timeout: a successor that never gets the whole log is never asked. */
+    private Flux<Event> timeouts(Flux<Event> events, long epoch) {
+        return events.ofType(HandoverAsked.class)
+                .onBackpressureDrop()
+                .concatMap(
+                        asked -> Mono.delay(group.timing().electionTimeoutMax(), group.loop())
+                                .takeUntilOther(events.ofType(HandoverLapsed.class)),
+                        0)
+                .map(waited -> new HandoverLapsed(epoch));
+    }
+}
