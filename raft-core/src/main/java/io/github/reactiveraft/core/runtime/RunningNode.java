@@ -54,7 +54,11 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
                 GroupContext.of(parts, MachineThreads.LOOP));
     }
 
-    /** For {@code RaftServer}, which has read the cluster id already. */
+    /**
+     * For {@code RaftServer}, which has read the cluster id already.
+     *
+     * @hidden because its parameters are internal types
+     */
     @SuppressWarnings("exports")
     public RunningNode(
             NodeParts parts,
