@@ -81,6 +81,7 @@
         <!-- The last version that runs on Java 17. -->
         <errorprone.version>2.42.0</errorprone.version>
         <nullaway.version>0.14.4</nullaway.version>
+        <oldest.maven.version>3.8.7</oldest.maven.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
         <!-- No warnings about unprocessed annotations, and about serialization, which exceptions inherit but nothing uses. -->
@@ -91,8 +92,6 @@
         <!-- Options of Error Prone that only some modules need. -->
         <errorprone.options/>
         <errorprone>-Xplugin:ErrorProne ${errorprone.options} -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true</errorprone>
-        <!-- Error Prone takes longer than the compiler, so it checks tests, half of the code, only in the sweep profile. -->
-        <errorprone.tests>-Xdoclint:all,-missing</errorprone.tests>
 
         <!-- The excluded and the included tags of a test run; the sweep profile swaps them. -->
         <test.excluded.groups>sweep</test.excluded.groups>
@@ -112,11 +111,9 @@
         <test.jvm.pages/>
         <!-- The phase of steps that resolve the dependencies of tests; none in a quick build, which may lack them. -->
         <test.class.path.phase>package</test.class.path.phase>
-        <!-- A Maven repository with what is published, and the phase that fills it; none in modules that are not published. -->
+        <!-- A Maven repository with the published jars, their sources and Javadoc, and the phase that fills it; none in modules that are not published. -->
         <release.folder>${maven.multiModuleProjectDirectory}/target/release</release.folder>
         <release.phase>verify</release.phase>
-        <!-- The phase that packs sources and Javadoc. Most builds skip them to save time. -->
-        <sources.phase>none</sources.phase>
         <!-- The Automatic-Module-Name of a jar that has no module-info. -->
         <module.name/>
     </properties>
@@ -455,7 +452,7 @@
                                     <version>[17,)</version>
                                 </requireJavaVersion>
                                 <requireMavenVersion>
-                                    <version>[3.8.7,)</version>
+                                    <version>[${oldest.maven.version},)</version>
                                 </requireMavenVersion>
                                 <banDuplicatePomDependencyVersions/>
                                 <dependencyConvergence/>
@@ -555,12 +552,6 @@
                         <id>default-testCompile</id>
                         <configuration>
                             <useModulePath>false</useModulePath>
-                            <compilerArgs combine.self="override">
-                                <arg>-Xlint:${lint}</arg>
-                                <arg>-XDcompilePolicy=simple</arg>
-                                <arg>--should-stop=ifError=FLOW</arg>
-                                <arg>${errorprone.tests}</arg>
-                            </compilerArgs>
                         </configuration>
                     </execution>
                 </executions>
@@ -657,7 +648,7 @@
                         <goals>
                             <goal>jar-no-fork</goal>
                         </goals>
-                        <phase>${sources.phase}</phase>
+                        <phase>${release.phase}</phase>
                     </execution>
                 </executions>
             </plugin>
@@ -671,6 +662,12 @@
                     <detectJavaApiLink>false</detectJavaApiLink>
                     <notimestamp>true</notimestamp>
                     <quiet>true</quiet>
+                    <!-- The tool runs for seconds, so optimizing would not pay. -->
+                    <additionalJOptions>
+                        <option>-J-XX:TieredStopAtLevel=1</option>
+                        <option>-J-XX:+UseSerialGC</option>
+                        <option>-J-Xms256m</option>
+                    </additionalJOptions>
                 </configuration>
                 <executions>
                     <execution>
@@ -678,7 +675,7 @@
                         <goals>
                             <goal>jar</goal>
                         </goals>
-                        <phase>${sources.phase}</phase>
+                        <phase>${release.phase}</phase>
                     </execution>
                 </executions>
             </plugin>
@@ -790,9 +787,9 @@
                 </plugins>
             </build>
         </profile>
-        <!-- Sources and Javadoc for debuggers and editors: mvnw -DskipTests install.  -->
+        <!-- Failsafe does not read skipTests. -->
         <profile>
-            <id>sources</id>
+            <id>skip-tests</id>
             <activation>
                 <property>
                     <name>skipTests</name>
@@ -800,7 +797,6 @@
             </activation>
             <properties>
                 <skipITs>true</skipITs>
-                <sources.phase>${release.phase}</sources.phase>
             </properties>
         </profile>
         <!-- Everything that is published, into the release folder: mvnw -Prelease. -->
@@ -809,7 +805,6 @@
             <properties>
                 <skipTests>true</skipTests>
                 <skipITs>true</skipITs>
-                <sources.phase>${release.phase}</sources.phase>
             </properties>
             <build>
                 <defaultGoal>clean verify</defaultGoal>
@@ -843,7 +838,6 @@
                 <test.groups>sweep</test.groups>
                 <test.timeout>12 h</test.timeout>
                 <test.jit.level>4</test.jit.level>
-                <errorprone.tests>${errorprone}</errorprone.tests>
             </properties>
         </profile>
         <!-- Other systems for comparisons: mvnw -Privals package. -->

@@ -17,8 +17,6 @@
     <modules>
         <module>processes</module>
         <module>simulator</module>
-        <module>system-tests</module>
-        <module>release-checks</module>
         <module>benchmarks/probe</module>
         <module>benchmarks</module>
     </modules>
@@ -26,4 +24,20 @@
     <properties>
         <release.phase>none</release.phase>
     </properties>
+
+    <profiles>
+        <!-- These modules have only tests, and need test classes of others. A quick build compiles neither. -->
+        <profile>
+            <id>tests</id>
+            <activation>
+                <property>
+                    <name>!quick</name>
+                </property>
+            </activation>
+            <modules>
+                <module>system-tests</module>
+                <module>release-checks</module>
+            </modules>
+        </profile>
+    </profiles>
 </project>

@@ -144,7 +144,7 @@
                         <goals>
                             <goal>build-classpath</goal>
                         </goals>
-                        <phase>${test.class.path.phase}</phase>
+                        <phase>package</phase>
                         <configuration>
                             <includeScope>test</includeScope>
                             <outputFile>${project.build.directory}/test-class-path</outputFile>

@@ -6,6 +6,7 @@ import io.github.reactiveraft.benchmarks.system.Completion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -158,15 +159,16 @@ class LoadRunTest {
         meter.measure(true);
         try (FakeCaller caller = new FakeCaller((self, completion) -> {
             if (now.addAndGet(millis(100)) == millis(300)) {
-                loop.get().stop();
+                Objects.requireNonNull(loop.get()).stop();
             }
             self.done(completion);
         })) {
-            loop.set(new OpenLoop(closed(1).withRate(100), caller, meter, now::get));
-            loop.get().start();
+            Loop open = new OpenLoop(closed(1).withRate(100), caller, meter, now::get);
+            loop.set(open);
+            open.start();
 
             // Each call takes 100 ms. The third was due at 20 ms, and ends at 300 ms.
-            assertThat(loop.get().awaitEnd(Duration.ofSeconds(30))).isTrue();
+            assertThat(open.awaitEnd(Duration.ofSeconds(30))).isTrue();
             assertThat(meter.latencies().getMaxValue()).isBetween(millis(279), millis(283));
         }
     }
