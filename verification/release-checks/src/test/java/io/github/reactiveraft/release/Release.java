@@ -35,6 +35,23 @@ record Release(String commit, List<String> modules) {
                     "raft-recipes",
                     "raft-spring-boot-starter"));
 
+    static final Release V0_3 = new Release(
+            "ce0e2d8d",
+            List.of(
+                    "raft-api",
+                    "raft-core",
+                    "raft-transport-rsocket",
+                    "raft-test",
+                    "raft-examples",
+                    "raft-cli",
+                    "raft-commands",
+                    "raft-config",
+                    "raft-micrometer",
+                    "raft-recipes",
+                    "raft-rocksdb",
+                    "raft-spring-boot-starter",
+                    "raft-tables"));
+
     /** That of the present code. */
     static final String CLASS_PATH = System.getProperty("java.class.path");
 
@@ -69,14 +86,16 @@ record Release(String commit, List<String> modules) {
         return jar + File.pathSeparator + libraries();
     }
 
-    /** Compiles all sources in a directory, and returns the jar. */
+    /** Compiles all sources in a directory for the class path, and returns the jar. */
     static Path compile(Path sources) throws IOException {
         String classes = sources.resolve("classes").toString();
         String path = libraries() + File.pathSeparator + librariesOfTheStarter();
         List<String> arguments = new ArrayList<>(
                 List.of("-proc:none", "--release", "17", "-encoding", "UTF-8", "-cp", path, "-d", classes));
         try (Stream<Path> files = Files.walk(sources)) {
-            files.map(Path::toString).filter(file -> file.endsWith(".java")).forEach(arguments::add);
+            files.map(Path::toString)
+                    .filter(file -> file.endsWith(".java") && !file.endsWith("module-info.java"))
+                    .forEach(arguments::add);
         }
         run("javac", arguments.toArray(String[]::new));
         Path jar = sources.resolve("classes.jar");

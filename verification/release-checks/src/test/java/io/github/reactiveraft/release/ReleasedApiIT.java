@@ -24,14 +24,33 @@ class ReleasedApiIT {
     private static final Path KNOWN = Path.of("../..", "config", "api-changes.txt");
 
     /** The packages that release 0.2 calls internal, or its own laboratory. */
-    private static final Pattern EXEMPT = Pattern.compile(
+    private static final Pattern EXEMPT_IN_0_2 = Pattern.compile(
             "(core\\.(protocol|replicated|rehearsal)|core\\.(runtime|storage|backup)\\.[a-z]+|recipes\\.internal|test\\.(chaos|lab|cli|wire))\\..*");
+
+    /** The packages that release 0.3 calls API, and the enum whose constants are the names of its settings. */
+    private static final Pattern API_OF_0_3 = Pattern.compile("(api(\\.(host|model|spi))?"
+            + "|core(\\.(storage|backup|runtime))?|transport\\.rsocket|config|tables|rocksdb|micrometer|spring"
+            + "|recipes(\\.(bucket4j|shedlock|spring))?|test(\\.(contract|history|sim|disk))?)\\.[A-Z].*"
+            + "|config\\.internal\\.Setting(#[A-Z_]+ FIELD| CLASS)_REMOVED");
 
     @TempDir
     Path directory;
 
     @Test
     void apiOfTheLastReleaseHasNoChanges() throws IOException, NotFoundException {
+        List<Path> released = List.of(Release.V0_3.build(directory));
+
+        assertThat(propertiesIn(Release.presentJars())).containsAll(propertiesIn(released));
+        assertThat(ApiChanges.between(released, Release.presentJars()))
+                .as("Add, never remove or change")
+                .filteredOn(API_OF_0_3.asMatchPredicate())
+                .isEmpty();
+    }
+
+    /** It has some packages that release 0.3 calls internal. */
+    @Test
+    @Tag("sweep")
+    void apiOfRelease02HasNoChanges() throws IOException, NotFoundException {
         List<Path> released = List.of(Release.V0_2.build(directory));
 
         assertThat(Stream.concat(propertiesIn(Release.presentJars()).stream(), settingsOfANode())
@@ -39,7 +58,7 @@ class ReleasedApiIT {
                 .containsAll(propertiesIn(released));
         assertThat(ApiChanges.between(released, Release.presentJars()))
                 .as("Add, never remove or change")
-                .filteredOn(change -> !EXEMPT.matcher(change).matches())
+                .filteredOn(change -> !EXEMPT_IN_0_2.matcher(change).matches())
                 .isEmpty();
     }
 

@@ -34,6 +34,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
 /** Real processes of earlier releases, with their directories, backups and clients, meet the present code. */
@@ -48,6 +50,7 @@ class UpgradeIT {
 
     private static String first = "";
     private static String second = "";
+    private static String third = "";
 
     @TempDir
     Path directory;
@@ -56,6 +59,7 @@ class UpgradeIT {
     static void build() throws IOException {
         first = Release.classPathWith(Release.V0_1.build(releases));
         second = Release.classPathWith(Release.V0_2.build(releases));
+        third = Release.classPathWith(Release.V0_3.build(releases));
     }
 
     @Test
@@ -111,6 +115,26 @@ class UpgradeIT {
     }
 
     @Test
+    void membersOfRelease03AreUpgradedAndRolledBackUnderLoad() throws IOException {
+        try (CounterProcesses nodes = new CounterProcesses(directory)) {
+            nodes.startAll(third, "--strict-bootstrap");
+            ChildProcess released = load("0.3", third, nodes);
+            ChildProcess present = load("now", PRESENT, nodes);
+            released.awaitLine("running");
+            present.awaitLine("running");
+            ClusterId id = ask(nodes, client -> client.clusterIds().next());
+
+            nodes.roll(PRESENT, "--strict-bootstrap");
+            nodes.roll(third, "--strict-bootstrap");
+
+            assertThat(finish(released) + finish(present)).isEqualTo(value(nodes));
+            assertThat(UpgradeIT.<ClusterId>ask(
+                            nodes, client -> client.clusterIds().next()))
+                    .isEqualTo(id);
+        }
+    }
+
+    @Test
     void membersOfRelease01AreUpgradedOneByOneUnderLoad() throws IOException {
         try (CounterProcesses nodes = new CounterProcesses(directory)) {
             nodes.startAll(first);
@@ -126,15 +150,16 @@ class UpgradeIT {
         }
     }
 
-    @Test
-    void backupOfTheLastReleaseIsRestoredOnOneNodeAndTheOthersJoinEmpty() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"0.2", "0.3"})
+    void backupOfAReleaseIsRestoredOnOneNodeAndTheOthersJoinEmpty(String release) throws IOException {
         try (CounterProcesses nodes = new CounterProcesses(directory)) {
-            nodes.startAll(second);
+            nodes.startAll(release.equals("0.2") ? second : third);
             ask(nodes, client -> client.submit(42L));
             Backup backup = ask(
                     nodes,
                     client -> Backups.save(
-                            client.admin().takeBackup(), directory.resolve("0.2.backup"), BackupProgress.NONE));
+                            client.admin().takeBackup(), directory.resolve("old.backup"), BackupProgress.NONE));
             for (int node = 0; node < COUNT; node++) {
                 nodes.wipe(node);
             }
@@ -165,14 +190,16 @@ class UpgradeIT {
                 .start()
                 .block(SOON));
         try (ChildProcess older = load("0.1", first, address);
-                ChildProcess newer = load("0.2", second, address)) {
+                ChildProcess newer = load("0.2", second, address);
+                ChildProcess latest = load("0.3", third, address)) {
             host.admin()
                     .createGroup(GroupSpec.of("main", "counter").withReplicas(1))
                     .block(SOON);
             older.awaitLine("running");
             newer.awaitLine("running");
+            latest.awaitLine("running");
 
-            long acknowledged = finish(older) + finish(newer);
+            long acknowledged = finish(older) + finish(newer) + finish(latest);
 
             assertThat(host.group("main", new CounterStateMachine())
                             .read(CounterQuery.VALUE)
