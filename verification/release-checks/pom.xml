@@ -158,6 +158,32 @@
 
     <build>
         <plugins>
+            <!-- Users may build with it, so a test does. -->
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-dependency-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>oldest-maven</id>
+                        <goals>
+                            <goal>unpack</goal>
+                        </goals>
+                        <phase>pre-integration-test</phase>
+                        <configuration>
+                            <artifactItems>
+                                <artifactItem>
+                                    <groupId>org.apache.maven</groupId>
+                                    <artifactId>apache-maven</artifactId>
+                                    <version>${oldest.maven.version}</version>
+                                    <type>zip</type>
+                                    <classifier>bin</classifier>
+                                </artifactItem>
+                            </artifactItems>
+                            <outputDirectory>${project.build.directory}</outputDirectory>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
@@ -171,6 +197,7 @@
                     <runOrder>alphabetical</runOrder>
                     <systemPropertyVariables>
                         <maven.home>${maven.home}</maven.home>
+                        <oldest.maven.home>${project.build.directory}/apache-maven-${oldest.maven.version}</oldest.maven.home>
                         <release.version>${project.version}</release.version>
                         <release.folder>${release.folder}</release.folder>
                     </systemPropertyVariables>

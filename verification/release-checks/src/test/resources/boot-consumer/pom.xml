@@ -13,7 +13,6 @@
 
     <properties>
         <start-class>shop.Shop</start-class>
-        <argLine>${env.MAVEN_OPTS}</argLine>
         <spring-boot.aot.jvmArguments>${argLine}</spring-boot.aot.jvmArguments>
         <!-- The versions that our own build has fetched. -->
         <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
@@ -61,11 +60,4 @@
             </dependencies>
         </profile>
     </profiles>
-
-    <repositories>
-        <repository>
-            <id>release</id>
-            <url>${release.url}</url>
-        </repository>
-    </repositories>
 </project>

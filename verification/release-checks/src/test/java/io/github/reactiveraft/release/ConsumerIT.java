@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A project outside the checkout has the README's dependencies and code, and gets the library from the release folder.
+ * A project outside the checkout has exactly the POM and the code of the manual, and gets the library from the release
+ * folder. The oldest Maven builds it, because that one needs the versions of the plugins.
  */
 class ConsumerIT {
 
@@ -27,19 +28,14 @@ class ConsumerIT {
 
     @Test
     void buildsAndPassesItsTest() throws IOException {
-        Matcher dependencies = Pattern.compile("```xml\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("../..", "README.md")));
-        assertThat(dependencies.find()).isTrue();
-        Files.writeString(
-                project.resolve("pom.xml"),
-                Files.readString(Path.of("src/test/resources/consumer-pom.xml"))
-                        .replace("<!-- README -->", dependencies.group(1)));
-        copy("main", "Scores");
-        copy("test", "ScoresNode");
+        Matcher pom = Pattern.compile("```xml\n(.*?)```", Pattern.DOTALL)
+                .matcher(Files.readString(Path.of("../../docs/develop/project.md")));
+        assertThat(pom.find()).isTrue();
+        Files.writeString(project.resolve("pom.xml"), pom.group(1));
         copy("main", "Tally");
         copy("main", "TallyNode");
         copy("test", "TallyTest");
-        ConsumerProject consumer = new ConsumerProject(project, "plain");
+        ConsumerProject consumer = new ConsumerProject(project, Maven.oldest("plain"));
 
         consumer.build(20);
 
