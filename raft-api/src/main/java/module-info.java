@@ -21,6 +21,8 @@ open module io.github.reactiveraft.api {
     exports io.github.reactiveraft.api.session to
             io.github.reactiveraft.core,
             io.github.reactiveraft.transport.rsocket,
+            io.github.reactiveraft.tables,
+            io.github.reactiveraft.recipes,
             io.github.reactiveraft.spring,
             io.github.reactiveraft.test;
 }

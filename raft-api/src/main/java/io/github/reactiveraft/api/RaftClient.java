@@ -3,6 +3,7 @@ package io.github.reactiveraft.api;
 import io.github.reactiveraft.api.RaftException.OutcomeUnknown;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -44,26 +45,35 @@ public interface RaftClient<C, Q, R> {
 
     /**
      * Executes the commands of a stream, each once, and emits their results in the same order. At most
-     * {@link #STREAM_WINDOW} commands are under way; more are requested as the subscriber takes results. Those that are
-     * under way together may be executed in any order.
+     * {@link #STREAM_WINDOW} commands are under way, and fewer if they or their results are large; more are sent as the
+     * subscriber takes results. Those that are under way together may be executed in any order.
      *
-     * <p>Each subscription executes the commands anew. The first command that fails ends the stream with its error. The
-     * number of results before it tells which one it was; the message of {@link OutcomeUnknown} says it, too. Commands
-     * after it may have been executed, or be executed later, if they were under way.
+     * <p>Each subscription executes the commands anew. After a command has failed, no further ones are sent. Its error
+     * ends the stream after the results of all earlier commands, so their number tells which one it was; the message of
+     * {@link OutcomeUnknown} says it, too. Commands after it may have been executed, or be executed later, if they were
+     * under way. An error of the given stream likewise comes after the results of its commands.
      */
     default Flux<R> submitAll(Publisher<? extends C> commands) {
-        return Flux.from(commands)
-                .index()
-                .flatMapSequential(
-                        numbered -> submit(numbered.getT2())
-                                .onErrorMap(
-                                        OutcomeUnknown.class,
-                                        unknown -> new OutcomeUnknown(
-                                                "Command " + (numbered.getT1() + 1) + " of the stream: "
-                                                        + unknown.getMessage(),
-                                                unknown)),
-                        STREAM_WINDOW,
-                        1);
+        return Flux.defer(() -> {
+            AtomicBoolean hasFailed = new AtomicBoolean();
+            // Errors travel as values, because they would overtake the results that wait.
+            return Flux.from(commands)
+                    .takeWhile(command -> !hasFailed.get())
+                    .index((index, command) ->
+                            submitNumbered(command, index + 1).doOnError(failure -> hasFailed.set(true)))
+                    .onErrorResume(failure -> Mono.just(Mono.error(failure)))
+                    .flatMapSequential(
+                            result -> result.materialize().filter(signal -> !signal.isOnComplete()), STREAM_WINDOW, 1)
+                    .dematerialize();
+        });
+    }
+
+    private Mono<R> submitNumbered(C command, long number) {
+        return submit(command)
+                .onErrorMap(
+                        OutcomeUnknown.class,
+                        unknown -> new OutcomeUnknown(
+                                "Command " + number + " of the stream: " + unknown.getMessage(), unknown));
     }
 
     /** A linearizable read, see {@link ReadMode#LINEARIZABLE}. */

@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftSettings;
+import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
@@ -48,14 +49,14 @@ public final class Backups {
      * @param source from {@link io.github.reactiveraft.api.RaftAdmin#takeBackup()}; its errors are passed on
      */
     public static Mono<Backup> save(Flux<ByteBuffer> source, Path file, BackupProgress progress) {
-        return Mono.defer(() -> {
+        return UserCodeGuard.around(Mono.defer(() -> {
             Path absolute = file.toAbsolutePath().normalize();
             Path directory = absolute.getParent();
             if (directory == null) {
                 throw new IllegalArgumentException(file + " is not the name of a file");
             }
             return new BackupFiles(directory).save(source, String.valueOf(absolute.getFileName()), progress);
-        });
+        }));
     }
 
     /**
@@ -87,11 +88,11 @@ public final class Backups {
             int keepCount,
             Consumer<Throwable> onFailure) {
         BackupSchedule schedule = new BackupSchedule(directory, interval, keepCount, TIME::wallMillis);
-        return Flux.using(
+        return UserCodeGuard.around(Flux.using(
                 () -> Schedulers.newSingle("raft-backups", true),
                 timer -> schedule.run(source, clusterIds, pause -> Mono.delay(pause, timer), onFailure),
                 Scheduler::dispose,
-                false);
+                false));
     }
 
     /**

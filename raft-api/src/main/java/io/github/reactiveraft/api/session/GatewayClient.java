@@ -144,7 +144,7 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
 
     @Override
     public Flux<R> submitAll(Publisher<? extends C> commands) {
-        return UserCodeGuard.around(RaftClient.super.submitAll(UserCodeGuard.from(commands)));
+        return CommandWindow.submitAll(commands, codecs, RaftClient.super::submitAll);
     }
 
     @Override
@@ -187,7 +187,9 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     private Flux<Change<R>> watched(Function<ResumingWatches, Flux<Change<Bytes>>> watch) {
         Flux<Change<Bytes>> changes = Flux.defer(() -> {
             Attachment<C> now = attachment();
-            return now.pin().within(watch.apply(new ResumingWatches(now.gateway(), retries)), this::endOfWatch);
+            Flux<Change<Bytes>> remaining = watch.apply(new ResumingWatches(now.gateway(), retries));
+            return now.pin()
+                    .within(ReadAhead.of(remaining, change -> change.value().length()), this::endOfWatch);
         });
         return UserCodeGuard.around(untilClosed(changes)
                 .map(change -> new Change<>(change.index(), calls.decode(change.value()), change.position())));

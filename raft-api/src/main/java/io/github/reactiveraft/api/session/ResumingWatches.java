@@ -9,12 +9,16 @@ import io.github.reactiveraft.api.spi.TopicEvent;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
-/** Watches of one cluster, which continue on another member where they can. Each is to be subscribed to once. */
+/**
+ * Watches of one cluster, which continue on another member where they can. A further subscription to one continues
+ * after its last change.
+ */
 final class ResumingWatches {
 
     private static final Duration FIRST_INDEX_TIMEOUT = Duration.ofSeconds(3);
@@ -43,7 +47,7 @@ final class ResumingWatches {
 
     Flux<Change<Bytes>> topic(String topic, WatchPosition position) {
         AtomicReference<WatchPosition> last = new AtomicReference<>(position);
-        return Flux.defer(() -> cluster.watch(Topics.checked(topic), Objects.requireNonNull(last.get())))
+        return untilCancelled(() -> cluster.watch(Topics.checked(topic), Objects.requireNonNull(last.get())))
                 .doOnNext(event -> last.set(event.position()))
                 .retryWhen(retries.whileItMayPass())
                 .mapNotNull(TopicEvent::change);
@@ -72,6 +76,11 @@ final class ResumingWatches {
                                 : foreign);
     }
 
+    /** A transport may still emit after a cancellation. Such a change must not count as delivered. */
+    private static <T> Flux<T> untilCancelled(Supplier<Flux<T>> watch) {
+        return UserCodeGuard.from(Flux.defer(watch));
+    }
+
     /** The progress of a watch, which may have to continue on another member. Used by one thread at a time. */
     private static final class WatchProgress {
 
@@ -91,7 +100,7 @@ final class ResumingWatches {
 
         /** The changes after the latest one. */
         Flux<Change<Bytes>> remaining() {
-            return Flux.defer(() -> last == null ? beginning : cluster.watch(last))
+            return untilCancelled(() -> last == null ? beginning : cluster.watch(last))
                     .map(this::withPosition);
         }
 

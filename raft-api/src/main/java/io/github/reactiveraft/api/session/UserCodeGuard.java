@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscription;
+import reactor.core.CorePublisher;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -14,10 +15,15 @@ import reactor.util.Loggers;
 import reactor.util.context.Context;
 
 /**
- * Protects a node or client from exceptions of the application's subscribers and publishers: they end only that
- * subscription, with the exception as its error. Reactor's operators do not do that for errors that they consider
- * fatal, such as a {@link StackOverflowError} or a missing class: they throw them on the signalling thread, here a
- * node's loop or a shared connection.
+ * The boundary between the library's streams and the application's, which every public {@code Mono} and {@code Flux}
+ * passes. What a subscriber does stays outside:
+ *
+ * <ul>
+ *   <li>An exception ends only its own subscription, as its error. Reactor's operators throw errors that they consider
+ *       fatal, such as a {@link StackOverflowError}, on the signalling thread: a node's loop or a shared connection.
+ *   <li>Hooks such as that of {@code onErrorContinue} do not reach the library's operators: {@link SubscriberHooks}.
+ *   <li>{@code retry()} and {@code repeat()} cannot keep the signalling thread: {@link SignalTurn}.
+ * </ul>
  */
 public final class UserCodeGuard<T> extends AtomicReference<@Nullable Subscription>
         implements CoreSubscriber<T>, Subscription {
@@ -28,9 +34,16 @@ public final class UserCodeGuard<T> extends AtomicReference<@Nullable Subscripti
 
     private final transient CoreSubscriber<? super T> actual;
     private final transient Consumer<? super Throwable> listener;
+    private final transient Context context;
+
+    /**
+     * The thread that is subscribing, until it has returned or got a signal. No other thread can mistake itself for it.
+     */
+    private transient @Nullable Thread subscribing;
 
     private UserCodeGuard(CoreSubscriber<? super T> actual, Consumer<? super Throwable> listener) {
         this.actual = actual;
+        this.context = SubscriberHooks.setAside(actual.currentContext());
         this.listener = listener;
     }
 
@@ -64,7 +77,7 @@ public final class UserCodeGuard<T> extends AtomicReference<@Nullable Subscripti
 
         @Override
         public void subscribe(CoreSubscriber<? super T> actual) {
-            ours.subscribe(new UserCodeGuard<>(actual, UserCodeGuard::ignore));
+            new UserCodeGuard<T>(actual, UserCodeGuard::ignore).subscribeTo(ours);
         }
     }
 
@@ -80,7 +93,7 @@ public final class UserCodeGuard<T> extends AtomicReference<@Nullable Subscripti
 
         @Override
         public void subscribe(CoreSubscriber<? super T> actual) {
-            ours.subscribe(new UserCodeGuard<>(actual, listener));
+            new UserCodeGuard<T>(actual, listener).subscribeTo(ours);
         }
     }
 
@@ -98,6 +111,26 @@ public final class UserCodeGuard<T> extends AtomicReference<@Nullable Subscripti
 
     private static void ignore(Throwable thrown) {}
 
+    private void subscribeTo(CorePublisher<T> ours) {
+        SignalTurn turn = SignalTurn.current();
+        if (turn.isOver()) {
+            turn.pause().thenMany(ours).subscribe(this);
+            return;
+        }
+        subscribing = Thread.currentThread();
+        ours.subscribe(this);
+        subscribing = null;
+    }
+
+    /** Begins the subscriber's turn. A signal that comes during the subscription also counts for the turn around it. */
+    private int beginTurn(SignalTurn turn) {
+        if (subscribing == Thread.currentThread()) {
+            subscribing = null;
+            turn.onImmediateAnswer();
+        }
+        return turn.begin();
+    }
+
     private void refused(Throwable thrown) {
         if (compareAndSet(null, Operators.cancelledSubscription())) {
             Operators.error(actual, thrown);
@@ -108,7 +141,7 @@ public final class UserCodeGuard<T> extends AtomicReference<@Nullable Subscripti
 
     @Override
     public Context currentContext() {
-        return actual.currentContext();
+        return context;
     }
 
     @Override
@@ -129,20 +162,28 @@ public final class UserCodeGuard<T> extends AtomicReference<@Nullable Subscripti
         if (get() == Operators.cancelledSubscription()) {
             return;
         }
+        SignalTurn turn = SignalTurn.current();
+        int outer = beginTurn(turn);
         try {
             actual.onNext(value);
         } catch (Throwable thrown) {
             stop(thrown);
+        } finally {
+            turn.end(outer);
         }
     }
 
     @Override
     public void onComplete() {
         if (end() != Operators.cancelledSubscription()) {
+            SignalTurn turn = SignalTurn.current();
+            int outer = beginTurn(turn);
             try {
                 actual.onComplete();
             } catch (Throwable thrown) {
                 tell(thrown);
+            } finally {
+                turn.end(outer);
             }
         }
     }
@@ -153,10 +194,14 @@ public final class UserCodeGuard<T> extends AtomicReference<@Nullable Subscripti
             dropped(failure);
             return;
         }
+        SignalTurn turn = SignalTurn.current();
+        int outer = beginTurn(turn);
         try {
             actual.onError(failure);
         } catch (Throwable thrown) {
             dropped(thrown);
+        } finally {
+            turn.end(outer);
         }
     }
 

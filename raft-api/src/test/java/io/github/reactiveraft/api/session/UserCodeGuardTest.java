@@ -2,14 +2,21 @@ package io.github.reactiveraft.api.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
 import reactor.test.StepVerifier;
 import reactor.test.publisher.TestPublisher;
+import reactor.test.scheduler.VirtualTimeScheduler;
+import reactor.util.context.Context;
+import reactor.util.context.ContextView;
 
 class UserCodeGuardTest {
 
@@ -43,6 +50,63 @@ class UserCodeGuardTest {
                 .subscribe(told::add, told::add);
 
         assertThat(told).containsExactly(fatal);
+    }
+
+    @Test
+    void hooksStayOutsideAndOtherKeysPass() {
+        Mono<ContextView> inside = UserCodeGuard.around(Mono.deferContextual(Mono::just))
+                .onErrorContinue((failure, value) -> {})
+                .doOnDiscard(Object.class, value -> {})
+                .contextWrite(Context.of("trace", "17"));
+
+        StepVerifier.create(inside.flatMapIterable(context ->
+                                context.stream().map(Map.Entry::getKey).toList())
+                        .collectList())
+                .assertNext(keys -> assertThat(keys).containsExactlyInAnyOrder("trace", SubscriberHooks.class))
+                .verifyComplete();
+    }
+
+    @Test
+    void hooksReachTheApplicationsOwnStreamButNoHandler() {
+        Flux<Integer> theirs = SubscriberHooks.restoredFor(Flux.just("1", "x").map(Integer::parseInt));
+
+        StepVerifier.create(UserCodeGuard.around(theirs).onErrorContinue((failure, value) -> {}))
+                .expectNext(1)
+                .verifyComplete();
+        StepVerifier.create(UserCodeGuard.around(SubscriberHooks.withheldFrom(theirs))
+                        .onErrorContinue((failure, value) -> {}))
+                .expectNext(1)
+                .verifyError(NumberFormatException.class);
+    }
+
+    @Test
+    void retriesWithinASignalPauseAfterAWhile() {
+        VirtualTimeScheduler clock = VirtualTimeScheduler.create();
+        TestPublisher<Integer> node = TestPublisher.create();
+        Mono<Integer> refused = Mono.defer(() -> UserCodeGuard.around(Mono.error(new IllegalStateException("full"))));
+        UserCodeGuard.around(node.mono())
+                .then(refused.doOnError(told::add).retry(1_000))
+                .onErrorComplete()
+                .subscribe();
+
+        Supplier<Scheduler> before = SignalTurn.pauseOn(() -> clock);
+        try {
+            node.complete();
+            assertThat(told).hasSize(64);
+            clock.advanceTimeBy(Duration.ofMillis(10));
+            assertThat(told).hasSize(64 + 65);
+            clock.advanceTimeBy(Duration.ofSeconds(1));
+            assertThat(told).hasSize(1_001);
+        } finally {
+            SignalTurn.pauseOn(before);
+        }
+    }
+
+    @Test
+    void callsOnTheApplicationsOwnThreadNeverPause() {
+        UserCodeGuard.around(Mono.just(1)).repeat(999).subscribe(told::add);
+
+        assertThat(told).hasSize(1_000);
     }
 
     @Test

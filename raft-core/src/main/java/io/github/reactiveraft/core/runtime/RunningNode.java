@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.runtime;
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.Health;
 import io.github.reactiveraft.api.LeaderChange;
@@ -18,6 +19,8 @@ import io.github.reactiveraft.api.RoleChange;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Recovered;
+import io.github.reactiveraft.api.session.CommandWindow;
+import io.github.reactiveraft.api.session.SubscriberHooks;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
@@ -40,6 +43,7 @@ import reactor.core.publisher.Mono;
 public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
 
     private final NodeId id;
+    private final Codecs<C, Q, R> codecs;
     private final NodeHost<C, Q, R> host;
     private final NodeRuntime<C, Q, R> runtime;
     private final ClientFrontend<C, Q, R> frontend;
@@ -67,6 +71,7 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
             StateMachine<C, Q, R> machine,
             GroupContext context) {
         id = parts.self();
+        codecs = machine;
         host = new NodeHost<>(parts, recovered, binding, machine, context, LoggerFactory.getILoggerFactory());
         runtime = host.group();
         frontend = runtime.frontend();
@@ -95,7 +100,7 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
 
     @Override
     public Flux<R> submitAll(Publisher<? extends C> commands) {
-        return UserCodeGuard.around(RaftNode.super.submitAll(UserCodeGuard.from(commands)));
+        return CommandWindow.submitAll(commands, codecs, RaftNode.super::submitAll);
     }
 
     @Override
@@ -125,7 +130,7 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
 
     @Override
     public <T> Flux<T> failWhenStale(Flux<T> watch) {
-        return UserCodeGuard.around(runtime.staleWatches().guard(watch));
+        return UserCodeGuard.around(runtime.staleWatches().guard(SubscriberHooks.restoredFor(watch)));
     }
 
     @Override
@@ -171,6 +176,13 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
     @Override
     public Diagnosis diagnosis() {
         return runtime.diagnosis().diagnose();
+    }
+
+    @Override
+    @Deprecated(since = "0.3")
+    @SuppressWarnings("InlineMeSuggester")
+    public Mono<Diagnosis> diagnose() {
+        return admin().diagnose();
     }
 
     @Override

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Signal;
 import reactor.test.StepVerifier;
 import reactor.util.retry.Retry;
 
@@ -35,6 +36,21 @@ class ClientCallsTest {
 
         StepVerifier.create(total).expectNext(5L).verifyComplete();
         StepVerifier.create(total).expectNext(5L).verifyComplete();
+    }
+
+    @Test
+    void everyCommandOfAStreamHasItsOutcome(RaftClusters clusters) {
+        RaftClient<Long, String, Long> client = clusters.simulated(Tally::new).client("c1");
+        Flux<Long> commands = Flux.just(5L, 5L);
+
+        // snippet: outcomes
+        Flux<Signal<Long>> outcomes =
+                commands.flatMapSequential(command -> client.submit(command).materialize());
+        // end
+
+        StepVerifier.create(outcomes.map(Signal::isOnNext))
+                .expectNext(true, true)
+                .verifyComplete();
     }
 
     @Test

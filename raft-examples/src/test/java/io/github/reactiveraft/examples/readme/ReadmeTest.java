@@ -81,7 +81,7 @@ class ReadmeTest {
         assertThat(snippets(DOCS.resolve("develop/node.md")))
                 .containsExactly("from-file", "start", "settings", "join", "health", "main");
         assertThat(snippets(DOCS.resolve("develop/client.md")))
-                .containsExactly("connect", "submit", "read", "position", "compacted");
+                .containsExactly("connect", "submit", "outcomes", "read", "position", "compacted");
         assertThat(snippets(DOCS.resolve("develop/kv.md"))).containsExactly("apply", "watch");
     }
 

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.sim;
 
+import io.github.reactiveraft.api.session.SignalTurn;
 import io.github.reactiveraft.test.logs.NodeLogs;
 import io.github.reactiveraft.test.replicas.ReplicasDiffer;
 import io.github.reactiveraft.test.sim.check.Fingerprint;
@@ -9,6 +10,7 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import reactor.core.scheduler.Scheduler;
@@ -120,6 +122,7 @@ public final class Simulation {
         }
         isRunning = true;
         logs.begin();
+        Supplier<Scheduler> realPauses = SignalTurn.pauseOn(this::scheduler);
         try {
             long end = Math.addExact(now, limit.toNanos());
             rethrow();
@@ -132,6 +135,7 @@ public final class Simulation {
             }
             return true;
         } finally {
+            SignalTurn.pauseOn(realPauses);
             logs.end();
             running = world;
             isRunning = false;

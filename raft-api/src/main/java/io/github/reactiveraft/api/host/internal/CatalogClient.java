@@ -13,6 +13,7 @@ import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
+import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.api.spi.GroupConnector;
 import java.time.Duration;
 import java.util.Collection;
@@ -65,7 +66,7 @@ public final class CatalogClient implements HostClient, HostAdmin {
 
     @Override
     public Mono<Void> close() {
-        return connector.close();
+        return UserCodeGuard.around(connector.close());
     }
 
     @Override
@@ -73,9 +74,9 @@ public final class CatalogClient implements HostClient, HostAdmin {
         Mono<Placement> local = catalog.flatMap(
                         client -> client.read(CatalogCodecs.PLACEMENT, ReadMode.local(ReadToken.at(0))))
                 .map(PlacementReport::decode);
-        return read("").onErrorComplete(RaftException.Unavailable.class)
+        return UserCodeGuard.around(read("").onErrorComplete(RaftException.Unavailable.class)
                 .take(LEADER_TIMEOUT, connector.timers())
-                .switchIfEmpty(local);
+                .switchIfEmpty(local));
     }
 
     @Override
@@ -86,12 +87,12 @@ public final class CatalogClient implements HostClient, HostAdmin {
                 now -> now.groups().isEmpty() && !hasEnoughHosts(now, spec)
                         ? count(now.hosts().values(), host -> host.kinds().isEmpty() && !host.isDraining())
                         : 0);
-        return registered
+        return UserCodeGuard.around(registered
                 .then(submit("create", spec))
                 .then(await(
                         spec.name(),
                         now -> count(
-                                existing(now, spec), group -> group.clusterId().isEmpty())));
+                                existing(now, spec), group -> group.clusterId().isEmpty()))));
     }
 
     private static boolean hasEnoughHosts(Placement now, GroupSpec spec) {
@@ -112,17 +113,17 @@ public final class CatalogClient implements HostClient, HostAdmin {
     /** The command names the id, so that it cannot hit a later group of that name, however late it arrives. */
     @Override
     public Mono<Void> deleteGroup(String name) {
-        return Mono.defer(() -> read(GroupSpec.requireName("group", name)))
+        return UserCodeGuard.around(Mono.defer(() -> read(GroupSpec.requireName("group", name)))
                 .map(now -> now.groups().values().stream().map(GroupStatus::id).toList())
                 .filter(ids -> !ids.isEmpty())
                 .flatMap(ids -> submit("delete", ids.get(0))
-                        .then(await(name, now -> count(now.groups().values(), group -> ids.contains(group.id())))));
+                        .then(await(name, now -> count(now.groups().values(), group -> ids.contains(group.id()))))));
     }
 
     @Override
     public Flux<Placement> moveGroup(GroupSpec spec) {
-        return submit("update", spec)
-                .thenMany(progress(now -> existing(now, spec).stream().allMatch(CatalogClient::isInPlace)));
+        return UserCodeGuard.around(submit("update", spec)
+                .thenMany(progress(now -> existing(now, spec).stream().allMatch(CatalogClient::isInPlace))));
     }
 
     private static boolean isInPlace(GroupStatus group) {
@@ -133,12 +134,12 @@ public final class CatalogClient implements HostClient, HostAdmin {
 
     @Override
     public Mono<Void> restartGroup(String name) {
-        return Mono.defer(() -> submit("restart", GroupSpec.requireName("group", name)));
+        return UserCodeGuard.around(Mono.defer(() -> submit("restart", GroupSpec.requireName("group", name))));
     }
 
     @Override
     public Mono<Void> unsafeReplaceGroup(String group, NodeId importHost) {
-        return read("").flatMap(before -> {
+        return UserCodeGuard.around(read("").flatMap(before -> {
             GroupStatus old = before.groups().get(group);
             if (old == null
                     || (old.clusterId().isPresent() && old.leader().leader().isPresent())) {
@@ -155,7 +156,7 @@ public final class CatalogClient implements HostClient, HostAdmin {
                                     existing(now, old.spec()),
                                     each -> each.id().name().equals(group)
                                             && each.clusterId().isEmpty())));
-        });
+        }));
     }
 
     @Override
@@ -171,7 +172,8 @@ public final class CatalogClient implements HostClient, HostAdmin {
                         .scheduler(connector.timers())
                         .filter(CatalogClient::isConcurrentChange)
                         .onRetryExhaustedThrow((spec, last) -> last.failure()));
-        return added.thenMany(progress(now -> now.isBalanced() || hasJoinedWithoutBalancing(now, host)));
+        return UserCodeGuard.around(
+                added.thenMany(progress(now -> now.isBalanced() || hasJoinedWithoutBalancing(now, host))));
     }
 
     private static boolean hasJoinedWithoutBalancing(Placement now, NodeId host) {
@@ -203,18 +205,20 @@ public final class CatalogClient implements HostClient, HostAdmin {
 
     @Override
     public Flux<Placement> drainHost(NodeId host) {
-        return requireHost(host).then(submit("drain", host)).thenMany(progress(now -> {
-            HostStatus status = now.hosts().get(host);
-            if (status != null && !status.isDraining()) {
-                throw new RaftException.Rejected("The drain of " + host + " was cancelled", null);
-            }
-            return status == null || (status.replicaCount() == 0 && !status.isCatalogVoter());
-        }));
+        return UserCodeGuard.around(requireHost(host)
+                .then(submit("drain", host))
+                .thenMany(progress(now -> {
+                    HostStatus status = now.hosts().get(host);
+                    if (status != null && !status.isDraining()) {
+                        throw new RaftException.Rejected("The drain of " + host + " was cancelled", null);
+                    }
+                    return status == null || (status.replicaCount() == 0 && !status.isCatalogVoter());
+                })));
     }
 
     @Override
     public Mono<Void> cancelDrain(NodeId host) {
-        return requireHost(host).then(submit("undrain", host));
+        return UserCodeGuard.around(requireHost(host).then(submit("undrain", host)));
     }
 
     private Mono<Void> requireHost(NodeId host) {
@@ -228,25 +232,25 @@ public final class CatalogClient implements HostClient, HostAdmin {
 
     @Override
     public Mono<Void> removeHost(NodeId host) {
-        return read(CATALOG_GROUP)
+        return UserCodeGuard.around(read(CATALOG_GROUP)
                 .filter(now -> now.hosts().containsKey(host))
                 .flatMap(before -> submit("remove", host)
-                        .then(await(CATALOG_GROUP, now -> now.hosts().containsKey(host) ? 1 : 0)));
+                        .then(await(CATALOG_GROUP, now -> now.hosts().containsKey(host) ? 1 : 0))));
     }
 
     @Override
     public Mono<Void> pauseBalancing() {
-        return submit("pause", true);
+        return UserCodeGuard.around(submit("pause", true));
     }
 
     @Override
     public Mono<Void> resumeBalancing() {
-        return submit("pause", false);
+        return UserCodeGuard.around(submit("pause", false));
     }
 
     @Override
     public Flux<Placement> awaitBalance() {
-        return progress(Placement::isBalanced);
+        return UserCodeGuard.around(progress(Placement::isBalanced));
     }
 
     private Mono<Void> submit(Object... command) {

@@ -81,11 +81,11 @@ class PackagesTest {
             .onlyDependOnClassesThat(allowed(REACTOR, "java..", JSPECIFY, FACADE, MODEL, SPI, SESSION));
 
     @ArchTest
-    static final ArchRule hostsNeedOnlyTheSpi = classes()
+    static final ArchRule hostsNeedOnlyTheSpiAndSessions = classes()
             .that()
             .resideInAPackage(HOST)
             .should()
-            .onlyDependOnClassesThat(allowed(REACTOR, "java..", JSPECIFY, FACADE, SPI, HOST));
+            .onlyDependOnClassesThat(allowed(REACTOR, "java..", JSPECIFY, FACADE, SPI, SESSION, HOST));
 
     @ArchTest
     static final ArchRule protocolKnowsTheVocabularyOnly = classes()

@@ -29,7 +29,8 @@ public final class NodeAdmin implements RaftAdmin {
 
     @Override
     public Mono<Diagnosis> diagnose() {
-        return memberStatuses().onErrorComplete().then(Mono.fromSupplier(runtime.diagnosis()::diagnose));
+        return UserCodeGuard.around(
+                memberStatuses().onErrorComplete().then(Mono.fromSupplier(runtime.diagnosis()::diagnose)));
     }
 
     @Override

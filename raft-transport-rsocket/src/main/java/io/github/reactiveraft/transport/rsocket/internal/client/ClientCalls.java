@@ -29,7 +29,6 @@ import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest.Operation;
 import io.github.reactiveraft.transport.rsocket.internal.wire.MembersTextCodec;
-import io.github.reactiveraft.transport.rsocket.internal.wire.PositionCodec;
 import io.github.reactiveraft.transport.rsocket.internal.wire.TraceMetadata;
 import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
 import io.netty.buffer.ByteBuf;
@@ -132,15 +131,12 @@ public final class ClientCalls implements ClientGateway {
 
     @Override
     public Flux<Change<Bytes>> watch(long fromIndex) {
-        return watches.changes(fromIndex, Bytes.empty());
+        return watches.from(fromIndex);
     }
 
-    /** Members of earlier releases ignore the position and start at the index: what was seen is skipped here. */
     @Override
     public Flux<Change<Bytes>> watch(WatchPosition position) {
-        return watches.changes(position.nextIndex(), PositionCodec.encode(position))
-                .switchOnFirst(
-                        (first, all) -> PositionCodec.isIndexOnly(first.get()) ? position.resume(index -> all) : all);
+        return watches.after(position);
     }
 
     @Override

@@ -17,12 +17,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.util.function.Tuple2;
 
 /** Watches one member, until it is lost or removed. */
 final class WatchCalls {
-
-    /** Changes that a member sends ahead; they queue there while the connection is slow. */
-    private static final int WATCH_DEMAND = 256;
 
     private final ClusterLinks links;
     private final PinnedRequests requests;
@@ -43,18 +41,24 @@ final class WatchCalls {
             if (links.binding().isSettled()) {
                 return watch(target, () -> requests.payload(request), PositionCodec::change);
             }
-            Mono<?> proof = links.binding()
-                    .bound()
-                    .then(links.reports(target, requests).next())
-                    .cache();
+            Mono<?> proof =
+                    links.binding().bound().then(links.reports(target, requests).next());
             return watch(target, () -> request.payload(requests.prefix()), PositionCodec::change)
-                    .delayUntil(change -> proof);
+                    .switchOnFirst((first, all) -> first.hasValue() ? proof.thenMany(all) : all);
         });
     }
 
-    /** Changes after a position or, if that is empty, from an index on. */
-    Flux<Change<Bytes>> changes(long fromIndex, Bytes position) {
-        return stream(ClientRequest.watch(fromIndex, position), PositionCodec::change);
+    Flux<Change<Bytes>> from(long index) {
+        return stream(ClientRequest.watch(index, Bytes.empty()), PositionCodec::change);
+    }
+
+    /** A member of release 0.1 knows only indexes, so it sends the command's earlier changes again. */
+    Flux<Change<Bytes>> after(WatchPosition position) {
+        int seenCount = position.isWhole() ? 0 : position.count();
+        return stream(ClientRequest.watch(position.nextIndex(), PositionCodec.encode(position)), PositionCodec::change)
+                .index()
+                .skipWhile(next -> next.getT1() < seenCount && PositionCodec.isIndexOnly(next.getT2()))
+                .map(Tuple2::getT2);
     }
 
     Flux<TopicEvent<Bytes>> topic(String topic, WatchPosition position) {
@@ -78,7 +82,6 @@ final class WatchCalls {
         Flux<T> events = links.connection(target)
                 .flatMapMany(open -> open.socket().requestStream(request.get()).map(payload -> read(payload, decoder)));
         return TakeUntil.other(events, links.tracker().members().left(target).then(Mono.error(() -> removed(target))))
-                .limitRate(WATCH_DEMAND)
                 .onErrorMap(failure -> ended(target, failure));
     }
 

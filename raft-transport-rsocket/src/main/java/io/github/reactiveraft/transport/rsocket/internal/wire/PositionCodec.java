@@ -6,7 +6,6 @@ import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.spi.TopicEvent;
 import java.nio.ByteBuffer;
-import org.jspecify.annotations.Nullable;
 
 /** Encodes the position of a change, big-endian. Clients need to understand only the index at its start. */
 public final class PositionCodec {
@@ -63,8 +62,8 @@ public final class PositionCodec {
         return TopicEvent.of(new Change<>(position.index(), value, position));
     }
 
-    /** Whether there is a change, and it has no position. */
-    public static boolean isIndexOnly(@Nullable Change<?> change) {
-        return change != null && change.position().count() == 0;
+    /** Whether a change has no position. */
+    public static boolean isIndexOnly(Change<?> change) {
+        return change.position().count() == 0;
     }
 }
