@@ -117,10 +117,6 @@
                         <id>main</id>
                         <configuration>
                             <excludes>
-                                <!-- They choose the default timers. -->
-                                <exclude>io/github/reactiveraft/recipes/Recipes.class</exclude>
-                                <exclude>io/github/reactiveraft/recipes/Recipes$Builder.class</exclude>
-                                <exclude>io/github/reactiveraft/recipes/RecipeQuota.class</exclude>
                                 <!-- They time calls of libraries that run in real time. -->
                                 <exclude>io/github/reactiveraft/recipes/bucket4j/RaftProxyManager.class</exclude>
                                 <exclude>io/github/reactiveraft/recipes/shedlock/RaftLockProvider.class</exclude>

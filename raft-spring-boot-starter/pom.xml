@@ -178,16 +178,13 @@
                         <id>main</id>
                         <configuration>
                             <excludes>
-                                <!-- Spring makes beans on a thread that may block, and probes and watches wait in real time. -->
+                                <!-- Spring makes beans on a thread that may block, and probes wait in real time. -->
                                 <exclude>io/github/reactiveraft/spring/StartFailureTranslator.class</exclude>
                                 <exclude>io/github/reactiveraft/spring/SliceConfiguration.class</exclude>
                                 <exclude>io/github/reactiveraft/spring/HostSliceConfiguration.class</exclude>
                                 <exclude>io/github/reactiveraft/spring/GroupStartup.class</exclude>
-                                <exclude>io/github/reactiveraft/spring/ServiceClientRegistrar.class</exclude>
                                 <exclude>io/github/reactiveraft/spring/HealthChecks.class</exclude>
-                                <exclude>io/github/reactiveraft/spring/WatchShutdown.class</exclude>
                                 <exclude>io/github/reactiveraft/spring/NodeConfiguration.class</exclude>
-                                <exclude>io/github/reactiveraft/spring/ServiceConfiguration$Web.class</exclude>
                             </excludes>
                         </configuration>
                     </execution>

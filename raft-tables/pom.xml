@@ -37,24 +37,4 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
-
-    <build>
-        <plugins>
-            <plugin>
-                <groupId>de.thetaphi</groupId>
-                <artifactId>forbiddenapis</artifactId>
-                <executions>
-                    <execution>
-                        <id>main</id>
-                        <configuration>
-                            <excludes>
-                                <!-- It chooses the default timers. -->
-                                <exclude>io/github/reactiveraft/tables/ServiceClient.class</exclude>
-                            </excludes>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
-        </plugins>
-    </build>
 </project>

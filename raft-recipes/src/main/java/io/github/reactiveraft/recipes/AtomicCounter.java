@@ -17,11 +17,13 @@ public final class AtomicCounter {
 
     /** Returns the new value; or {@link RaftException.Rejected} if it would overflow. */
     public Mono<Long> add(long delta) {
-        return client.submit(() -> new CounterRules.Add(name, delta)).map(Numeric::value);
+        return client.submit(() -> new CounterRules.Add(name, delta))
+                .map(Numeric::value)
+                .as(UserCodeBoundary::around);
     }
 
     /** The present value. */
     public Mono<Long> get() {
-        return client.read(() -> new CounterRules.Get(name)).map(Numeric::value);
+        return client.read(() -> new CounterRules.Get(name)).map(Numeric::value).as(UserCodeBoundary::around);
     }
 }

@@ -22,17 +22,17 @@ public final class AtomicValue<T> {
 
     /** Empty if it is absent. */
     public Mono<T> get() {
-        return map.get(KEY).map(Versioned::value);
+        return map.get(KEY).map(Versioned::value).as(UserCodeBoundary::around);
     }
 
     /** Sets it, whatever it was. */
     public Mono<Void> set(T value) {
-        return map.put(KEY, value).then();
+        return map.put(KEY, value).then().as(UserCodeBoundary::around);
     }
 
     /** Returns whether it was absent, and is set now. */
     public Mono<Boolean> setIfAbsent(T value) {
-        return map.putIfAbsent(KEY, value).hasElement();
+        return map.putIfAbsent(KEY, value).hasElement().as(UserCodeBoundary::around);
     }
 
     /** Sets it if it has the same encoding as the expected value; returns whether it did. */
@@ -57,7 +57,8 @@ public final class AtomicValue<T> {
                                     : map.replace(KEY, old.version(), value);
                             return written.map(version -> value);
                         }))
-                .repeatWhenEmpty(rounds -> rounds);
+                .repeatWhenEmpty(rounds -> rounds)
+                .as(UserCodeBoundary::around);
     }
 
     /** Makes it absent; returns whether it was set. */
@@ -68,6 +69,7 @@ public final class AtomicValue<T> {
     /** The value now, then after every change; empty while it is absent. Ends as {@link ReplicatedMap#watch} does. */
     public Flux<Optional<T>> watch() {
         return map.watch(present -> present.defaultIfEmpty(new MapChange<>(KEY, Optional.empty(), 0, false)))
-                .map(MapChange::value);
+                .map(MapChange::value)
+                .as(UserCodeBoundary::around);
     }
 }

@@ -2,6 +2,7 @@ package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.session.SubscriberHooks;
 import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import io.github.reactiveraft.recipes.internal.LogSanitizer;
 import java.time.Duration;
@@ -63,13 +64,15 @@ public final class DelayedQueue<T> {
     public Mono<Long> offer(T value, Duration delay) {
         return client.submit(() ->
                         new QueueRules.Offer(name, EncodedValue.of(codec, value), Limits.millis("The delay", delay)))
-                .map(Numeric::value);
+                .map(Numeric::value)
+                .as(UserCodeBoundary::around);
     }
 
     /** Removes an item that is ready or delayed. Returns false if a consumer has it at the moment, or it is gone. */
     public Mono<Boolean> cancel(long id) {
         return client.submit(() -> new QueueSizeAndRemovalRules.Cancel(name, id))
-                .map(removed -> removed.value() > 0);
+                .map(removed -> removed.value() > 0)
+                .as(UserCodeBoundary::around);
     }
 
     /**
@@ -81,12 +84,15 @@ public final class DelayedQueue<T> {
                 .map(Numeric::value)
                 .repeat()
                 .takeUntil(count -> count < QueueSizeAndRemovalRules.MOST_CLEARED)
-                .reduce(Long::sum);
+                .reduce(Long::sum)
+                .as(UserCodeBoundary::around);
     }
 
     /** How many items it has. */
     public Mono<QueueSize> size() {
-        return client.read(() -> new QueueSizeAndRemovalRules.Count(name)).cast(QueueSize.class);
+        return client.read(() -> new QueueSizeAndRemovalRules.Count(name))
+                .cast(QueueSize.class)
+                .as(UserCodeBoundary::around);
     }
 
     /**
@@ -155,7 +161,7 @@ public final class DelayedQueue<T> {
         return UserCodeBoundary.work(lease, () -> {
                     Delivery<T> delivery = new Delivery<>(
                             item.id(), codec.decode(item.value().buffer()), item.attempts(), lease.token());
-                    return Flux.from(handler.apply(delivery)).then(Mono.just(delivery));
+                    return SubscriberHooks.withheldFrom(handler.apply(delivery)).then(Mono.just(delivery));
                 })
                 .single()
                 .map(delivery -> new Outcome<>(item, Optional.of(delivery), Optional.empty()))

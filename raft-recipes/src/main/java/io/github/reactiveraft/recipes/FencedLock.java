@@ -1,5 +1,6 @@
 package io.github.reactiveraft.recipes;
 
+import io.github.reactiveraft.api.session.SubscriberHooks;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -93,14 +94,15 @@ public final class FencedLock {
 
     private <T> Flux<T> guarded(Supplier<LeaseAcquirer.Waiting> waiting, Function<Lease, ? extends Publisher<T>> work) {
         return Flux.deferContextual(context -> {
-            String known = ownerIn(context);
-            String owner = known.isEmpty() && isReentrant ? leases.newOwner() : known;
-            return leases.using(
-                            withOwner(owner),
-                            unlessDeadlocked(waiting.get(), owner, context),
-                            lease -> lease.guard(work))
-                    .contextWrite(inner -> inner.put(ownerKey(), owner));
-        });
+                    String known = ownerIn(context);
+                    String owner = known.isEmpty() && isReentrant ? leases.newOwner() : known;
+                    return leases.using(
+                                    withOwner(owner),
+                                    unlessDeadlocked(waiting.get(), owner, context),
+                                    lease -> lease.guard(held -> SubscriberHooks.restoredFor(work.apply(held))))
+                            .contextWrite(inner -> inner.put(ownerKey(), owner));
+                })
+                .as(UserCodeBoundary::around);
     }
 
     /**

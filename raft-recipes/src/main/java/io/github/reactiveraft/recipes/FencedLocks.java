@@ -48,7 +48,7 @@ public final class FencedLocks {
      * Like {@link #guard(Function)}, but waits at most this long for all locks together. Empty if the work was not run.
      */
     public <T> Mono<T> tryGuard(Duration longestWait, Function<Map<String, Lease>, ? extends Mono<T>> work) {
-        return Mono.defer(() -> {
+        return UserCodeBoundary.around(Mono.defer(() -> {
             Limits.millis("The time to wait", longestWait);
             long start = clock.now(TimeUnit.NANOSECONDS);
             return guarded(
@@ -57,7 +57,7 @@ public final class FencedLocks {
                         return lock.tryGuard(left.isNegative() ? Duration.ZERO : left, inner);
                     },
                     work);
-        });
+        }));
     }
 
     /** A loss before the work has begun only costs the place in line, as it does for a single lock. */

@@ -41,12 +41,13 @@ public final class FencedSemaphore {
                     Limits.check("The number of permits", permits, 1, Integer.MAX_VALUE);
                     return new PermitRules.Resize(name, permits);
                 })
-                .then();
+                .then()
+                .as(UserCodeBoundary::around);
     }
 
     /** Lets the number that clients name count again; {@link RaftException.Rejected} while a permit is held. */
     public Mono<Void> resetSize() {
-        return client.submit(() -> new PermitRules.Resize(name, 0)).then();
+        return client.submit(() -> new PermitRules.Resize(name, 0)).then().as(UserCodeBoundary::around);
     }
 
     /** Runs the work with one permit, see {@link FencedLock#guard(Mono)}. */

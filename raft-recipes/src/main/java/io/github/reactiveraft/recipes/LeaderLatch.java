@@ -1,6 +1,7 @@
 package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.session.SubscriberHooks;
 import java.util.Optional;
 import java.util.function.Function;
 import org.reactivestreams.Publisher;
@@ -27,13 +28,17 @@ public final class LeaderLatch {
      * @param work called for each time that the candidate leads
      */
     public <T> Flux<T> lead(String candidate, Function<Lease, ? extends Publisher<T>> work) {
-        return Flux.defer(() ->
-                leases.keep(PermitRules.Permits.listed(name, 1, EncodedValue.of(Codec.utf8(), candidate)), work));
+        return Flux.defer(() -> leases.keep(
+                        PermitRules.Permits.listed(name, 1, EncodedValue.of(Codec.utf8(), candidate)),
+                        lease -> SubscriberHooks.restoredFor(work.apply(lease))))
+                .as(UserCodeBoundary::around);
     }
 
     /** The candidate that leads; empty if none does. To act as the leader, use {@link #lead} instead. */
     public Mono<String> leader() {
-        return leases.holders(name).flatMap(notes -> Mono.justOrEmpty(first(notes)));
+        return leases.holders(name)
+                .flatMap(notes -> Mono.justOrEmpty(first(notes)))
+                .as(UserCodeBoundary::around);
     }
 
     /** The leader now and after changes, also through outages. A leader of a moment may be skipped. */

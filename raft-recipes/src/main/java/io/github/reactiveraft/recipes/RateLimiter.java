@@ -46,12 +46,16 @@ public final class RateLimiter {
 
     /** Like {@link #tryAcquire(long)}, but also tells what remains, and when to try again. */
     public Mono<RateDecision> attempt(long permits) {
-        return client.submit(() -> take(permits, Duration.ZERO)).cast(RateDecision.class);
+        return client.submit(() -> take(permits, Duration.ZERO))
+                .cast(RateDecision.class)
+                .as(UserCodeBoundary::around);
     }
 
     /** The whole permits that the bucket has now. It is a command, because only commands know the present time. */
     public Mono<Long> remaining() {
-        return client.submit(() -> new TokenBucketRules.Take(name, rate, 0, 0)).map(RateDecision::remaining);
+        return client.submit(() -> new TokenBucketRules.Take(name, rate, 0, 0))
+                .map(RateDecision::remaining)
+                .as(UserCodeBoundary::around);
     }
 
     private TokenBucketRules.Take take(long permits, Duration longestWait) {

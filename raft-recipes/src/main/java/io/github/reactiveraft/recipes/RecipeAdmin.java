@@ -25,7 +25,9 @@ public final class RecipeAdmin {
      * are read in pages as the subscriber requests them, so later ones may be of a later moment.
      */
     public Flux<NameInfo> names(String prefix) {
-        return Flux.fromIterable(RecipeName.kinds()).concatMap(kind -> names(kind, prefix));
+        return Flux.fromIterable(RecipeName.kinds())
+                .concatMap(kind -> names(kind, prefix))
+                .as(UserCodeBoundary::around);
     }
 
     /** Like {@link #names(String)}, for one of {@link RecipeName#kinds}. */
@@ -34,13 +36,15 @@ public final class RecipeAdmin {
                 () -> new NameListingRules.ListNames(RecipeName.of(kind, prefix).stored(), from));
         return page.apply("")
                 .expand(last -> last.next().isEmpty() ? Mono.empty() : page.apply(last.next()))
-                .concatMapIterable(NameListingRules.Names::names, 1);
+                .<NameInfo>concatMapIterable(NameListingRules.Names::names, 1)
+                .as(UserCodeBoundary::around);
     }
 
     /** Who holds a lock, semaphore, latch or service, or handles items of a queue; and who waits for that. */
     public Mono<Claims> claims(RecipeName name) {
         return client.read(() -> new SessionInspectionRules.ListClaims(name.stored()))
-                .cast(Claims.class);
+                .cast(Claims.class)
+                .as(UserCodeBoundary::around);
     }
 
     /** All sessions, the oldest first, read in pages. */
@@ -49,12 +53,15 @@ public final class RecipeAdmin {
                 from -> client.read(() -> new SessionInspectionRules.ListSessions(from));
         return page.apply(0L)
                 .expand(last -> last.next() == 0 ? Mono.empty() : page.apply(last.next()))
-                .concatMapIterable(SessionInspectionRules.Sessions::sessions, 1);
+                .<SessionInfo>concatMapIterable(SessionInspectionRules.Sessions::sessions, 1)
+                .as(UserCodeBoundary::around);
     }
 
     /** How full the state is. */
     public Mono<RecipeUsage> usage() {
-        return client.read(QuotaRules.GetShares::new).map(QuotaRules.Shares::used);
+        return client.read(QuotaRules.GetShares::new)
+                .<RecipeUsage>map(QuotaRules.Shares::used)
+                .as(UserCodeBoundary::around);
     }
 
     /**
@@ -104,6 +111,7 @@ public final class RecipeAdmin {
     private Mono<Revocation> revoked(Supplier<Command<RevocationRules.Revoked>> command, int leastCount) {
         return client.submit(command)
                 .filter(answer -> answer.leaseCount() >= leastCount)
-                .cast(Revocation.class);
+                .cast(Revocation.class)
+                .as(UserCodeBoundary::around);
     }
 }

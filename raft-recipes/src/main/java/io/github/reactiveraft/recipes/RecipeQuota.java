@@ -3,6 +3,7 @@ package io.github.reactiveraft.recipes;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.session.SharedSchedulers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -10,7 +11,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
-import reactor.core.scheduler.Schedulers;
 import reactor.util.retry.Retry;
 
 /**
@@ -108,13 +108,14 @@ public final class RecipeQuota {
      */
     public Mono<Void> keep(RaftNode<RecipeMessage, RecipeMessage, RecipeMessage> node) {
         return Mono.defer(() -> {
-            long heap = Runtime.getRuntime().maxMemory();
-            RecipeQuota fitting = within(heap);
-            heapProblem(heap)
-                    .ifPresent(problem ->
-                            LOG.warn("node={} {}. Until then, this member asks for {}", node.id(), problem, fitting));
-            return fitting.keep(node, Schedulers.parallel());
-        });
+                    long heap = Runtime.getRuntime().maxMemory();
+                    RecipeQuota fitting = within(heap);
+                    heapProblem(heap)
+                            .ifPresent(problem -> LOG.warn(
+                                    "node={} {}. Until then, this member asks for {}", node.id(), problem, fitting));
+                    return fitting.keep(node, SharedSchedulers.timers());
+                })
+                .as(UserCodeBoundary::around);
     }
 
     /** Like {@link #keep(RaftNode)}, but with timers of your own, such as a simulation's, and whatever the heap is. */
@@ -134,7 +135,8 @@ public final class RecipeQuota {
                 .then(Mono.delay(CHECK_PERIOD, timers))
                 .repeat()
                 .takeUntilOther(node.terminated().onErrorComplete())
-                .then();
+                .then()
+                .as(UserCodeBoundary::around);
     }
 
     private Mono<?> announce(RaftNode<?, ?, ?> node, RecipeClient client) {

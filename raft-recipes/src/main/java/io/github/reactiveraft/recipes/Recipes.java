@@ -3,6 +3,7 @@ package io.github.reactiveraft.recipes;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.session.SharedSchedulers;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -11,7 +12,6 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
-import reactor.core.scheduler.Schedulers;
 
 /**
  * Locks, leaders, maps, queues and more, on a cluster that runs {@link RecipeMachine}. One instance is enough for a
@@ -26,9 +26,6 @@ import reactor.core.scheduler.Schedulers;
  * {@link LeaseLostException}, and {@link IllegalArgumentException} for what is beyond a limit.
  */
 public final class Recipes {
-
-    /** One daemon thread for the process, started with the first session. */
-    private static final Scheduler SESSION_TIMERS = Schedulers.newSingle("raft-recipes", true);
 
     private final RecipeClient client;
     private final LeaseAcquirer leases;
@@ -77,7 +74,7 @@ public final class Recipes {
         public Recipes build() {
             return new Recipes(
                     timers == null
-                            ? new RecipeClient(client, Schedulers.parallel(), SESSION_TIMERS)
+                            ? new RecipeClient(client, SharedSchedulers.timers(), SharedSchedulers.sessions())
                             : new RecipeClient(client, timers, timers),
                     sessionTimeout,
                     description == null ? ProcessDescription.TEXT : description);

@@ -81,7 +81,8 @@ public final class ReplicatedMap<V> {
         return client.read(() -> new MapRules.Get(nameFor(key), key))
                 .flatMapIterable(MapRules.Page::entries)
                 .singleOrEmpty()
-                .flatMap(UserCodeBoundary.calling(this::decode));
+                .flatMap(UserCodeBoundary.calling(this::decode))
+                .as(UserCodeBoundary::around);
     }
 
     /** Returns the new version. */
@@ -117,7 +118,8 @@ public final class ReplicatedMap<V> {
     /** Writes if the key has a value with the same encoding as the expected one; returns whether it did. */
     public Mono<Boolean> compareAndSet(String key, V expected, V value) {
         return write(() -> new MapRules.PutIfEqual(encode(expected), command(key, MapRules.ANY, value, 0)))
-                .hasElement();
+                .hasElement()
+                .as(UserCodeBoundary::around);
     }
 
     /**
@@ -152,13 +154,16 @@ public final class ReplicatedMap<V> {
 
     /** Returns whether the key had a value. */
     public Mono<Boolean> remove(String key) {
-        return write(() -> new MapRules.Remove(nameFor(key), key, MapRules.ANY)).hasElement();
+        return write(() -> new MapRules.Remove(nameFor(key), key, MapRules.ANY))
+                .hasElement()
+                .as(UserCodeBoundary::around);
     }
 
     /** Removes the key if it has this version; returns whether it did. */
     public Mono<Boolean> remove(String key, long version) {
         return write(() -> new MapRules.Remove(nameFor(key), key, checked(version)))
-                .hasElement();
+                .hasElement()
+                .as(UserCodeBoundary::around);
     }
 
     /** All entries in the order of their keys. They are read in pages, so later ones may be of a later moment. */
@@ -170,7 +175,9 @@ public final class ReplicatedMap<V> {
 
     /** The number of keys. The cluster does not have to read them for that. */
     public Mono<Long> size() {
-        return client.read(() -> new MapRangeRules.Count(name, range)).map(Numeric::value);
+        return client.read(() -> new MapRangeRules.Count(name, range))
+                .map(Numeric::value)
+                .as(UserCodeBoundary::around);
     }
 
     /**
@@ -179,11 +186,13 @@ public final class ReplicatedMap<V> {
      * @param limit the most entries, 1 to 1,000
      */
     public Mono<MapPage<V>> page(int limit) {
-        return read(range, limit).flatMap(UserCodeBoundary.calling(page -> {
-            NavigableMap<String, Versioned<V>> entries = new TreeMap<>();
-            page.entries().forEach(stored -> entries.put(stored.text(), decode(stored)));
-            return new MapPage<>(entries, page.hasMore());
-        }));
+        return read(range, limit)
+                .flatMap(UserCodeBoundary.calling(page -> {
+                    NavigableMap<String, Versioned<V>> entries = new TreeMap<>();
+                    page.entries().forEach(stored -> entries.put(stored.text(), decode(stored)));
+                    return new MapPage<>(entries, page.hasMore());
+                }))
+                .as(UserCodeBoundary::around);
     }
 
     /**
@@ -312,7 +321,10 @@ public final class ReplicatedMap<V> {
     }
 
     private Mono<Long> write(Supplier<Command<Numeric>> command) {
-        return client.submit(command).map(Numeric::value).filter(version -> version > 0);
+        return client.submit(command)
+                .map(Numeric::value)
+                .filter(version -> version > 0)
+                .as(UserCodeBoundary::around);
     }
 
     static long checked(long version) {

@@ -43,7 +43,9 @@ public final class ServiceInstances<T> {
 
     /** The instances at present, the oldest first. */
     public Mono<List<T>> list() {
-        return leases.holders(name).flatMap(UserCodeBoundary.calling(notes -> notes.decode(codec)));
+        return leases.holders(name)
+                .flatMap(UserCodeBoundary.calling(notes -> notes.decode(codec)))
+                .as(UserCodeBoundary::around);
     }
 
     /** The instances now and after changes, also through outages. Changes in quick succession may come as one. */

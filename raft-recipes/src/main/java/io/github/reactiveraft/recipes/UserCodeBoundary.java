@@ -1,5 +1,6 @@
 package io.github.reactiveraft.recipes;
 
+import io.github.reactiveraft.api.session.UserCodeGuard;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -46,7 +47,7 @@ final class UserCodeBoundary<T> implements CoreSubscriber<T>, Subscription {
 
     /** Protects a stream of the recipes from its subscriber. */
     static <T> Flux<T> around(Flux<T> ours) {
-        return between(ours, null);
+        return between(UserCodeGuard.around(ours), null);
     }
 
     static <T> Mono<T> around(Mono<T> ours) {
@@ -58,7 +59,7 @@ final class UserCodeBoundary<T> implements CoreSubscriber<T>, Subscription {
         return new Mono<>() {
             @Override
             public void subscribe(CoreSubscriber<? super T> subscriber) {
-                new UserCodeBoundary<T>(subscriber, null, untaken).subscribeTo(ours);
+                new UserCodeBoundary<T>(subscriber, null, untaken).subscribeTo(UserCodeGuard.around(ours));
             }
         };
     }

@@ -52,6 +52,18 @@ class QueueTest extends RecipesFixture {
     }
 
     @Test
+    void onErrorContinueOfTheSubscriberDoesNotTurnAFailureIntoASuccess() {
+        run(queue("q").offer("no number"));
+
+        List<Delivery<String>> done = inBackground(queue("q")
+                .consume(TIMEOUT, item -> Flux.just(item.value()).map(Integer::parseInt))
+                .onErrorContinue((failure, value) -> {}));
+
+        assertThat(done).isEmpty();
+        assertThat(await(queue("q").size()).totalCount()).isOne();
+    }
+
+    @Test
     void stoppingManyConsumersCostsOnlyTheAttemptThatHadBegun() {
         run(queue("q").offer("healthy"));
         Disposable consumers = Flux.range(0, 8)

@@ -80,14 +80,14 @@ class RecipeMachineTest {
     }
 
     @Test
-    void recipesUseOnlyThePublicApiAndTheStoreOfTheTables() throws IOException {
+    void recipesUseOnlyThePublicApiItsBoundaryAndTheStoreOfTheTables() throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("src/main/java/io"))) {
             assertThat(files.filter(Files::isRegularFile))
                     .isNotEmpty()
                     .allSatisfy(file -> assertThat(file)
                             .content(UTF_8)
-                            .doesNotContainPattern(
-                                    "reactiveraft\\.(?!recipes|api\\.[A-Z]|tables\\.internal\\.store\\.)"));
+                            .doesNotContainPattern("reactiveraft\\.(?!recipes|api\\.[A-Z]|tables\\.internal\\.store\\."
+                                    + "|api\\.session\\.(UserCodeGuard|SubscriberHooks|SharedSchedulers);)"));
         }
     }
 

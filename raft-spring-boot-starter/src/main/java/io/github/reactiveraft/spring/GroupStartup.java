@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.RaftHost;
+import io.github.reactiveraft.api.session.SharedSchedulers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 import reactor.util.retry.Retry;
 
 /**
@@ -49,7 +49,7 @@ final class GroupStartup {
     Mono<Void> createAll() {
         return Mono.fromSupplier(() -> host.health().isReady() && activeHostCount() > 0)
                 .filter(isReady -> isReady)
-                .repeatWhenEmpty(attempts -> attempts.delayElements(FIRST_PAUSE, Schedulers.parallel()))
+                .repeatWhenEmpty(attempts -> attempts.delayElements(FIRST_PAUSE, SharedSchedulers.timers()))
                 .thenMany(Flux.fromIterable(specs).flatMap(this::create))
                 .takeUntilOther(host.terminated().onErrorComplete())
                 .then();
@@ -91,7 +91,7 @@ final class GroupStartup {
         return Mono.defer(() -> host.admin().createGroup(spec.withReplicas(replicaCount())))
                 .retryWhen(Retry.backoff(Long.MAX_VALUE, FIRST_PAUSE)
                         .maxBackoff(LONGEST_PAUSE)
-                        .scheduler(Schedulers.parallel())
+                        .scheduler(SharedSchedulers.timers())
                         .filter(failure ->
                                 failure instanceof RaftException && !(failure instanceof RaftException.Closed))
                         .doBeforeRetry(signal ->

@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.config.NodeConfig;
 import io.github.reactiveraft.config.internal.Setting;
 import io.github.reactiveraft.core.RaftServer;
@@ -43,7 +44,6 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 
 /** Makes the application a member of its cluster. */
 @Configuration(proxyBeanMethods = false)
@@ -217,7 +217,7 @@ final class NodeConfiguration {
         long stored = node.status().lastIndex();
         return Flux.merge(node.statuses().filter(status -> status.lastApplied() >= stored), node.terminated())
                 .next()
-                .take(REPLAY_WAIT, Schedulers.parallel())
+                .take(REPLAY_WAIT, SharedSchedulers.timers())
                 .thenReturn(node);
     }
 

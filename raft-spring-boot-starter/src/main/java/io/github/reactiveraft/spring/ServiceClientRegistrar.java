@@ -3,6 +3,7 @@ package io.github.reactiveraft.spring;
 import static io.github.reactiveraft.spring.StartFailureTranslator.checked;
 
 import io.github.reactiveraft.api.host.HostClient;
+import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.ServiceMessage;
@@ -18,7 +19,6 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotationMetadata;
 import org.springframework.util.ClassUtils;
 import reactor.core.scheduler.Scheduler;
-import reactor.core.scheduler.Schedulers;
 
 /**
  * On hosts, registers a {@link ServiceClient} and {@link ServerSentEvents} for each service, qualified by its bean's
@@ -89,6 +89,6 @@ final class ServiceClientRegistrar implements ImportBeanDefinitionRegistrar {
     }
 
     private Scheduler timers() {
-        return beans.containsBean(TIMERS) ? beans.getBean(TIMERS, Scheduler.class) : Schedulers.parallel();
+        return beans.containsBean(TIMERS) ? beans.getBean(TIMERS, Scheduler.class) : SharedSchedulers.timers();
     }
 }

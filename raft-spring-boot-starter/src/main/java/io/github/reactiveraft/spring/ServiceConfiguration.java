@@ -1,6 +1,7 @@
 package io.github.reactiveraft.spring;
 
 import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.ServiceMessage;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -13,7 +14,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.codec.ServerCodecConfigurer;
 import org.springframework.web.reactive.config.WebFluxConfigurer;
-import reactor.core.scheduler.Schedulers;
 
 /** The beans of an application whose cluster runs a service. Other applications get none of them. */
 @Configuration(proxyBeanMethods = false)
@@ -37,7 +37,7 @@ final class ServiceConfiguration {
         @Bean
         @Conditional(HostingCondition.Off.class)
         ServerSentEvents raftServerSentEvents(ServiceClient client, WatchShutdown watches) {
-            return new ServerSentEvents(client, Schedulers.parallel(), watches.ended());
+            return new ServerSentEvents(client, SharedSchedulers.timers(), watches.ended());
         }
 
         @Bean

@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.RaftHost;
+import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.recipes.RecipeMachine;
 import java.lang.reflect.InvocationHandler;
@@ -28,7 +29,7 @@ final class WatchShutdown {
     /** The kinds of recipes that have watches. Other topics serve locks and queues, which work until the end. */
     static final List<String> WATCHED_KINDS = List.of("map", "value", "service", "latch");
 
-    /** Without it, {@code retry()} would keep the thread that shuts the application down for ever. */
+    /** Without it, {@code retry()} would keep a thread of the web server for ever. */
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final Sinks.Empty<Void> ended = Sinks.empty();
@@ -61,8 +62,9 @@ final class WatchShutdown {
 
     /** Not {@code takeUntilOther} with an error, which would leave the watch subscribed. */
     private <T> Flux<T> untilEnd(Flux<T> watch) {
-        return Flux.defer(
-                        () -> hasEnded ? Mono.delay(PAUSE).then(Mono.<T>empty()) : watch.takeUntilOther(ended.asMono()))
+        return Flux.defer(() -> hasEnded
+                        ? Mono.delay(PAUSE, SharedSchedulers.timers()).then(Mono.<T>empty())
+                        : watch.takeUntilOther(ended.asMono()))
                 .concatWith(Mono.error(
                         () -> new RaftException.Closed("The application shuts down: watch on another instance")));
     }

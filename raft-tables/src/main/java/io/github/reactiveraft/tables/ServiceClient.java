@@ -3,6 +3,8 @@ package io.github.reactiveraft.tables;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.session.SharedSchedulers;
+import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.tables.internal.client.Calls;
 import io.github.reactiveraft.tables.internal.client.ShardRouter;
 import io.github.reactiveraft.tables.internal.json.ShardKey;
@@ -12,7 +14,6 @@ import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
-import reactor.core.scheduler.Schedulers;
 
 /**
  * Calls a {@link Service} with records, through a node, a remote client or a simulated cluster. It needs only the
@@ -33,7 +34,7 @@ public final class ServiceClient {
     }
 
     static Scheduler defaultTimers() {
-        return Schedulers.parallel();
+        return SharedSchedulers.timers();
     }
 
     /** The caller still owns the node or client, and closes it. */
@@ -74,7 +75,7 @@ public final class ServiceClient {
      * @return the result; empty for {@link Void}
      */
     public <R> Mono<R> submit(Command<R> command) {
-        return router.submit(command);
+        return UserCodeGuard.around(router.submit(command));
     }
 
     /** A linearizable read. */
@@ -84,7 +85,7 @@ public final class ServiceClient {
 
     /** Reads a state that is as fresh as the mode demands. Each subscription reads anew. */
     public <R> Mono<R> read(Query<R> query, ReadMode mode) {
-        return router.read(query, mode);
+        return UserCodeGuard.around(router.read(query, mode));
     }
 
     /**
@@ -105,7 +106,7 @@ public final class ServiceClient {
      *     the stream begins with {@link Update.Kind#RESET}
      */
     public <K, V> Flux<Update<K, V>> follow(Table<K, V> table, Range range, @Nullable String position) {
-        return Flux.defer(() -> router.follow(table, range, position));
+        return UserCodeGuard.around(Flux.defer(() -> router.follow(table, range, position)));
     }
 
     /** The events of a {@link ServiceBuilder#event declared type} from now on; see {@link #events(Class, String)}. */
@@ -115,7 +116,7 @@ public final class ServiceClient {
 
     /** The position after the latest event of a type. A subscription from there misses none that is emitted later. */
     public Mono<String> eventPosition(Class<?> type) {
-        return Mono.defer(() -> router.eventPosition(type));
+        return UserCodeGuard.around(Mono.defer(() -> router.eventPosition(type)));
     }
 
     /**
@@ -127,7 +128,7 @@ public final class ServiceClient {
      *     {@link #consume}
      */
     public <E> Flux<Event<E>> events(Class<E> type, @Nullable String position) {
-        return Flux.defer(() -> router.events(type, position));
+        return UserCodeGuard.around(Flux.defer(() -> router.events(type, position)));
     }
 
     /**
@@ -139,6 +140,6 @@ public final class ServiceClient {
      * @return runs until it is cancelled, and completes when the node or client is closed
      */
     public <E> Mono<Void> consume(DurableConsumer<E> consumer, Function<Delivery<E>, ? extends Publisher<?>> effect) {
-        return Mono.defer(() -> router.consume(consumer, effect));
+        return UserCodeGuard.around(Mono.defer(() -> router.consume(consumer, effect)));
     }
 }

@@ -9,6 +9,7 @@ import io.github.bucket4j.distributed.proxy.generic.compare_and_swap.CompareAndS
 import io.github.bucket4j.distributed.remote.RemoteBucketState;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.recipes.Recipes;
 import io.github.reactiveraft.recipes.ReplicatedMap;
 import io.github.reactiveraft.recipes.Versioned;
@@ -140,7 +141,9 @@ public final class RaftProxyManager extends AbstractCompareAndSwapBasedProxyMana
         }
         long whole = getClientSideConfig().getRequestTimeoutNanos().orElseThrow();
         return call.timeout(
-                Duration.ofNanos(nanosLeft.get()), Mono.error(() -> BucketExceptions.timeoutReached(whole, whole)));
+                Duration.ofNanos(nanosLeft.get()),
+                Mono.error(() -> BucketExceptions.timeoutReached(whole, whole)),
+                SharedSchedulers.timers());
     }
 
     /** One call on a bucket. Bucket4j reads and writes in turn until a write succeeds. */

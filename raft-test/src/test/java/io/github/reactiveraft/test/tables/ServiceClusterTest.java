@@ -2,8 +2,10 @@ package io.github.reactiveraft.test.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.NodeMetrics;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
+import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Delivery;
 import io.github.reactiveraft.tables.DurableConsumer;
@@ -29,6 +31,7 @@ import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
+import reactor.test.subscriber.TestSubscriber;
 
 /** A service on a simulated cluster, as its clients see it. */
 class ServiceClusterTest {
@@ -43,16 +46,19 @@ class ServiceClusterTest {
 
     record Hold(String show, int seat, String customer) implements Command<Seat> {}
 
+    record Note(int seat, String text) implements Command<Void> {}
+
     record Crash(int seat) implements Command<Void> {}
 
     record SeatsOf(String customer) implements Query<List<Row<Key, Seat>>> {}
 
     static final Table<Key, Seat> SEATS = Table.of("seats", Key.class, Seat.class);
+    static final Table<Integer, String> NOTES = Table.of("notes", Integer.class, String.class);
     static final Index<Key, Seat> BY_CUSTOMER = SEATS.index("customer");
     static final DurableConsumer<Held> MAILER = DurableConsumer.of("mailer", Held.class);
 
     static final Service SERVICE = Service.named("seats")
-            .table(BY_CUSTOMER)
+            .table(BY_CUSTOMER, NOTES)
             .refusal(Taken.class)
             .consumer(MAILER)
             .validate(Hold.class, hold -> {
@@ -68,6 +74,7 @@ class ServiceClusterTest {
                 tx.emit(new Held(key));
                 return tx.put(SEATS, key, new Seat(hold.customer()), Duration.ofMinutes(1));
             })
+            .voidCommand(Note.class, (note, tx) -> tx.put(NOTES, note.seat(), note.text()))
             .voidCommand(Crash.class, (crash, tx) -> {
                 tx.put(SEATS, new Key("hamlet", crash.seat()), new Seat("nobody"));
                 throw new ArithmeticException("a bug");
@@ -156,6 +163,52 @@ class ServiceClusterTest {
         cluster.advance(Duration.ofSeconds(20));
 
         assertThat(kinds).hasSize(7).containsOnlyOnce(Update.Kind.RESET).endsWith(Update.Kind.SYNCED);
+    }
+
+    @Seeds(1)
+    void pausedFollowerTakesFewLargeChangesAndMissesNone(RaftClusters clusters) {
+        var cluster = clusters.simulated(SERVICE::machine);
+        ServiceClient seats = client(cluster);
+        RaftNode<ServiceMessage, ServiceMessage, ServiceMessage> node = cluster.awaitLeader()
+                .map(leader -> leader.raft().orElseThrow())
+                .blockOptional()
+                .orElseThrow();
+        TestSubscriber<Update<Integer, String>> paused =
+                TestSubscriber.builder().initialRequest(2).build();
+        ServiceClient.of(node, cluster.scheduler()).follow(NOTES, Range.all()).subscribe(paused);
+        cluster.advance(Duration.ofSeconds(1));
+        NodeMetrics metrics = node.measure(new NodeMetrics.Listener() {}).orElseThrow();
+        assertThat(metrics.watcherCount()).isOne();
+
+        String large = "x".repeat(900 << 10);
+        cluster.drive(Flux.range(1, 12).concatMap(seat -> seats.submit(new Note(seat, large))))
+                .blockLast();
+        cluster.advance(Duration.ofSeconds(1));
+        assertThat(metrics.watcherCount())
+                .as("the watch is cancelled while 8 MiB wait")
+                .isZero();
+
+        paused.request(Long.MAX_VALUE);
+        cluster.advance(Duration.ofSeconds(1));
+        assertThat(paused.getReceivedOnNext()).hasSize(2 + 12);
+    }
+
+    @Seeds(1)
+    void onErrorContinueOfTheWorkerAcknowledgesNoFailedEffect(RaftClusters clusters) {
+        var cluster = clusters.simulated(SERVICE::machine);
+        ServiceClient seats = client(cluster);
+        List<String> attempts = new ArrayList<>();
+        cluster.drive(seats.submit(new Hold("hamlet", 1, "ann"))).block();
+
+        seats.consume(
+                        MAILER,
+                        delivery ->
+                                Flux.just(delivery.id()).doOnNext(attempts::add).map(Integer::parseInt))
+                .onErrorContinue((failure, value) -> {})
+                .subscribe();
+        cluster.advance(Duration.ofSeconds(2));
+
+        assertThat(attempts).hasSizeGreaterThan(1).containsOnly(attempts.get(0));
     }
 
     @Seeds(2)

@@ -2,6 +2,8 @@ package io.github.reactiveraft.tables.internal.client;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.session.SubscriberHooks;
+import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.tables.Delivery;
 import io.github.reactiveraft.tables.DurableConsumer;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
@@ -132,7 +134,8 @@ public final class ConsumerWorker<E> {
                         consumer.name() + "-" + event.time() + "-" + event.index() + "-" + event.number()
                                 + calls.deliverySuffix,
                         consumer.eventType().cast(type.decode(Json.utf8(event.json())))))
-                .flatMap(delivery -> Flux.defer(() -> Flux.<Object>from(effect.apply(delivery)))
+                .flatMap(delivery -> UserCodeGuard.from(
+                                Flux.defer(() -> SubscriberHooks.withheldFrom(effect.apply(delivery))))
                         .then()
                         .doOnError(failure -> LOG.warn(
                                 "consumer={} id={} the effect has failed, and will be tried again",

@@ -11,8 +11,8 @@ import reactor.core.publisher.Signal;
 /** A value, and the shard that it came from. */
 record FromShard<T>(int shard, T value) {
 
-    /** Small, because there may be a thousand shards. */
-    private static final int PREFETCH = 8;
+    /** There may be a thousand shards, a value may be large, and each shard's stream reads ahead by itself. */
+    private static final int PREFETCH = 1;
 
     /**
      * Subscribes to all shards at once, and fails with the first that fails. Errors travel as values, because shards

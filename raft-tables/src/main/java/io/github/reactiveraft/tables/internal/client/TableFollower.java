@@ -40,9 +40,6 @@ public final class TableFollower<K, V> {
 
     private static final int PAGE_ROWS = 1_000;
 
-    /** Changes that wait in the client while it reads the pages. */
-    private static final int PREFETCH = 256;
-
     private final Calls calls;
     private final String table;
     private final TableUpdate.Types types;
@@ -134,14 +131,13 @@ public final class TableFollower<K, V> {
             return page(range.from()).flatMapMany(first -> {
                 StreamPosition start = stream.positionAt(first.head());
                 // The watch begins at once, because a member keeps its changes only for so long.
-                return stream.after(start)
-                        .filter(this::buffer)
+                return stream.readAhead(start, this::buffer)
                         .publish(
                                 changes -> Flux.concat(
                                         Mono.just(marker(Update.Kind.RESET, null)),
                                         rows(first, start),
                                         Flux.defer(() -> catchUp(changes, start))),
-                                PREFETCH);
+                                1);
             });
         }
 

@@ -3,12 +3,14 @@ package io.github.reactiveraft.tables.internal.client;
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.session.ReadAhead;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.Changes;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import java.util.UUID;
+import java.util.function.Predicate;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.SynchronousSink;
@@ -42,12 +44,19 @@ final class TopicStream {
 
     /** Fails with {@link RaftException.Compacted} or {@link RaftException.ForeignPosition} if it cannot continue. */
     Flux<Numbered> after(StreamPosition start) {
-        return Flux.defer(() -> {
-            Cursor cursor = new Cursor(start);
-            return head().flatMapMany(cursor::watch)
-                    .onErrorResume(Calls::isTemporary, outage -> Flux.empty())
-                    .repeatWhen(ends -> ends.concatMap(end -> Mono.delay(Calls.PAUSE, calls.timers), 1));
-        });
+        return Flux.defer(() -> remaining(new Cursor(start)));
+    }
+
+    /** Like {@link #after}, but keeps the wanted changes for a subscriber that is busy, as far as memory allows. */
+    Flux<Numbered> readAhead(StreamPosition start, Predicate<Numbered> isWanted) {
+        return Flux.defer(() -> ReadAhead.of(
+                remaining(new Cursor(start)).filter(isWanted), next -> JsonMessage.bytesOf(next.change()).length));
+    }
+
+    private Flux<Numbered> remaining(Cursor cursor) {
+        return head().flatMapMany(cursor::watch)
+                .onErrorResume(Calls::isTemporary, outage -> Flux.empty())
+                .repeatWhen(ends -> ends.concatMap(end -> Mono.delay(Calls.PAUSE, calls.timers), 1));
     }
 
     /** One subscription. Its watches follow one another. */
