@@ -26,7 +26,8 @@ public record Connector(
         int payloadBytes,
         int fragmentBytes) {
 
-    private static final Duration KEEP_ALIVE = Duration.ofMillis(DeadConnectionHandler.KEEP_ALIVE_MILLIS);
+    /** RSocket refuses 0, but rounds this down to it, and then leaves the keep-alives to {@link KeepAlives}. */
+    private static final Duration OFF = Duration.ofNanos(1);
     /** RSocket would use the wall clock, and count keep-alives only: {@link DeadConnectionHandler} decides. */
     private static final Duration NEVER = Duration.ofMillis(Integer.MAX_VALUE);
 
@@ -70,6 +71,6 @@ public record Connector(
                 .payloadDecoder(PayloadDecoder.ZERO_COPY)
                 .maxInboundPayloadSize(payloadBytes)
                 .fragment(fragmentBytes)
-                .keepAlive(KEEP_ALIVE, NEVER);
+                .keepAlive(OFF, NEVER);
     }
 }

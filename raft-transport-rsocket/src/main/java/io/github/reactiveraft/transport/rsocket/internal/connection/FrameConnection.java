@@ -37,9 +37,6 @@ public final class FrameConnection implements DuplexConnection {
 
     private static final int LENGTH_BYTES = 3;
 
-    /** Offset in a setup frame: after stream id, type and flags, version, and the interval of keep-alives. */
-    private static final int LIFETIME_AT = 4 + 2 + 4 + 4;
-
     /** How many payloads of the largest size may be partly received at the same time. */
     private static final int MAX_PARTIAL = 4;
 
@@ -50,6 +47,7 @@ public final class FrameConnection implements DuplexConnection {
     private final Channel channel;
     private final ByteBufAllocator buffers;
     private final FrameWriter outbound;
+    private final KeepAlives keepAlives;
     private final MemoryBudget budget;
     /** Null if this side opened the connection, and so gets no requests. */
     private final @Nullable RequestAdmission admission;
@@ -70,6 +68,10 @@ public final class FrameConnection implements DuplexConnection {
         this.partialAnswers = new FragmentLimit(maxPartialBytes(payloadBytes));
         long maxQueuedBytes = admission == null ? Long.MAX_VALUE : MAX_QUEUED_BYTES + maxPartialBytes(payloadBytes);
         this.outbound = new FrameWriter(channel, budget, maxQueuedBytes, this::onQueueChange);
+        this.keepAlives = new KeepAlives(channel, outbound::send);
+        if (admission != null) {
+            keepAlives.awaitSetup();
+        }
         int maxFrameBytes = frameBytes(payloadBytes);
         connection.addHandlerLast(
                 admission == null
@@ -80,6 +82,7 @@ public final class FrameConnection implements DuplexConnection {
             if (admission != null) {
                 admission.close();
             }
+            keepAlives.stop();
             outbound.signal();
             closed.tryEmitEmpty();
         });
@@ -162,6 +165,9 @@ public final class FrameConnection implements DuplexConnection {
         if (requests != null && requests.hasRequests() && endsStream(frame)) {
             finish(requests, streamId);
         }
+        if (streamId == 0) {
+            keepAlives.sending(frame);
+        }
         outbound.send(frame);
     }
 
@@ -191,18 +197,13 @@ public final class FrameConnection implements DuplexConnection {
     @Override
     public Flux<ByteBuf> receive() {
         Flux<ByteBuf> frames = connection.inbound().receive();
-        return frames.doOnNext(admission == null ? this::onAnswer : FrameConnection::removeLifetime)
-                .doOnError(error -> dispose());
+        return frames.doOnNext(this::onFrame).doOnError(error -> dispose());
     }
 
-    /**
-     * Removes the lifetime without keep-alives that a client's setup frame requests. RSocket would measure it by the
-     * wall clock, which may jump: {@link DeadConnectionHandler} closes dead connections instead.
-     */
-    private static void removeLifetime(ByteBuf frame) {
-        if (frame.readableBytes() >= LIFETIME_AT + Integer.BYTES
-                && FrameHeaderCodec.frameType(frame) == FrameType.SETUP) {
-            frame.setInt(frame.readerIndex() + LIFETIME_AT, Integer.MAX_VALUE);
+    private void onFrame(ByteBuf frame) {
+        keepAlives.received(frame, admission != null);
+        if (admission == null) {
+            onAnswer(frame);
         }
     }
 
