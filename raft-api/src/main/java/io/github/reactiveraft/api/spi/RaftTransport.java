@@ -17,7 +17,8 @@ public interface RaftTransport {
     /**
      * The thread of all this transport's connections, if there is only one. The node then runs on it, too, so that a
      * request changes threads only for the disk. It must never be blocked, and ends with {@link #stop}. Null, the
-     * default, if there is no such thread. Called before {@link #start}.
+     * default, if there is no such thread. Called before each attempt to {@link #start}: a transport that has never
+     * listened should be usable again from here on, so that a failed start of a node can be retried.
      *
      * @param self the node that will be started
      */

@@ -8,6 +8,7 @@ import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.internal.CatalogClient;
 import io.github.reactiveraft.api.host.internal.CatalogCodecs;
+import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.transport.rsocket.internal.client.ClientConnections;
 import io.github.reactiveraft.transport.rsocket.internal.client.ClientSettings;
 import io.github.reactiveraft.transport.rsocket.internal.client.ClusterLinks;
@@ -19,15 +20,18 @@ import io.github.reactiveraft.transport.rsocket.internal.tls.TlsDialer;
 import io.github.reactiveraft.transport.rsocket.internal.tls.TlsReloader;
 import io.github.reactiveraft.transport.rsocket.internal.wire.BearerToken;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
+import io.netty.util.concurrent.FastThreadLocalThread;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 import reactor.netty.tcp.TcpClient;
 
 /**
@@ -178,11 +182,12 @@ public final class RSocketRaftClient<C, Q, R> {
     }
 
     /**
-     * Creates the client at once, which then looks for the cluster until there is one. Close it after use. With
-     * {@link #tls}, it reads the files first and emits on an event loop, or fails with {@link RaftException.Fatal}.
+     * Creates the client at once, which then looks for the cluster until there is one. Close it after use. A subscriber
+     * on a thread that must not block gets it on another thread. With {@link #tls}, it reads the files first and emits
+     * on an event loop, or fails with {@link RaftException.Fatal}.
      */
     public Mono<RaftClient<C, Q, R>> connect() {
-        return connect(dialer -> new ClusterLinks(settings, dialer).client(codecs, () -> {}));
+        return connect(dialer -> new ClusterLinks(settings, dialer).client(codecs, () -> {}), RaftClient::close);
     }
 
     /**
@@ -195,10 +200,39 @@ public final class RSocketRaftClient<C, Q, R> {
                     new IllegalStateException("Each group has its own cluster id: pin a client of one group instead"));
         }
         return connect(
-                dialer -> new CatalogClient(new SharedConnector(settings, ClientConnections.of(settings, dialer))));
+                dialer -> new CatalogClient(new SharedConnector(settings, ClientConnections.of(settings, dialer))),
+                HostClient::close);
     }
 
-    private <T> Mono<T> connect(Function<@Nullable TlsDialer, T> create) {
+    /** The first client loads native libraries, so a thread that must not block leaves the work to another. */
+    private <T> Mono<T> connect(Function<@Nullable TlsDialer, T> create, Function<T, Mono<Void>> close) {
+        Mono<T> here = connectHere(create);
+        return UserCodeGuard.around(Mono.defer(
+                () -> Schedulers.isInNonBlockingThread() || Thread.currentThread() instanceof FastThreadLocalThread
+                        ? onNewThread(here, close)
+                        : here));
+    }
+
+    /** A client that is ready only after its subscriber has left is closed. */
+    private static <T> Mono<T> onNewThread(Mono<T> connect, Function<T, Mono<Void>> close) {
+        return Mono.create(sink -> {
+            AtomicBoolean isDecided = new AtomicBoolean();
+            sink.onCancel(() -> isDecided.set(true));
+            Consumer<T> deliver = client -> {
+                if (isDecided.compareAndSet(false, true)) {
+                    sink.success(client);
+                } else {
+                    close.apply(client).subscribe();
+                }
+            };
+            Thread thread =
+                    new Thread(() -> UserCodeGuard.from(connect).subscribe(deliver, sink::error), "raft-connect");
+            thread.setDaemon(true);
+            thread.start();
+        });
+    }
+
+    private <T> Mono<T> connectHere(Function<@Nullable TlsDialer, T> create) {
         return Mono.defer(() -> {
             if (settings.seeds().isEmpty()) {
                 throw new IllegalStateException("No members are known: call seeds(…) before connect()");

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,7 @@ public final class RSocketRaftTransport implements HostTransport {
     private final TransportSettings settings;
     private final AtomicReference<Phase> phase = new AtomicReference<>(new Phase(false, null, null));
 
-    /** Starts at most once, and stops for good. Keeps what is running, so that every stop can wait for its end. */
+    /** Listens at most once. Keeps what is running, so that every stop can wait for its end. */
     private record Phase(
             boolean isStopped,
             @Nullable EventLoops loops,
@@ -188,13 +189,20 @@ public final class RSocketRaftTransport implements HostTransport {
     }
 
     /**
-     * The event loop thread; null if there are several {@link #workers}.
+     * The event loop thread; null if there are several {@link #workers}. A transport that was stopped before it ever
+     * listened can be started after this.
      *
-     * @throws IllegalStateException if this transport was started or stopped before
+     * @throws IllegalStateException if this transport is starting, or has listened before
      */
     @Override
     public @Nullable Scheduler lane(NodeId self) {
-        return settings.workerCount() == 1 ? loops(self).scheduler() : null;
+        renewIf(now -> now.running == null ? now.isStopped : now.running.hasNeverListened());
+        EventLoops loops = loops(self);
+        return settings.workerCount() == 1 ? loops.scheduler() : null;
+    }
+
+    private void renewIf(Predicate<Phase> hasFailed) {
+        phase.updateAndGet(now -> hasFailed.test(now) ? new Phase(false, null, null) : now);
     }
 
     private EventLoops loops(NodeId self) {
@@ -229,6 +237,7 @@ public final class RSocketRaftTransport implements HostTransport {
         return Mono.defer(() -> {
             WireFormat.check(local);
             settings.security().check();
+            renewIf(now -> now.running != null && now.running.hasNeverListened());
             EventLoops loops = loops(local.self().node());
             RunningTransport running = new RunningTransport(settings, loops, local, handler);
             Phase before = Objects.requireNonNull(phase.get());

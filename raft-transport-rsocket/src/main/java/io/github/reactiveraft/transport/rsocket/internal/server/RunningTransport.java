@@ -55,7 +55,8 @@ public final class RunningTransport {
 
     private static final List<String> SETUP_MIMES = List.of(ClientRequest.SETUP_MIME, MEMBER_MIME, LegacyCaller.MIME);
 
-    private static final Duration FIRST_FRAME_TIMEOUT = Duration.ofSeconds(10);
+    /** RSocket would measure this on a global scheduler, so the connection has a timeout of its own. */
+    private static final Duration NEVER = Duration.ofDays(36_500);
 
     private final TransportSettings settings;
     private final LocalNode local;
@@ -74,6 +75,7 @@ public final class RunningTransport {
     private final AtomicReference<@Nullable DisposableServer> listener = new AtomicReference<>();
     private final Sinks.Empty<Void> stopping = Sinks.empty();
     private final Mono<Void> closed = Mono.defer(this::closeAll).cache();
+    private volatile boolean isClosed;
 
     public RunningTransport(TransportSettings settings, EventLoops loops, LocalNode local, RequestHandler handler) {
         this.settings = settings;
@@ -136,7 +138,7 @@ public final class RunningTransport {
                 .payloadDecoder(PayloadDecoder.ZERO_COPY)
                 .maxInboundPayloadSize(payloadBytes)
                 .fragment(WireFormat.fragmentBytes(local))
-                .maxTimeToFirstFrame(FIRST_FRAME_TIMEOUT)
+                .maxTimeToFirstFrame(NEVER)
                 .asConnectionAcceptor(FrameConnection.frameBytes(payloadBytes))
                 .apply(connection)
                 // RSocket sends the refusal, and closes the connection after that.
@@ -282,12 +284,18 @@ public final class RunningTransport {
         return channel == null ? settings.listen() : settings.listen().withPort(channel.port());
     }
 
+    /** Whether it was closed before it could listen, so that nobody can have used it. */
+    public boolean hasNeverListened() {
+        return isClosed && listener.get() == null;
+    }
+
     /** Closes everything once; all subscribers share the result. */
     public Mono<Void> close() {
         return closed;
     }
 
     private Mono<Void> closeAll() {
+        isClosed = true;
         stopping.tryEmitEmpty();
         if (gatekeeper != null) {
             gatekeeper.watch().close();
