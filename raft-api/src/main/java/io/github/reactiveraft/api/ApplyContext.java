@@ -49,8 +49,9 @@ public interface ApplyContext<R> {
     RandomGenerator random();
 
     /**
-     * Sends a change to the watchers of this replica, in order, once the command is applied here. Later watchers may
-     * get the same object, so it must not change any more.
+     * Sends a change to the watchers of this replica, in order, once the command is applied here. The node keeps the
+     * object for later watchers, so the state machine must not change it any more. Each watcher gets a
+     * {@link Codec#unsharedCopy copy}.
      */
     void emit(R change);
 }

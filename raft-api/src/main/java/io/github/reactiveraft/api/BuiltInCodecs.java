@@ -3,6 +3,7 @@ package io.github.reactiveraft.api;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 
@@ -12,12 +13,50 @@ final class BuiltInCodecs {
     static final Codec<Long> INT64 = new FunctionCodec<>(
             value -> ByteBuffer.allocate(Long.BYTES).putLong(value).array(), BuiltInCodecs::decodeInt64);
 
-    static final Codec<String> UTF8 =
-            new FunctionCodec<>(value -> value.getBytes(StandardCharsets.UTF_8), BuiltInCodecs::decodeUtf8);
+    static final Codec<String> UTF8 = new FunctionCodec<>(BuiltInCodecs::encodeUtf8, BuiltInCodecs::decodeUtf8);
 
     static final Codec<byte[]> BYTES = new FunctionCodec<>(byte[]::clone, BuiltInCodecs::remaining);
 
     private BuiltInCodecs() {}
+
+    static <T> Codec<T> of(Function<T, byte[]> encode, Function<ByteBuffer, T> decode) {
+        Objects.requireNonNull(encode, "encode");
+        return new FunctionCodec<>(
+                value -> {
+                    byte[] bytes = encode.apply(value);
+                    return bytes == null || ImmutableValues.has(value) ? bytes : bytes.clone();
+                },
+                decode);
+    }
+
+    private static byte[] encodeUtf8(String text) {
+        int half = unpairedSurrogate(text);
+        if (half >= 0 && !isWithinApply()) {
+            throw new IllegalArgumentException("The text has an unpaired surrogate at index " + half
+                    + ", which UTF-8 cannot encode: cut texts between code points, as with offsetByCodePoints");
+        }
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Its index, or -1. */
+    private static int unpairedSurrogate(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isSurrogate(text.charAt(i))
+                    && !Character.isSupplementaryCodePoint(text.codePointAt(i))
+                    && !(i > 0 && Character.isSurrogatePair(text.charAt(i - 1), text.charAt(i)))) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    /** An exception there would stop every member at a committed command, also in a log that 0.3 has applied. */
+    private static boolean isWithinApply() {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames ->
+                        frames.anyMatch(frame -> List.of("apply", "endBatch").contains(frame.getMethodName())
+                                && StateMachine.class.isAssignableFrom(frame.getDeclaringClass())));
+    }
 
     private static Long decodeInt64(ByteBuffer bytes) {
         if (bytes.remaining() != Long.BYTES) {
@@ -43,7 +82,6 @@ final class BuiltInCodecs {
     record FunctionCodec<T>(Function<T, byte[]> encoder, Function<ByteBuffer, T> decoder) implements Codec<T> {
 
         FunctionCodec {
-            Objects.requireNonNull(encoder, "encode");
             Objects.requireNonNull(decoder, "decode");
         }
 

@@ -35,9 +35,20 @@ public interface Codec<T> {
         return encode(value).length;
     }
 
-    /** A codec made of two functions. */
+    /**
+     * A value that the application may modify without affecting this one. A node hands out its results, answers and
+     * changes through this method. By default, it returns texts, numbers, enums and records of those as they are, and
+     * encodes and decodes anything else. Override it to return other immutable values as they are.
+     */
+    default T unsharedCopy(T value) {
+        return ImmutableValues.has(value)
+                ? value
+                : decode(ByteBuffer.wrap(encode(value)).asReadOnlyBuffer());
+    }
+
+    /** A codec made of two functions. {@code encode} may return an array that belongs to the value: it is copied. */
     static <T> Codec<T> of(Function<T, byte[]> encode, Function<ByteBuffer, T> decode) {
-        return new BuiltInCodecs.FunctionCodec<>(encode, decode);
+        return BuiltInCodecs.of(encode, decode);
     }
 
     /** A {@code long} in eight bytes, big-endian. */
@@ -45,7 +56,11 @@ public interface Codec<T> {
         return BuiltInCodecs.INT64;
     }
 
-    /** A string in UTF-8; malformed bytes are refused, not replaced. */
+    /**
+     * A string in UTF-8. Malformed bytes and unpaired surrogates are refused, not replaced. Only within
+     * {@link StateMachine#apply}, which must not fail and must give the same bytes in every release, an unpaired
+     * surrogate becomes a question mark.
+     */
     static Codec<String> utf8() {
         return BuiltInCodecs.UTF8;
     }

@@ -26,7 +26,6 @@ import java.util.function.Consumer;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
-import reactor.core.scheduler.Schedulers;
 
 /**
  * Saves, verifies and restores backup files. What is wrong with a file or a directory is a
@@ -89,7 +88,7 @@ public final class Backups {
             Consumer<Throwable> onFailure) {
         BackupSchedule schedule = new BackupSchedule(directory, interval, keepCount, TIME::wallMillis);
         return UserCodeGuard.around(Flux.using(
-                () -> Schedulers.newSingle("raft-backups", true),
+                () -> OwnThread.nonBlocking("raft-backups").scheduler(),
                 timer -> schedule.run(source, clusterIds, pause -> Mono.delay(pause, timer), onFailure),
                 Scheduler::dispose,
                 false));

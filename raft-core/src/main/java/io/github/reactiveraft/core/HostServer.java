@@ -74,7 +74,8 @@ public final class HostServer {
     /**
      * Lets the host run groups of this kind. At least one is required.
      *
-     * @param machines creates a new state machine for each start of a replica, on a thread that may block
+     * @param machines creates a new state machine for each start of a replica, on a thread that may block. A replica
+     *     does not start with one that is in use or was used, see {@link RaftServer#of}
      * @throws IllegalArgumentException if the name is not valid, or is used already
      */
     public HostServer kind(String name, Function<GroupId, ? extends StateMachine<?, ?, ?>> machines) {
@@ -172,7 +173,7 @@ public final class HostServer {
      * @return the running host; or {@link RaftException.Fatal}, as {@link RaftServer#start}
      */
     public Mono<RaftHost> start() {
-        return UserCodeGuard.around(Mono.defer(() -> {
+        return UserCodeGuard.around(setup.node.onStartThread(settings.node(), Mono.defer(() -> {
             HostTransport shared = setup.transport;
             Function<Executor, HostStorage> storages = setup.storage;
             if (shared == null || storages == null || setup.kinds.isEmpty()) {
@@ -183,7 +184,7 @@ public final class HostServer {
                     ? HostThreads.own(settings.node(), setup.loopCount, setup.blockingCount)
                     : HostThreads.lent(lent.loop(), lent.io());
             return start(shared, storages.apply(threads.background()), threads);
-        }));
+        })));
     }
 
     private Mono<RaftHost> start(HostTransport shared, HostStorage storage, HostThreads threads) {

@@ -1,7 +1,6 @@
 package io.github.reactiveraft.core;
 
 import io.github.reactiveraft.api.NodeId;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
@@ -17,16 +16,14 @@ import reactor.core.scheduler.Schedulers;
 record MachineSchedulers(Scheduler state, Scheduler queries, Scheduler files, Mono<Void> end) {
 
     static MachineSchedulers of(NodeId self) {
-        Scheduler state = NodeSchedulers.blocking("raft-state-" + self);
-        Scheduler queries = NodeSchedulers.blocking("raft-query-" + self);
-        Scheduler files = NodeSchedulers.blocking("raft-files-" + self);
+        OwnThread state = OwnThread.blocking("raft-state-" + self);
+        OwnThread queries = OwnThread.blocking("raft-query-" + self);
+        OwnThread files = OwnThread.blocking("raft-files-" + self);
         return new MachineSchedulers(
-                state,
-                queries,
-                files,
-                Flux.just(state, queries, files)
-                        .concatMap(Scheduler::disposeGracefully)
-                        .then());
+                state.scheduler(),
+                queries.scheduler(),
+                files.scheduler(),
+                state.end().then(queries.end()).then(files.end()));
     }
 
     /** Takes a worker of each, because a scheduler itself may run its tasks side by side. */

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.core;
 
 import io.github.reactiveraft.api.CheckpointCodec;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.spi.LogStorage;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.api.spi.RaftTransport;
@@ -11,6 +12,8 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** The options of a {@link RaftServer}, which changes only a copy that it has not published yet. */
 final class NodeSetup {
@@ -43,6 +46,17 @@ final class NodeSetup {
     StepObserver observer = StepObserver.NONE;
     GroupHost host = GroupHost.ALONE;
     ClusterOptions options = ClusterOptions.DEFAULTS;
+
+    /**
+     * Moves a start to a thread that may block, because it loads libraries and seeds random numbers. With schedulers of
+     * the caller it stays on the subscriber's thread if that may block, or if the time is simulated.
+     */
+    <T> Mono<T> onStartThread(NodeId self, Mono<T> start) {
+        return Mono.defer(
+                () -> schedulers == null || (time instanceof SystemNodeTime && Schedulers.isInNonBlockingThread())
+                        ? start.subscribeOn(OwnThread.forEachTask("raft-start-" + self))
+                        : start);
+    }
 
     NodeSetup copy() {
         NodeSetup copy = new NodeSetup();

@@ -27,6 +27,7 @@ import io.github.reactiveraft.core.runtime.internal.group.BlockingThreads;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.group.MachineThreads;
+import io.github.reactiveraft.core.runtime.internal.group.MachineUse;
 import io.github.reactiveraft.core.runtime.internal.identity.StoredBinding;
 import io.github.reactiveraft.core.runtime.internal.log.LogMemberships;
 import io.github.reactiveraft.core.storage.RaftStorage;
@@ -75,7 +76,8 @@ public final class RaftServer<C, Q, R> {
     /**
      * Begins the configuration of a node.
      *
-     * @param machine a new state machine, which only one node may use
+     * @param machine a new state machine. The start fails if another node uses it, or has left its state in it. Only a
+     *     {@link BlockingStateMachine}, which each start clears or opens anew, can serve one node after another
      */
     public static <C, Q, R> RaftServer<C, Q, R> of(StateMachine<C, Q, R> machine, RaftSettings settings) {
         return new RaftServer<>(machine, settings, new NodeSetup());
@@ -189,51 +191,52 @@ public final class RaftServer<C, Q, R> {
     }
 
     /**
-     * Starts the node: opens the storage, then the transport, and last the streams. Cancelling closes what is open by
-     * then. The first start in a JVM loads libraries on the subscribing thread, which can take a second.
+     * Starts the node: opens the storage, then the transport, and last the streams. It does not block the subscriber's
+     * thread. Cancelling closes what is open by then. After a busy port or a locked directory, it can be subscribed to
+     * again, as by {@code retryWhen}.
      *
      * @return the running node; or {@link RaftException.Fatal} with one clear line (directory in use or not ours,
-     *     damaged file, busy port), after everything was closed again
+     *     damaged file, busy port, used state machine), after everything was closed again
      */
     public Mono<RaftNode<C, Q, R>> start() {
-        return UserCodeGuard.around(Mono.defer(() -> {
+        return UserCodeGuard.around(setup.onStartThread(settings.node(), Mono.defer(() -> {
             RaftTransport transport = required(setup.transport, "transport");
             LogStorage storage = SnapshotMembersGuard.around(required(setup.storage, "storage"), settings.node());
-
-            NodeSchedulers schedulers;
+            MachineUse use = null;
             try {
-                schedulers =
-                        setup.schedulers != null ? setup.schedulers : NodeSchedulers.of(settings.node(), transport);
-            } catch (IllegalStateException | LinkageError unusable) {
+                use = MachineUse.claim(machine);
+                return start(transport, storage, use);
+            } catch (RuntimeException | LinkageError unusable) {
+                if (use != null) {
+                    use.end();
+                }
                 return Mono.error(fatal(unusable));
             }
-            RandomGenerator random =
-                    setup.random != null ? setup.random : new SplittableRandom(new SecureRandom().nextLong());
-            NodeParts parts = new NodeParts(
-                    settings,
-                    transport,
-                    storage,
-                    schedulers.loop(),
-                    schedulers.io(),
-                    setup.time,
-                    random,
-                    setup.observer);
-            if (!(machine instanceof BlockingStateMachine)) {
-                return start(
-                        parts,
-                        GroupContext.of(parts, MachineThreads.LOOP, setup.host),
-                        new MachineFiles.Places(parts.loop(), parts.io(), setup.temporary),
-                        Mono.defer(schedulers::end));
-            }
-            MachineSchedulers own =
-                    setup.ofMachine != null ? setup.ofMachine.get() : MachineSchedulers.of(settings.node());
-            MachineThreads threads = new BlockingThreads(parts.loop(), own.state(), own.queries(), parts.time());
+        })));
+    }
+
+    private Mono<RaftNode<C, Q, R>> start(RaftTransport transport, LogStorage storage, MachineUse use) {
+        Scheduler ofTransport = transport.lane(settings.node());
+        NodeSchedulers schedulers =
+                setup.schedulers != null ? setup.schedulers : NodeSchedulers.of(settings.node(), ofTransport);
+        RandomGenerator random =
+                setup.random != null ? setup.random : new SplittableRandom(new SecureRandom().nextLong());
+        NodeParts parts = new NodeParts(
+                settings, transport, storage, schedulers.loop(), schedulers.io(), setup.time, random, setup.observer);
+        if (!(machine instanceof BlockingStateMachine)) {
             return start(
                     parts,
-                    GroupContext.of(parts, threads, setup.host),
-                    new MachineFiles.Places(own.state(), own.files(), setup.temporary),
-                    own.end().then(Mono.defer(schedulers::end)));
-        }));
+                    GroupContext.of(parts, MachineThreads.LOOP, setup.host, use),
+                    new MachineFiles.Places(parts.loop(), parts.io(), setup.temporary),
+                    schedulers.end());
+        }
+        MachineSchedulers own = setup.ofMachine != null ? setup.ofMachine.get() : MachineSchedulers.of(settings.node());
+        MachineThreads threads = new BlockingThreads(parts.loop(), own.state(), own.queries(), parts.time());
+        return start(
+                parts,
+                GroupContext.of(parts, threads, setup.host, use),
+                new MachineFiles.Places(own.state(), own.files(), setup.temporary),
+                own.end().then(schedulers.end()));
     }
 
     /** @param end ends the threads, after the node or its failed start */
@@ -308,7 +311,8 @@ public final class RaftServer<C, Q, R> {
                 .onErrorComplete(LinkageError.class)
                 .then(group.threads().idle())
                 .then(group.files().close())
-                .then(parts.runOnIo(parts.storage()::close));
+                .then(parts.runOnIo(parts.storage()::close))
+                .doOnTerminate(group.use()::end);
     }
 
     private RaftException fatal(Throwable failure) {

@@ -1,7 +1,5 @@
 package io.github.reactiveraft.recipes;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.github.reactiveraft.api.Codec;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -58,14 +56,27 @@ final class RecordCodec {
 
     /** A codec that decodes only messages of this kind. */
     Codec<RecipeMessage> of(Class<? extends RecipeMessage> kind) {
-        return Codec.of(this::encode, bytes -> {
-            ByteBuffer in = bytes.slice();
-            RecipeMessage message = read(in, kind);
-            if (in.hasRemaining()) {
-                throw new IllegalArgumentException(in.remaining() + " bytes follow the end of the message");
+        return new Codec<>() {
+            @Override
+            public byte[] encode(RecipeMessage message) {
+                return RecordCodec.this.encode(message);
             }
-            return message;
-        });
+
+            @Override
+            public RecipeMessage decode(ByteBuffer bytes) {
+                ByteBuffer in = bytes.slice();
+                RecipeMessage message = read(in, kind);
+                if (in.hasRemaining()) {
+                    throw new IllegalArgumentException(in.remaining() + " bytes follow the end of the message");
+                }
+                return message;
+            }
+
+            @Override
+            public RecipeMessage unsharedCopy(RecipeMessage message) {
+                return message;
+            }
+        };
     }
 
     private Layout layoutOf(Class<?> type) {
@@ -91,7 +102,7 @@ final class RecordCodec {
         } else if (value instanceof Boolean flag) {
             return out.put((byte) (flag ? 1 : 0));
         } else if (value instanceof String text) {
-            byte[] bytes = text.getBytes(UTF_8);
+            byte[] bytes = Codec.utf8().encode(text);
             return withRoom(out.putInt(bytes.length), bytes.length).put(bytes);
         } else if (value instanceof EncodedValue blob) {
             return blob.writeTo(withRoom(out.putInt(blob.length()), blob.length()));

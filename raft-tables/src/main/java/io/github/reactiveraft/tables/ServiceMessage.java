@@ -1,7 +1,7 @@
 package io.github.reactiveraft.tables;
 
+import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.Codecs;
-import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 
 /**
@@ -10,9 +10,13 @@ import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
  */
 public interface ServiceMessage {
 
-    /** The text is not checked here. */
+    /**
+     * The JSON is not checked here.
+     *
+     * @throws IllegalArgumentException if the text has an unpaired surrogate that is not written as an escape
+     */
     static ServiceMessage of(String json) {
-        return new JsonMessage(Json.utf8(json));
+        return new JsonMessage(Codec.utf8().encode(json));
     }
 
     /** The codecs for a remote client, which are the same for every service. */

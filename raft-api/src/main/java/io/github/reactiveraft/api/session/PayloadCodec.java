@@ -38,6 +38,15 @@ public final class PayloadCodec {
         return bytes;
     }
 
+    /** See {@link Codec#unsharedCopy}. If the codec cannot copy the value, it is still of use in this process. */
+    public static <T> T unshared(Supplier<Codec<T>> codec, T value) {
+        try {
+            return Objects.requireNonNullElse(codec.get().unsharedCopy(value), value);
+        } catch (Throwable unencodable) {
+            return value;
+        }
+    }
+
     /** Throws {@link RaftException.Rejected} if there are too many bytes. */
     public void checkSize(Bytes bytes) {
         if (bytes.length() > maxBytes) {

@@ -29,6 +29,7 @@ public final class Replica<C, R> {
 
     private final StateMachine<C, ?, R> machine;
     private final Codec<R> results;
+    private final Runnable beforeChange;
     private SessionTable<R> sessions = new SessionTable<>();
     private final int understoodVersion;
 
@@ -37,6 +38,12 @@ public final class Replica<C, R> {
     private volatile @Nullable ClusterIdentity cluster;
 
     public Replica(StateMachine<C, ?, R> machine) {
+        this(machine, () -> {});
+    }
+
+    /** @param beforeChange runs before the state machine restores a snapshot, and before it applies commands */
+    public Replica(StateMachine<C, ?, R> machine, Runnable beforeChange) {
+        this.beforeChange = beforeChange;
         this.machine = machine;
         this.results = machine.resultCodec();
         this.understoodVersion = machine.commandVersion();
@@ -161,7 +168,10 @@ public final class Replica<C, R> {
     /** Catches Throwable, because Reactor does not handle every Error. */
     private Applied<R> execute(EntryBatch batch, long index) {
         EntryContext<R> context = new EntryContext<>(batch, index, commandVersion, cluster);
-        isInBatch = true;
+        if (!isInBatch) {
+            beforeChange.run();
+            isInBatch = true;
+        }
         try {
             @Nullable R result = machine.apply(machine.commandCodec().decode(batch.payload(index)), context);
             return Applied.executed(result, context.changes());
@@ -200,6 +210,7 @@ public final class Replica<C, R> {
 
     /** The same, with another way to restore the state machine from the chunks that follow the sessions. */
     public Mono<Void> restore(Flux<ByteBuffer> chunks, Function<Flux<ByteBuffer>, Mono<Void>> restorer) {
+        beforeChange.run();
         SessionSnapshotReader<R> reader = new SessionSnapshotReader<>(new SessionSnapshotFormat<>(results));
         Flux<ByteBuffer> state = chunks.map(reader::read)
                 .concatWith(Mono.fromSupplier(reader::rest))

@@ -82,7 +82,7 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
         return host.start().thenReturn(this);
     }
 
-    /** For the host of this node. */
+    /** What the host of this node needs of it. */
     @SuppressWarnings("exports")
     public GroupControl control() {
         return runtime.control();

@@ -16,6 +16,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupHost;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.group.MachineThreads;
+import io.github.reactiveraft.core.runtime.internal.group.MachineUse;
 import io.github.reactiveraft.core.runtime.internal.log.LogCache;
 import io.github.reactiveraft.core.runtime.internal.loop.Throttle;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
@@ -73,7 +74,15 @@ public final class Bench {
         RaftSettings settings = Words.settings(
                 spec -> spec.limits(limits).snapshots(policy).digests(digestEntryCount), "n1", "n1", "n2", "n3");
         return new GroupContext(
-                settings, loop, time, random, observer, MachineThreads.LOOP, new MachineFiles(), GroupHost.ALONE);
+                settings,
+                loop,
+                time,
+                random,
+                observer,
+                MachineThreads.LOOP,
+                new MachineFiles(),
+                GroupHost.ALONE,
+                new MachineUse());
     }
 
     public GroupStorage groupStorage() {

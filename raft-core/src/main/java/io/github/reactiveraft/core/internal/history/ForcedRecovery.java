@@ -94,7 +94,11 @@ public final class ForcedRecovery {
                                 options.maxFeatureLevel() > 0 || ids.read().isPresent()))
                 .flatMap(Mono::justOrEmpty)
                 .publishOn(group.loop())
-                .flatMap(ids -> new ForcedRecovery(group, storage, found, ids, new Replica<>(machine)).run())
+                .flatMap(ids -> new ForcedRecovery(group, storage, found, ids, new Replica<>(machine))
+                        .run()
+                        // After a success, every start begins by restoring the new snapshot.
+                        .doOnError(failure -> group.use().changing())
+                        .doOnCancel(group.use()::changing))
                 .switchIfEmpty(storage.onIo(() -> found));
     }
 

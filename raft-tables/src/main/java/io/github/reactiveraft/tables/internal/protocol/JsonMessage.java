@@ -28,6 +28,11 @@ public final class JsonMessage implements ServiceMessage {
         }
 
         @Override
+        public ServiceMessage unsharedCopy(ServiceMessage message) {
+            return message;
+        }
+
+        @Override
         public int encodedLength(ServiceMessage message) {
             JsonMessage own = of(message);
             return own.start.length + (own.lastValue == null ? 0 : own.lastValue.length + END.length);
@@ -79,7 +84,9 @@ public final class JsonMessage implements ServiceMessage {
     }
 
     private static JsonMessage of(ServiceMessage message) {
-        return message instanceof JsonMessage own ? own : new JsonMessage(Json.utf8(message.json()));
+        return message instanceof JsonMessage own
+                ? own
+                : new JsonMessage(Codec.utf8().encode(message.json()));
     }
 
     public static byte[] bytesOf(ServiceMessage message) {

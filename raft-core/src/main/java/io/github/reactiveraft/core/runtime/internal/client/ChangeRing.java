@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.model.SnapshotMeta;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +63,12 @@ public final class ChangeRing<R> {
         return lastIndex;
     }
 
+    /** The entry before {@link #availableFrom}, if it is known. */
+    @Nullable
+    WatchPosition lastDropped() {
+        return lastDropped;
+    }
+
     long bytes() {
         return bytes;
     }
@@ -95,11 +102,16 @@ public final class ChangeRing<R> {
 
     /** The place of the first change with this index or a later one; the end if there is none yet. */
     long placeOf(long index) {
+        return placeAfter(change -> change.index() < index);
+    }
+
+    /** The place of the first change that is not among these, which must be the oldest ones. */
+    long placeAfter(Predicate<WatchPosition> isEarlier) {
         long low = firstPlace;
         long high = endPlace();
         while (low < high) {
             long middle = (low + high) >>> 1;
-            if (at(middle).index() < index) {
+            if (isEarlier.test(at(middle).position())) {
                 low = middle + 1;
             } else {
                 high = middle;

@@ -20,6 +20,7 @@ import io.github.reactiveraft.api.session.Pauses;
 import io.github.reactiveraft.api.session.PayloadCodec;
 import io.github.reactiveraft.api.session.Retries;
 import io.github.reactiveraft.api.session.Submission;
+import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.api.session.VersionGate;
 import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.api.spi.BatchOutcome;
@@ -29,10 +30,12 @@ import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -55,6 +58,7 @@ public final class ClientFrontend<C, Q, R> {
     // Fields, so that a command does not create them anew.
     private final Supplier<Codec<C>> commandCodec;
     private final Supplier<Codec<R>> resultCodec;
+    private final UnaryOperator<R> unshared;
     private final RaftLoop loop;
     private final StatusPublisher publisher;
     private final PayloadCodec payloads;
@@ -97,6 +101,7 @@ public final class ClientFrontend<C, Q, R> {
         this.settings = group.settings();
         this.commandCodec = machine::commandCodec;
         this.resultCodec = machine::resultCodec;
+        this.unshared = result -> PayloadCodec.unshared(resultCodec, result);
         this.loop = loop;
         this.publisher = publisher;
         this.payloads = new PayloadCodec(settings.limits().entryBytes());
@@ -165,12 +170,18 @@ public final class ClientFrontend<C, Q, R> {
      * again until its outcome is known.
      */
     public Mono<R> submit(C command) {
-        return versions.before(command, submission(command));
+        if (versions.isKnownInForce(command)) {
+            return submission(() -> command);
+        }
+        // It is encoded only after the wait for its version, when the caller may have modified it.
+        AtomicReference<C> subscribed = new AtomicReference<>(command);
+        return UserCodeGuard.around(versions.before(command, submission(subscribed::get))
+                .doFirst(() -> subscribed.compareAndSet(command, PayloadCodec.unshared(commandCodec, command))));
     }
 
-    private Mono<R> submission(C command) {
+    private Mono<R> submission(Supplier<C> command) {
         return Submission.once(submission -> {
-            Bytes payload = payloads.encode(commandCodec, command);
+            Bytes payload = payloads.encode(commandCodec, command.get());
             Runnable release = admit(EntryBatch.ENTRY_OVERHEAD + payload.length());
             return retries.work(
                     left -> settings.sessions().isExactlyOnce()
@@ -211,7 +222,8 @@ public final class ClientFrontend<C, Q, R> {
         NodeId leader = leaderToAsk();
         if (leader == null) {
             requireValid(payload);
-            return observer.proposal(proposals.submit(proposal(ticket, payload), claim, NO_RELEASE));
+            return observer.proposal(proposals.submit(proposal(ticket, payload), claim, NO_RELEASE))
+                    .map(unshared);
         }
         if (!claim.getAsBoolean()) {
             return Mono.empty();

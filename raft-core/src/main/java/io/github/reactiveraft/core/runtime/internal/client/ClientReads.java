@@ -43,6 +43,7 @@ public final class ClientReads<Q, R> {
     private final Function<Q, R> state;
     private final Supplier<Codec<Q>> queryCodec;
     private final Supplier<Codec<R>> resultCodec;
+    private final UnaryOperator<R> unshared;
 
     private final PayloadCodec payloads;
     private final LeaderForwarding forwarding;
@@ -76,6 +77,7 @@ public final class ClientReads<Q, R> {
         this.state = blocking == null ? machine::query : blocking::query;
         this.queryCodec = machine::queryCodec;
         this.resultCodec = machine::resultCodec;
+        this.unshared = answer -> PayloadCodec.unshared(resultCodec, answer);
         this.payloads = new PayloadCodec(group.limits().entryBytes());
         this.forwarding = forwarding;
         this.retries = retries;
@@ -113,8 +115,9 @@ public final class ClientReads<Q, R> {
     /** One read of the application; waits for a leader if there is none. */
     public Mono<R> read(Q query, ReadMode mode) {
         return Mono.defer(() -> {
+            Q asked = PayloadCodec.unshared(queryCodec, query);
             admit();
-            return retries.work(left -> attempt(query, mode), () -> {}, release);
+            return retries.work(left -> attempt(asked, mode).map(unshared), () -> {}, release);
         });
     }
 

@@ -47,6 +47,13 @@ final class WatchCursor<R> {
         place += count;
     }
 
+    /** Moves a cursor that has emitted nothing to an index that is available or yet to come. */
+    void beginAt(long index) {
+        from = index;
+        place = ring.placeOf(index);
+        emit();
+    }
+
     /** New changes are there. A cursor that is further behind is scheduled already, if its watcher wants more. */
     void added(long firstNew) {
         if (Math.max(place, ring.firstPlace()) >= firstNew) {

@@ -7,9 +7,12 @@ import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.session.Topics;
 import io.github.reactiveraft.api.spi.TopicEvent;
+import io.github.reactiveraft.core.runtime.internal.log.StartPoint;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -34,12 +37,23 @@ public final class WatchRegistry<R> {
     private final Mono<Void> caughtUp;
     private final Set<WatchCursor<R>> cursors = new LinkedHashSet<>();
     private final TopicWatchers<R> topics;
+    private final StartPoint start;
+
+    /** The cursors that watch from now on, until it is known which change is the first new one. */
+    private final Map<WatchCursor<R>, Subscribed> beforeFirst = new LinkedHashMap<>();
+
     private long lastWithTopic;
+
+    /** Whether a change or a snapshot has come since the start, and so a leader. */
+    private boolean hasAdvanced;
+
     private volatile long keptBytes;
     private @Nullable RaftException closed;
     private volatile int cursorCount;
     /** Read on any thread, by watches that begin with the next change. */
     private volatile long lastApplied;
+
+    private record Subscribed(long nextIndex, long nanos) {}
 
     /** @param caughtUp completes once this replica has everything that was acknowledged before the subscription */
     public WatchRegistry(
@@ -48,8 +62,10 @@ public final class WatchRegistry<R> {
             Executor loop,
             Mono<Void> caughtUp,
             Function<R, String> topicOf,
-            Scheduler timers) {
+            Scheduler timers,
+            StartPoint start) {
         this.self = self;
+        this.start = start;
         this.ring = ring;
         this.loop = loop;
         this.caughtUp = caughtUp;
@@ -57,9 +73,45 @@ public final class WatchRegistry<R> {
         this.lastApplied = ring.lastIndex();
     }
 
-    /** All changes after the subscription; from any thread. */
+    /** All changes after the subscription, except those from before the node has started; from any thread. */
     public Flux<Change<R>> watch() {
-        return Flux.defer(() -> watch(lastApplied + 1));
+        return Flux.defer(() -> {
+            Subscribed subscribed = new Subscribed(lastApplied + 1, start.nanos());
+            return onLoop(sink -> {
+                if (admitsIndex(sink, Long.MAX_VALUE)) {
+                    beforeFirst.put(add(sink, Long.MAX_VALUE, 0), subscribed);
+                    findFirstChanges();
+                }
+            });
+        });
+    }
+
+    private void findFirstChanges() {
+        if (beforeFirst.isEmpty() || !hasAdvanced) {
+            return;
+        }
+        if (start.isKnown()) {
+            beforeFirst.entrySet().removeIf(waiting -> begin(waiting.getKey(), waiting.getValue()));
+        } else {
+            start.whenKnown(() -> loop.execute(this::findFirstChanges));
+        }
+    }
+
+    /** False if the cursor has to wait, because the ring has only old changes. */
+    private boolean begin(WatchCursor<R> cursor, Subscribed subscribed) {
+        WatchPosition gone = ring.lastDropped();
+        if (subscribed.nextIndex() < ring.availableFrom()
+                && (gone == null || !start.hasNoCommandSince(gone, subscribed.nanos()))) {
+            cursors.remove(cursor);
+            cursor.end(compacted());
+            return true;
+        }
+        long firstNew = ring.placeAfter(start::isAfter);
+        if (firstNew == ring.endPlace()) {
+            return false;
+        }
+        cursor.beginAt(Math.max(subscribed.nextIndex(), ring.at(firstNew).index()));
+        return true;
     }
 
     /** All changes from an index on; from any thread. */
@@ -140,17 +192,23 @@ public final class WatchRegistry<R> {
 
     private void enter(FluxSink<Change<R>> sink, long fromIndex, int seenCount) {
         if (admitsIndex(sink, fromIndex)) {
-            WatchCursor<R> cursor = new WatchCursor<>(ring, loop, sink, fromIndex);
-            cursor.skip(seenCount);
-            cursors.add(cursor);
-            cursorCount = cursors.size();
-            sink.onDispose(() -> loop.execute(() -> leave(cursor)));
-            sink.onRequest(count -> cursor.requested());
+            add(sink, fromIndex, seenCount);
         }
+    }
+
+    private WatchCursor<R> add(FluxSink<Change<R>> sink, long fromIndex, int seenCount) {
+        WatchCursor<R> cursor = new WatchCursor<>(ring, loop, sink, fromIndex);
+        cursor.skip(seenCount);
+        cursors.add(cursor);
+        cursorCount = cursors.size();
+        sink.onDispose(() -> loop.execute(() -> leave(cursor)));
+        sink.onRequest(count -> cursor.requested());
+        return cursor;
     }
 
     private void leave(WatchCursor<R> cursor) {
         cursors.remove(cursor);
+        beforeFirst.remove(cursor);
         cursorCount = cursors.size();
     }
 
@@ -170,6 +228,8 @@ public final class WatchRegistry<R> {
         if (!changes.isEmpty()) {
             endAll(WatchCursor::hasMissedChanges, this::compacted);
             cursors.forEach(cursor -> cursor.added(firstNew));
+            hasAdvanced = true;
+            findFirstChanges();
             topics.added(withTopics, ring.addedBytes() - bytesBefore);
             keptBytes = ring.bytes();
         }
@@ -200,9 +260,15 @@ public final class WatchRegistry<R> {
 
     /** Likewise, with the newest snapshot: if that is the restored one, it tells which entry has this index. */
     public void restored(long index, @Nullable SnapshotMeta newest) {
+        boolean isLater = index > ring.lastIndex();
         jump(index);
         if (newest != null) {
             ring.beginsAfter(newest);
+        }
+        // A later snapshot is restored next.
+        if (isLater && (newest == null || newest.index() <= index)) {
+            hasAdvanced = true;
+            findFirstChanges();
         }
     }
 
@@ -217,6 +283,7 @@ public final class WatchRegistry<R> {
     /** Ends all watches; on the loop only. */
     public void close(RaftException cause) {
         closed = cause;
+        beforeFirst.clear();
         endAll(cursor -> true, () -> cause);
         topics.close(cause);
     }

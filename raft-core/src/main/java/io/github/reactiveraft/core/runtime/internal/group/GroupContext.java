@@ -22,6 +22,7 @@ import reactor.core.scheduler.Scheduler;
  * @param threads where the state machine is called
  * @param files its files, if it has any
  * @param host what it shares with other groups
+ * @param use keeps other nodes from the state machine
  */
 public record GroupContext(
         RaftSettings settings,
@@ -31,13 +32,14 @@ public record GroupContext(
         StepObserver observer,
         MachineThreads threads,
         MachineFiles files,
-        GroupHost host) {
+        GroupHost host,
+        MachineUse use) {
 
     public static GroupContext of(NodeParts parts, MachineThreads threads) {
-        return of(parts, threads, GroupHost.ALONE);
+        return of(parts, threads, GroupHost.ALONE, new MachineUse());
     }
 
-    public static GroupContext of(NodeParts parts, MachineThreads threads, GroupHost host) {
+    public static GroupContext of(NodeParts parts, MachineThreads threads, GroupHost host, MachineUse use) {
         return new GroupContext(
                 parts.settings(),
                 parts.loop(),
@@ -46,7 +48,8 @@ public record GroupContext(
                 parts.observer(),
                 threads,
                 new MachineFiles(),
-                host);
+                host,
+                use);
     }
 
     /**
@@ -67,7 +70,7 @@ public record GroupContext(
     }
 
     public GroupContext with(Scheduler otherLoop, NodeTime otherTime) {
-        return new GroupContext(settings, otherLoop, otherTime, random, observer, threads, files, host);
+        return new GroupContext(settings, otherLoop, otherTime, random, observer, threads, files, host, use);
     }
 
     /** A new limit for waiting requests. On a host, the objects around a request count as 256 bytes of its memory. */

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.core.runtime.internal.log;
 
 import io.github.reactiveraft.api.model.EntryBatch;
+import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.EntryType;
 import io.github.reactiveraft.api.model.SnapshotAdoption;
 import io.github.reactiveraft.core.protocol.Effect;
@@ -32,6 +33,7 @@ public final class EntryTimestamps implements StepObserver {
 
     private final GroupContext group;
     private final LogClock logClock;
+    private final StartPoint start;
     /** How far the log's time is ahead of the wall clock; 0 if they are about the same. */
     private volatile long aheadMillis;
 
@@ -39,10 +41,17 @@ public final class EntryTimestamps implements StepObserver {
     private long warnedAt;
 
     /** @param lastTimestamp of the last entry, 0 if there is none */
-    public EntryTimestamps(GroupContext group, long lastTimestamp) {
+    public EntryTimestamps(GroupContext group, EntryId last, long lastTimestamp) {
+        // A handshake that got lost is repeated within two election timeouts.
+        Duration timeout = group.timing().electionTimeoutMax().multipliedBy(3);
+        this.start = new StartPoint(group.time(), last, lastTimestamp, group.loop(), timeout);
         this.group = group;
         this.logClock =
                 new LogClock(lastTimestamp, group.time().nanos(), group.time().wallMillis());
+    }
+
+    public StartPoint start() {
+        return start;
     }
 
     /** The timestamp for new entries, in milliseconds since the epoch. */
@@ -69,6 +78,7 @@ public final class EntryTimestamps implements StepObserver {
     /** The current leader has told its time, in answer to a request at this monotonic time. */
     public void heardLeader(LogClock.Reading leader, long askedAt) {
         logClock.followLeader(leader, askedAt, group.time().nanos());
+        start.onLeaderTime(leader.millis(), askedAt);
     }
 
     @Override
@@ -78,6 +88,7 @@ public final class EntryTimestamps implements StepObserver {
                 written(event, write);
             }
         }
+        start.onStep(event, view);
         group.observer().onStep(event, effects, view);
     }
 

@@ -1,7 +1,9 @@
 package io.github.reactiveraft.core.runtime.internal.node;
 
+import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.model.Sender;
+import io.github.reactiveraft.api.model.TermRun;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.core.protocol.ClusterBindingState;
@@ -15,6 +17,7 @@ import io.github.reactiveraft.core.runtime.internal.monitor.NodeHealth;
 import io.github.reactiveraft.core.runtime.internal.monitor.NodeMeters;
 import io.github.reactiveraft.core.runtime.internal.peer.Handshaker;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -45,7 +48,11 @@ final class LoopParts {
             Supplier<Effect.Handler> effects,
             Consumer<PeerReply> heard,
             Consumer<Throwable> failure) {
-        logClock = new EntryTimestamps(group, recovered.lastTimestamp());
+        List<TermRun> terms = recovered.termRuns();
+        EntryId last = terms.isEmpty()
+                ? recovered.base()
+                : new EntryId(terms.get(terms.size() - 1).term(), recovered.lastIndex());
+        logClock = new EntryTimestamps(group, last, recovered.lastTimestamp());
         handshaker = new Handshaker(group, transport, this::loop, logClock, this::introduced);
         peers = new PeerClients(group, transport, () -> loop().view(), heard, handshaker);
         contacts = new InboundRequestTracker(group.withContactClock(), peers, logClock);

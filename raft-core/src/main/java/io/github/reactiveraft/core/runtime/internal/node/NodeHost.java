@@ -73,7 +73,8 @@ public final class NodeHost<C, Q, R> {
     private Mono<Void> stop() {
         Mono<Void> rest =
                 Mono.defer(transport::stop).then(context.files().close()).then(storage.runOnIo(storage.log()::close));
-        return context.threads() instanceof BlockingThreads ? machineIdle().then(rest) : rest;
+        return (context.threads() instanceof BlockingThreads ? machineIdle().then(rest) : rest)
+                .doOnTerminate(context.use()::end);
     }
 
     /** Keeps the directory locked meanwhile, so that no second node starts on a store that is still in use. */

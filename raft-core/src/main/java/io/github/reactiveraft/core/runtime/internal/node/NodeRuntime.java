@@ -22,8 +22,8 @@ import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.IoLane;
 import io.github.reactiveraft.core.runtime.internal.admin.OperatorRequests;
 import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
+import io.github.reactiveraft.core.runtime.internal.client.LocalWatches;
 import io.github.reactiveraft.core.runtime.internal.client.StaleWatchGuard;
-import io.github.reactiveraft.core.runtime.internal.client.WatchRegistry;
 import io.github.reactiveraft.core.runtime.internal.compat.LegacyIdentityChecks;
 import io.github.reactiveraft.core.runtime.internal.diagnosis.NodeDiagnosis;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
@@ -347,8 +347,8 @@ public final class NodeRuntime<C, Q, R> {
         return frontend;
     }
 
-    public WatchRegistry<R> watches() {
-        return state.watches;
+    public LocalWatches<R> watches() {
+        return state.localWatches;
     }
 
     public StaleWatchGuard staleWatches() {

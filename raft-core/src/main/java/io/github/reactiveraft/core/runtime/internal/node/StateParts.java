@@ -7,6 +7,7 @@ import io.github.reactiveraft.core.replicated.Applied;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.internal.client.ChangeRing;
 import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
+import io.github.reactiveraft.core.runtime.internal.client.LocalWatches;
 import io.github.reactiveraft.core.runtime.internal.client.WatchRegistry;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
@@ -23,6 +24,7 @@ import io.github.reactiveraft.core.runtime.internal.state.StateDigests;
 final class StateParts<C, R> {
 
     final WatchRegistry<R> watches;
+    final LocalWatches<R> localWatches;
     final Replica<C, R> replica;
     final StateDigests<R> digests;
     final Applier<C, R> applier;
@@ -49,8 +51,15 @@ final class StateParts<C, R> {
         ChangeRing<R> changes = new ChangeRing<>(
                 machine.resultCodec(), group.limits().watchBytes(), snapshot == null ? 0 : snapshot.index());
         watches = new WatchRegistry<>(
-                group.self(), changes, loop::execute, frontend.reads().caughtUp(), machine::topicOf, group.loop());
-        replica = new Replica<>(machine);
+                group.self(),
+                changes,
+                loop::execute,
+                frontend.reads().caughtUp(),
+                machine::topicOf,
+                group.loop(),
+                base.logClock.start());
+        localWatches = new LocalWatches<>(watches, machine::resultCodec);
+        replica = new Replica<>(machine, group.use()::changing);
         digests = new StateDigests<>(group, replica, machine.resultCodec());
         Stopwatch stopwatch = base.meters.stopwatch(NodeMetrics.Listener::applied);
         applier = new Applier<>(group, log, replica, snapshots, digests, stopwatch, this::publish);

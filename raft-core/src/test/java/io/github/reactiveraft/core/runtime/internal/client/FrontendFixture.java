@@ -7,6 +7,7 @@ import io.github.reactiveraft.core.runtime.Adder;
 import io.github.reactiveraft.core.runtime.Bench;
 import io.github.reactiveraft.core.runtime.LabLoop;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.group.MachineUse;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,7 +61,8 @@ class FrontendFixture {
                 given.observer(),
                 given.threads(),
                 given.files(),
-                given.host());
+                given.host(),
+                new MachineUse());
         ClientFrontend<Long, Long, Long> frontend = new ClientFrontend<>(
                 lab.loop,
                 machine,

@@ -6,12 +6,17 @@ import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftException.Compacted;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.model.EntryId;
+import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.runtime.Words;
+import io.github.reactiveraft.core.runtime.internal.log.StartPoint;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.reactivestreams.Subscription;
@@ -37,11 +42,29 @@ class WatchFixture {
 
     final Mono<Void> caughtUp = isCaughtUp.asMono();
     final VirtualTimeScheduler timers = VirtualTimeScheduler.create();
+    long wallMillis;
+    final NodeTime clock = new NodeTime() {
+        @Override
+        public long nanos() {
+            return timers.now(TimeUnit.NANOSECONDS);
+        }
+
+        @Override
+        public long wallMillis() {
+            return wallMillis;
+        }
+    };
     WatchRegistry<Long> watches = registry();
     int taskCount;
 
     final WatchRegistry<Long> registry() {
-        return new WatchRegistry<>(Words.N1, ring, tasks::add, caughtUp, this::topicOf, timers);
+        StartPoint start = new StartPoint(clock, EntryId.NONE, 0, timers, Duration.ofSeconds(1));
+        start.onLeader(1, 0, false);
+        return registry(start);
+    }
+
+    final WatchRegistry<Long> registry(StartPoint start) {
+        return new WatchRegistry<>(Words.N1, ring, tasks::add, caughtUp, this::topicOf, timers, start);
     }
 
     String topicOf(long change) {

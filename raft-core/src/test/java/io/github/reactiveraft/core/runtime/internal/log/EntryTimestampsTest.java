@@ -61,7 +61,7 @@ class EntryTimestampsTest {
 
     @Test
     void commandOfThePresentLeaderIsBelievedRatherThanTheWallClock() {
-        EntryTimestamps clock = new EntryTimestamps(bench.group(), 1_000);
+        EntryTimestamps clock = new EntryTimestamps(bench.group(), EntryId.NONE, 1_000);
 
         step(clock, append(7, 1, entries(2, 5)), entries(2, 5));
 
@@ -70,7 +70,7 @@ class EntryTimestampsTest {
 
     @Test
     void entriesOfFormerLeadersDoNotSayHowLateItIs() {
-        EntryTimestamps clock = new EntryTimestamps(bench.group(), 1_000);
+        EntryTimestamps clock = new EntryTimestamps(bench.group(), EntryId.NONE, 1_000);
 
         step(clock, append(8, 1, entries(2, 5)), entries(2, 5));
 
@@ -79,7 +79,7 @@ class EntryTimestampsTest {
 
     @Test
     void firstEntryOfALeaderDoesNotSayHowLateItIs() {
-        EntryTimestamps clock = new EntryTimestamps(bench.group(), 1_000);
+        EntryTimestamps clock = new EntryTimestamps(bench.group(), EntryId.NONE, 1_000);
 
         step(clock, append(7, 1, Words.noop(2)), Words.noop(2));
 
@@ -88,7 +88,7 @@ class EntryTimestampsTest {
 
     @Test
     void snapshotIsALimitThatItDoesNotFallBehind() {
-        EntryTimestamps clock = new EntryTimestamps(bench.group(), 1_000);
+        EntryTimestamps clock = new EntryTimestamps(bench.group(), EntryId.NONE, 1_000);
         EntryId last = new EntryId(7, 9_000);
         SnapshotAdoption adoption = new SnapshotAdoption(Words.snapshot(9_000), last, true);
 
@@ -102,7 +102,7 @@ class EntryTimestampsTest {
 
     @Test
     void entriesThatWereRemovedDoNotCount() {
-        EntryTimestamps clock = new EntryTimestamps(bench.group(), 1_000);
+        EntryTimestamps clock = new EntryTimestamps(bench.group(), EntryId.NONE, 1_000);
         step(clock, append(7, 1, entries(2, 5_000)), entries(2, 5_000));
 
         clock.onStep(
@@ -115,7 +115,7 @@ class EntryTimestampsTest {
 
     @Test
     void commandThatThisMemberTookSettlesTheTime() {
-        EntryTimestamps clock = new EntryTimestamps(bench.group(), 1_000);
+        EntryTimestamps clock = new EntryTimestamps(bench.group(), EntryId.NONE, 1_000);
         long taken = clock.now();
         step(clock, new Proposed(List.of(), taken), entries(2, 2));
 
@@ -126,7 +126,7 @@ class EntryTimestampsTest {
 
     @Test
     void clockThatIsFarOffIsToldOnce() {
-        EntryTimestamps clock = new EntryTimestamps(bench.group(), 1_000);
+        EntryTimestamps clock = new EntryTimestamps(bench.group(), EntryId.NONE, 1_000);
 
         step(clock, append(7, 4, entries(2, 5)), entries(2, 5));
         step(clock, append(7, 5, entries(6, 9)), entries(6, 9));
@@ -140,7 +140,7 @@ class EntryTimestampsTest {
 
     @Test
     void entriesThatComeLateSayNothingAboutClocks() {
-        EntryTimestamps clock = new EntryTimestamps(bench.group(), 1_000);
+        EntryTimestamps clock = new EntryTimestamps(bench.group(), EntryId.NONE, 1_000);
 
         step(clock, append(7, 9, entries(2, 5)), entries(2, 5));
 

@@ -1,0 +1,154 @@
+package io.github.reactiveraft.core.runtime.internal.log;
+
+import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.model.EntryId;
+import io.github.reactiveraft.api.spi.NodeTime;
+import io.github.reactiveraft.core.protocol.Event;
+import io.github.reactiveraft.core.protocol.RaftView;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import reactor.core.scheduler.Scheduler;
+
+/**
+ * Where in the log this node has started: it tells the entries that the node replays or catches up on from new ones.
+ *
+ * <p>An old entry was committed when the node first heard of a leader. That alone is not enough, because the others go
+ * on while this node connects. So an old entry was also in this node's log at the start, or has a timestamp before the
+ * start. The leader's answer to a handshake gives that time to within a round trip, and the wall clock may refine it.
+ * Without such an answer, an entry counts as new rather than being missed. On the loop only, unless a method says so.
+ */
+public final class StartPoint {
+
+    /** The log's time and a monotonic clock differ by less than one part in this many. */
+    private static final int DRIFT = 100;
+
+    private final NodeTime time;
+    private final EntryId lastStored;
+    private final long lastStoredTimestamp;
+    private final Scheduler timers;
+    private final Duration timeout;
+    private final long startedAt;
+
+    private final long wallAtStart;
+
+    /** The log's time at the start; 0 until the leader has told its time. */
+    private long timestamp;
+
+    private long leaderTerm;
+    private long leaderCommitIndex;
+    private boolean hasLeaderTime;
+    private boolean isKnown;
+    private @Nullable Runnable waiter;
+
+    /**
+     * @param lastStored the end of the log at the start
+     * @param timers runs on the loop
+     * @param timeout for the leader's time
+     */
+    public StartPoint(NodeTime time, EntryId lastStored, long lastStoredTimestamp, Scheduler timers, Duration timeout) {
+        this.time = time;
+        this.lastStored = lastStored;
+        this.lastStoredTimestamp = lastStoredTimestamp;
+        this.timers = timers;
+        this.timeout = timeout;
+        this.startedAt = time.nanos();
+        this.wallAtStart = time.wallMillis();
+    }
+
+    void onStep(Event event, RaftView view) {
+        if (isKnown && leaderTerm > 0) {
+            return;
+        }
+        if (view.role() == Role.LEADER) {
+            onLeader(view.term(), 0, false);
+        } else if (event instanceof Event.AppendReceived received
+                && received.request().term() >= view.term()) {
+            // Only a cluster with an id has handshakes with each leader.
+            onLeader(
+                    received.request().term(),
+                    received.request().commitIndex(),
+                    view.binding().hasId());
+        }
+    }
+
+    /** A leader is known. Its first message counts: the entries of earlier terms are committed before it serves. */
+    public void onLeader(long term, long commitIndex, boolean tellsTime) {
+        if (term > leaderTerm) {
+            leaderTerm = term;
+            leaderCommitIndex = commitIndex;
+        }
+        if (hasLeaderTime || !tellsTime) {
+            becomeKnown();
+        }
+    }
+
+    /** The leader has read the log's time after this monotonic time, and before now. */
+    public void onLeaderTime(long millis, long askedAt) {
+        if (hasLeaderTime) {
+            return;
+        }
+        hasLeaderTime = true;
+        long passed = millisSinceStart(time.nanos());
+        long earliest = millis - passed - passed / DRIFT - 1;
+        long latest = millis - millisSinceStart(askedAt) + 1;
+        timestamp = wallAtStart >= earliest && wallAtStart <= latest ? wallAtStart : earliest;
+        if (leaderTerm > 0) {
+            becomeKnown();
+        }
+    }
+
+    private long millisSinceStart(long nanos) {
+        return TimeUnit.NANOSECONDS.toMillis(nanos - startedAt);
+    }
+
+    private void becomeKnown() {
+        isKnown = true;
+        Runnable waiting = waiter;
+        waiter = null;
+        if (waiting != null) {
+            waiting.run();
+        }
+    }
+
+    /** Whether {@link #isAfter} can be asked. */
+    public boolean isKnown() {
+        return isKnown;
+    }
+
+    /** Runs the task when this is known, or when the timeout has passed; there is one such task. */
+    public void whenKnown(Runnable task) {
+        if (waiter == null) {
+            waiter = task;
+            timers.schedule(this::becomeKnown, timeout.toNanos(), TimeUnit.NANOSECONDS);
+        }
+    }
+
+    /** The monotonic time; from any thread. */
+    public long nanos() {
+        return time.nanos();
+    }
+
+    /** Whether the entry is old. */
+    public boolean isAfter(WatchPosition entry) {
+        boolean wasStored = entry.index() <= lastStored.index()
+                && entry.term() <= lastStored.term()
+                && entry.timestamp() <= lastStoredTimestamp;
+        return wasCommitted(entry) && (wasStored || entry.timestamp() < timestamp);
+    }
+
+    /**
+     * Whether the log up to this entry has no command that was submitted after a monotonic time. Entries without a
+     * command repeat the timestamp before them, so a snapshot that ends with those of a new member is still old.
+     */
+    public boolean hasNoCommandSince(WatchPosition last, long nanos) {
+        long passed = millisSinceStart(nanos);
+        long since = timestamp + (wasCommitted(last) ? passed - passed / DRIFT : 0);
+        return isAfter(last) || (hasLeaderTime && last.timestamp() < since);
+    }
+
+    private boolean wasCommitted(WatchPosition entry) {
+        return entry.term() < leaderTerm || entry.index() <= leaderCommitIndex;
+    }
+}
