@@ -46,6 +46,7 @@ final class Convergence {
             operate();
         }
         machines.requireSound();
+        await(LEADER_LIMIT, "a leader that is a voter", this::isLedByVoter);
         await(AGREEMENT_LIMIT, "all sound members having applied the same", this::isAgreed);
         long term = highestTerm();
         cluster.advance(QUIET);
@@ -113,6 +114,14 @@ final class Convergence {
 
     private long leaderCount() {
         return machines.trusted().stream().filter(cluster::isLeader).count();
+    }
+
+    /** A leader that a change has left without a vote serves on for a moment, and then transfers its leadership. */
+    private boolean isLedByVoter() {
+        return machines.trusted().stream()
+                .filter(cluster::isLeader)
+                .map(cluster::id)
+                .anyMatch(cluster.checks().membership()::hasVoter);
     }
 
     private long highestTerm() {

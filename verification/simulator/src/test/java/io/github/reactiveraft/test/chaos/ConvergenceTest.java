@@ -1,11 +1,14 @@
 package io.github.reactiveraft.test.chaos;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftAdmin;
 import io.github.reactiveraft.test.disk.Quiet;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import reactor.core.scheduler.Scheduler;
@@ -41,6 +44,23 @@ class ConvergenceTest {
         int follower = (bench.start() + 1) % 3;
         bench.cluster.kill(follower);
         bench.machines.giveUp(follower);
+
+        assertThatCode(convergence::check).doesNotThrowAnyException();
+    }
+
+    /** It leads for another heartbeat interval after the change, which can be longer than the last operations take. */
+    @Test
+    void leaderThatHasLostItsVoteMayStillTransferItsLeadership() {
+        int leader = bench.start();
+        bench.advance(1_000);
+        NodeId demoted = bench.cluster.id(leader);
+        RaftAdmin admin = bench.cluster.node(leader).orElseThrow().admin();
+        admin.members()
+                .flatMapMany(
+                        now -> admin.changeMembers(now.without(demoted.value()).withLearner(demoted.value())))
+                .subscribe(step -> {}, bench.cluster.simulation()::fail);
+        bench.cluster.runUntil(() -> !bench.cluster.checks().membership().hasVoter(demoted), Duration.ofSeconds(5));
+        assertThat(bench.cluster.isLeader(leader)).isTrue();
 
         assertThatCode(convergence::check).doesNotThrowAnyException();
     }
