@@ -32,7 +32,9 @@ class FacadeOnlyTest {
                             "io.github.reactiveraft.core.*..",
                             "io.github.reactiveraft.test..")
                     // A state machine that keeps files reports their failures with it.
-                    .and(not(nameMatching(".*\\.StorageException(\\$Reason)?"))))
+                    .and(not(nameMatching(".*\\.StorageException(\\$Reason)?")))
+                    // A demonstration leaves no files behind.
+                    .and(not(nameMatching(".*\\.MemoryStorage"))))
             .allowEmptyShould(true);
 
     @ArchTest

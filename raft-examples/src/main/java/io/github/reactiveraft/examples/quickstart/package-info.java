@@ -1,0 +1,5 @@
+/** A replicated counter in one file, to copy. */
+@NullMarked
+package io.github.reactiveraft.examples.quickstart;
+
+import org.jspecify.annotations.NullMarked;
