@@ -39,11 +39,11 @@ class LeaseExamplesTest {
         var cluster = clusters.simulated(RecipeMachine::new);
         Recipes recipes = Recipes.over(cluster.backgroundClient("c1"), Duration.ofSeconds(10), cluster.scheduler());
         Mono<String> work = recipes.lock("report").guard(Mono.just("done"));
-        StepVerifier.create(cluster.drive(work)).expectNext("done").verifyComplete();
+        StepVerifier.create(work).expectNext("done").verifyComplete();
 
         cluster.crash(cluster.leader());
 
-        StepVerifier.create(cluster.drive(work)).expectNext("done").verifyComplete();
+        StepVerifier.create(work).expectNext("done").verifyComplete();
     }
     // end
 

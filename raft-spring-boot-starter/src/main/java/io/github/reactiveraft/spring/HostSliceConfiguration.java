@@ -8,13 +8,11 @@ import io.github.reactiveraft.test.RaftClusterExtension;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import reactor.core.scheduler.Scheduler;
@@ -52,13 +50,7 @@ final class HostSliceConfiguration {
         return hosts;
     }
 
-    @Bean
-    DisposableBean raftBlockingCalls(HostCluster hosts) {
-        return hosts.driveBlockingCalls()::dispose;
-    }
-
     @Bean(name = RaftAutoConfiguration.CLIENT, destroyMethod = "")
-    @DependsOn("raftBlockingCalls")
     HostClient raftClient(HostCluster hosts) {
         return hosts.backgroundClient();
     }

@@ -26,8 +26,8 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
  *
  * <p>Each test gets a new context, with a {@link RaftCluster} that has a leader, a {@link RaftClient} and, as in
  * production, a {@code ServiceClient} or {@link Recipes}. A {@link RaftNode} is n1, until that crashes. Time moves
- * while the test's thread is in {@code block()} or in an adapter of the recipes. Wrap other subscriptions in
- * {@code cluster.drive(...)}, or they wait for ever. {@link Seeds} repeats a test with several seeds.
+ * while the test's thread waits in a StepVerifier, in {@code block()} or in an adapter of the recipes. {@link Seeds}
+ * repeats a test with several seeds.
  *
  * <p>With {@code raft.hosting.enabled}, the context has a {@code HostCluster} with all groups instead.
  *

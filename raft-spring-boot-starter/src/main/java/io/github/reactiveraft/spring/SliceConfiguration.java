@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -25,7 +24,6 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
@@ -81,21 +79,13 @@ final class SliceConfiguration {
         };
     }
 
-    /** Before the other beans, because their users may block while they are initialized. */
-    @Bean
-    DisposableBean raftBlockingCalls(RaftCluster<?, ?, ?> cluster) {
-        return cluster.driveBlockingCalls()::dispose;
-    }
-
     @Bean(destroyMethod = "")
-    @DependsOn("raftBlockingCalls")
     RaftClient<?, ?, ?> raftClient(RaftCluster<?, ?, ?> cluster) {
         return cluster.backgroundClient("application");
     }
 
     @Bean(destroyMethod = "")
     @Fallback
-    @DependsOn("raftBlockingCalls")
     RaftNode<?, ?, ?> raftNode(RaftCluster<?, ?, ?> cluster) {
         return cluster.node(1).raft().orElseThrow();
     }
@@ -112,7 +102,6 @@ final class SliceConfiguration {
     /** Lazy, because only a cluster of the recipes can have it. */
     @Bean(destroyMethod = "")
     @Lazy
-    @DependsOn("raftBlockingCalls")
     @ConditionalOnMissingBean
     Recipes raftRecipes(
             Optional<RaftCluster<RecipeMessage, RecipeMessage, RecipeMessage>> ofRecipes, RaftProperties properties) {

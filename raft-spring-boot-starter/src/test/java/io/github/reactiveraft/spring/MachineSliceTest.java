@@ -32,7 +32,7 @@ class MachineSliceTest {
             RaftClusters clusters, TestInfo test, @Autowired RaftClient<Long, String, Long> client) {
         assertThat(test.getDisplayName()).isEqualTo("seed " + cluster.seed()).isEqualTo("seed " + clusters.seed());
         assertThat(cluster.nodes()).hasSize(5);
-        assertThat(cluster.drive(client.submit(5L)).block()).isEqualTo(5);
+        StepVerifier.create(client.submit(5L)).expectNext(5L).verifyComplete();
 
         cluster.nodes().forEach(cluster::restart);
 
@@ -53,7 +53,7 @@ class MachineSliceTest {
             cluster.advance(Duration.ofSeconds(5));
             Duration before = cluster.elapsed();
 
-            StepVerifier.create(cluster.drive(node.submit(1L))).verifyError(RaftException.class);
+            StepVerifier.create(node.submit(1L)).verifyError(RaftException.class);
 
             assertThat(cluster.elapsed().minus(before)).isLessThan(Duration.ofSeconds(1));
         }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.ContextConfiguration;
 import reactor.core.publisher.Mono;
+import reactor.test.StepVerifier;
 
 @RaftTest
 @ContextConfiguration(classes = Reports.class)
@@ -36,8 +37,8 @@ class RecipesSliceTest {
         Mono<Long> work = Mono.delay(Duration.ofSeconds(15), cluster.scheduler());
         cluster.crash(cluster.leader());
 
-        cluster.drive(Mono.when(reports.oneAtATime(work), reports.oneAtATime(work)))
-                .block();
+        StepVerifier.create(Mono.when(reports.oneAtATime(work), reports.oneAtATime(work)))
+                .verifyComplete();
 
         assertThat(cluster.elapsed()).isGreaterThan(Duration.ofSeconds(30));
     }

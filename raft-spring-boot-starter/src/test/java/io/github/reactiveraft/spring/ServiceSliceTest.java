@@ -79,7 +79,7 @@ class ServiceSliceTest {
     void errorEndsTheStreamWithAnEvent() {
         Table<String, String> undeclared = Table.of("undeclared", String.class, String.class);
 
-        StepVerifier.create(cluster.drive(events.follow(undeclared, Range.all(), new HttpHeaders())))
+        StepVerifier.create(events.follow(undeclared, Range.all(), new HttpHeaders()))
                 .expectNextCount(1)
                 .expectNextMatches(event -> "failure".equals(event.event()))
                 .verifyComplete();

@@ -167,8 +167,9 @@ public final class ClusterNode<C, Q, R> {
     }
 
     /**
-     * The production node, for methods that are missing here and for subscriptions in the background: its publishers do
-     * not move virtual time. They get no signal when the node crashes. Empty while the node is down or starting.
+     * The production node, for methods that are missing here and for subscriptions in the background:
+     * {@code subscribe()} moves no virtual time. Subscribers get no signal when the node crashes. Empty while the node
+     * is down or starting.
      */
     public Optional<RaftNode<C, Q, R>> raft() {
         return cluster.node(index);

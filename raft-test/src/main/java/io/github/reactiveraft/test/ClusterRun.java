@@ -27,6 +27,7 @@ final class ClusterRun {
     private final String reproduction;
     private final Scheduler clients;
     private final Thread owner = Thread.currentThread();
+    private long callCount;
 
     ClusterRun(SimCluster<?, ?, ?> cluster, NodeProcesses processes, String reproduction) {
         this(
@@ -133,6 +134,11 @@ final class ClusterRun {
                 + cluster.status(node).map(Object::toString).orElse("is starting");
     }
 
+    /** Grows whenever the test does something with the cluster. Only differences mean something. */
+    long useCount() {
+        return callCount + simulation.scheduledCount();
+    }
+
     void requireOwner() {
         if (!isOwner()) {
             throw new IllegalStateException("This cluster, seed "
@@ -140,5 +146,6 @@ final class ClusterRun {
                     + ", which made it; thread " + Thread.currentThread().getName()
                     + " cannot use it: make one there, or give the operator that went there the cluster's scheduler()");
         }
+        callCount++;
     }
 }

@@ -23,6 +23,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import reactor.core.Disposable;
+import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -74,7 +75,7 @@ public final class HostCluster {
 
     /** Calls {@link HostAdmin#createGroup}, and moves time. */
     public Mono<Void> createGroup(GroupSpec spec) {
-        return drive(client.admin().createGroup(spec));
+        return driven(client.admin().createGroup(spec));
     }
 
     /** A new client of one group, in another process. Its publishers move time. */
@@ -85,22 +86,22 @@ public final class HostCluster {
     /** Adds a newcomer, and moves time until the cluster is balanced. */
     public Mono<Placement> add(String host) {
         NodeId id = own(host).id();
-        return drive(client.admin().addHost(id, cluster.network().address(id)).last());
+        return driven(client.admin().addHost(id, cluster.network().address(id)).last());
     }
 
     /**
      * Moves time until the catalog's leader finds the cluster balanced. It takes a few heartbeats to notice a fault.
      */
     public Mono<Placement> awaitBalance() {
-        return drive(client.admin().awaitBalance().last());
+        return driven(client.admin().awaitBalance().last());
     }
 
-    /** A client of all groups and of the catalog that moves no time. Wrap its calls in {@link #drive}. */
+    /** A client of all groups and of the catalog that behaves like {@link RaftCluster#backgroundClient}. */
     public HostClient backgroundClient() {
         return client;
     }
 
-    /** The production host, whose publishers move no time. Empty while it is down or starting. */
+    /** The production host, for which {@code subscribe()} moves no time. Empty while it is down or starting. */
     public Optional<RaftHost> host(String name) {
         return own(name).running();
     }
@@ -150,17 +151,18 @@ public final class HostCluster {
 
     /** See {@link RaftCluster#drive(Mono)}. */
     public <T> Mono<T> drive(Mono<T> whole) {
-        return driver.mono(whole.publishOn(run.clients()));
+        return driver.eager(whole.publishOn(run.clients()));
     }
 
     /** See {@link RaftCluster#drive(Flux)}. */
     public <T> Flux<T> drive(Flux<T> whole) {
-        return driver.flux(whole.publishOn(run.clients(), 1));
+        return driver.eager(whole.publishOn(run.clients(), 1));
     }
 
-    /** See {@link RaftCluster#driveBlockingCalls}. */
+    /** @deprecated {@code block()} always moves time, so this does nothing. */
+    @Deprecated
     public Disposable driveBlockingCalls() {
-        return driver.driveBlockingCalls();
+        return Disposables.single();
     }
 
     /** See {@link RaftCluster#scheduler}. */
@@ -176,6 +178,14 @@ public final class HostCluster {
     /** See {@link RaftCluster#check}. */
     public void check() {
         run.check();
+    }
+
+    TimeDriver driver() {
+        return driver;
+    }
+
+    private <T> Mono<T> driven(Mono<T> call) {
+        return driver.mono(call.publishOn(run.clients()));
     }
 
     private SimHost own(String host) {

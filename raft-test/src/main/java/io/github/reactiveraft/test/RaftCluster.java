@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import reactor.core.Disposable;
+import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -27,12 +28,12 @@ import reactor.core.scheduler.Scheduler;
  * StepVerifier.create(cluster.submit(5L)).expectNext(5L).verifyComplete();
  * }</pre>
  *
- * <p><b>Time</b> stands still until the test moves it, by {@link #advance} or by subscribing. To subscribe to a
- * {@code Mono} or {@code Flux} of this class, or to request from it, runs the simulation inside that call until the
- * publisher has ended or the demand is met. A subscription inside a chain, such as the {@code read} in
- * {@code submit(1L).then(read("total"))}, does not: the outermost subscriber runs the simulation for all of them.
- * Operators that subscribe to one publisher after the other wait for one after the other. Wrap what must run
- * concurrently, or has delays of its own, in {@link #drive(Flux)}. All signals come on the test's thread.
+ * <p><b>Time</b> stands still until the test calls {@link #advance} or waits. A StepVerifier moves it while it expects
+ * a signal, and in {@code thenAwait} and {@code expectNoEvent}; {@code block()} moves it until the result is there.
+ * That holds for every publisher that depends on the cluster. The publishers of this class also move time for any other
+ * subscriber, inside its request, until they have ended or the demand is met. So {@code flatMap} and {@code zip} run
+ * them one after the other: wrap what must run concurrently in {@link #drive(Flux)}. All signals come on the test's
+ * thread.
  *
  * <p><b>Failures</b> name the seed and how to repeat the run. The run fails if a safety rule is broken, the state
  * machine throws, replicas differ, or a node stops without a reason. Then all subscribers get an
@@ -117,24 +118,28 @@ public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoClo
         return new TimeDrivingClient<>(backgroundClient(name), driver, run.clients());
     }
 
-    /** A {@link #client} that moves no time, for code with endless subscriptions. Wrap calls in {@link #drive}. */
+    /** A {@link #client} for which {@code subscribe()} moves no time. A StepVerifier and {@code block()} still do. */
     public RaftClient<C, Q, R> backgroundClient(String name) {
         return cluster.client(name, Duration.ofSeconds(10));
     }
 
-    /** Moves time for a Mono that is composed of this cluster's publishers or uses its {@link #scheduler()}. */
+    /**
+     * Moves time for a Mono that is composed of this cluster's publishers or uses its {@link #scheduler()}, whoever
+     * subscribes. It moves inside the request, and so before any step of a StepVerifier.
+     */
     public <T> Mono<T> drive(Mono<T> whole) {
-        return driver.mono(whole);
+        return driver.eager(whole);
     }
 
     /** Like {@link #drive(Mono)}. Time moves only after the whole is subscribed to, so its parts run concurrently. */
     public <T> Flux<T> drive(Flux<T> whole) {
-        return driver.flux(whole);
+        return driver.eager(whole);
     }
 
-    /** Until it is disposed, {@code block()} on the test's thread moves time, without {@link #drive}. */
+    /** @deprecated {@code block()} always moves time, so this does nothing. */
+    @Deprecated
     public Disposable driveBlockingCalls() {
-        return driver.driveBlockingCalls();
+        return Disposables.single();
     }
 
     /** A scheduler in this cluster's virtual time, for operators such as {@code timeout} and {@code delayElement}. */
@@ -222,8 +227,7 @@ public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoClo
     }
 
     /**
-     * Lets virtual time pass. With StepVerifier, use {@code then(() -> cluster.advance(..))} instead of
-     * {@code thenAwait}.
+     * Lets virtual time pass.
      *
      * @throws AssertionError if the run has failed
      * @throws IllegalStateException if called from inside the simulation; use a delay on {@link #scheduler()} there
@@ -262,7 +266,12 @@ public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoClo
      */
     @Override
     public void close() {
+        driver.close();
         cluster.close();
+    }
+
+    TimeDriver driver() {
+        return driver;
     }
 
     /** What a failure of the test should show as well; one of the run itself does so already. */

@@ -43,6 +43,7 @@ public final class RaftClusters {
             described.seed(seed).reproduction(reproduction);
             spec.accept(described);
         });
+        cluster.driver().belongToRunningTest();
         made.add(cluster);
         return cluster;
     }
@@ -52,6 +53,7 @@ public final class RaftClusters {
             Map<String, Function<GroupId, StateMachine<?, ?, ?>>> kinds, Consumer<RaftClusterSpec> spec) {
         HostCluster cluster = HostCluster.simulated(
                 kinds, described -> spec.accept(described.seed(seed).reproduction(reproduction)));
+        cluster.driver().belongToRunningTest();
         hostClusters.add(cluster);
         return cluster;
     }
@@ -62,6 +64,7 @@ public final class RaftClusters {
             made.forEach(RaftCluster::check);
             hostClusters.forEach(HostCluster::check);
         } finally {
+            hostClusters.forEach(hosts -> hosts.driver().close());
             made.forEach(RaftCluster::close);
         }
     }

@@ -25,8 +25,8 @@ public final class ServiceClusters {
     }
 
     /**
-     * A typed {@link RaftCluster#backgroundClient}, which moves no time. Use it for {@code follow}, {@code events} and
-     * {@code consume}, and for calls inside {@link RaftCluster#drive}.
+     * A typed {@link RaftCluster#backgroundClient}, for which {@code subscribe()} moves no time. Use it to run
+     * {@code follow}, {@code events} and {@code consume} in the background.
      *
      * @param name tells clients apart
      */

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
 import reactor.core.CoreSubscriber;
-import reactor.core.Disposable;
 import reactor.core.Exceptions;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -18,10 +18,9 @@ import reactor.core.publisher.Operators;
 import reactor.util.context.Context;
 
 /**
- * Makes subscribers move virtual time. In a simulation nothing happens unless somebody moves time, and while
- * StepVerifier waits for a signal it only waits. So the publishers of the test kit are wrapped: whoever subscribes to
- * one, or requests from one, runs the simulation on its own thread, inside that very call, until it got what it asked
- * for.
+ * Makes subscribers move virtual time. In a simulation nothing happens unless somebody moves time. So the publishers of
+ * the test kit are wrapped: whoever subscribes to one, or requests from one, runs the simulation on its own thread,
+ * inside that very call, until it got what it asked for.
  *
  * <p>Two kinds of calls have to be told apart. The outermost one comes from the test and finds time standing still: it
  * runs the simulation. Every other comes from inside of a running one: from an operator that subscribes to the next
@@ -30,7 +29,8 @@ import reactor.util.context.Context;
  * subscription: in {@code submit(..).then(read(..))} that one is the submission, over by the time the read begins.
  *
  * <p>Somebody waits from a request until as many elements arrived, or the subscription ended. So a request of n runs
- * until the n-th element and not a task further: what StepVerifier does between two requests happens at that instant.
+ * until the n-th element and not a task further. A subscription of a StepVerifier stops driving as soon as that has a
+ * step to run, and leaves the rest to its {@link Wait}.
  *
  * <p>A drive ends at the latest when its limit is over or the run fails, and then everybody who waits gets the reason
  * as an error. Whoever answers that by waiting again, a retry for one, starts another period, but not for ever: after
@@ -41,9 +41,9 @@ final class TimeDriver {
 
     private static final int MAX_VAIN_COUNT = 100;
 
-    private static final String STILL_WAITING = "still waiting at the limit of virtual time";
     private static final String THREAD_HINT =
-            " (time does not wait for other threads: give operators such as publishOn the cluster's scheduler())";
+            " (time does not wait for other threads: give operators such as publishOn the cluster's scheduler(),"
+                    + " and use StepVerifier.withVirtualTime for delays and timeouts)";
 
     private final ClusterRun run;
     private final Duration limit;
@@ -51,7 +51,12 @@ final class TimeDriver {
     /** Whose demand is not met, in the order they came; empty but during a drive. */
     private final Set<Ride<?>> waiting = new LinkedHashSet<>();
 
+    /** Whose demand is not met, of those that belong to a wait. */
+    private final Set<Ride<?>> ofWaits = new LinkedHashSet<>();
+
     private Mode mode = Mode.STANDING;
+    private @Nullable Wait currentWait;
+    private boolean isOfRunningTest;
     private int vainCount;
     /** Until then nobody waits in vain: something goes on that was to take so long. */
     private Duration occupiedUntil = Duration.ZERO;
@@ -69,16 +74,27 @@ final class TimeDriver {
         this.run = run;
         this.limit = limit;
         this.undriven = new UndrivenTaskCounter(run);
+        WaitingSubscribers.add(this);
     }
 
     /** The same, moving time for its subscribers. */
     <T> Mono<T> mono(Mono<T> source) {
-        return Mono.fromDirect(driven(source));
+        return Mono.fromDirect(driven(source, false));
     }
 
     /** The same, moving time for its subscribers. */
     <T> Flux<T> flux(Flux<T> source) {
-        return Flux.from(driven(source));
+        return Flux.from(driven(source, false));
+    }
+
+    /** The same, moving time inside the request even if a StepVerifier has steps to run first. */
+    <T> Mono<T> eager(Mono<T> source) {
+        return Mono.fromDirect(driven(source, true));
+    }
+
+    /** Like {@link #eager(Mono)}. */
+    <T> Flux<T> eager(Flux<T> source) {
+        return Flux.from(driven(source, true));
     }
 
     /** Moves time by so much; from outside only. */
@@ -95,22 +111,76 @@ final class TimeDriver {
         }
     }
 
-    /** See {@link RaftCluster#driveBlockingCalls}. */
-    Disposable driveBlockingCalls() {
-        return new BlockingCalls(run, undriven, this::runUntil).install();
+    /** Runs the subscription of a wait. */
+    void subscribeFor(Wait wait, Runnable subscription) {
+        undriven.include(() -> onBehalfOf(wait, subscription));
     }
 
-    /** Moves time for the test's thread, which is about to block, also inside of a driven subscription. */
-    private void runUntil(BooleanSupplier isDone) {
+    /** Moves time for the test's thread, which waits, also inside of a driven subscription. */
+    void moveFor(Wait wait, Duration duration, BooleanSupplier isOver) {
+        if (run.simulation().isRunning()) {
+            throw new IllegalStateException("This call blocks inside a callback of the cluster, where it would block a"
+                    + " node's thread in production: compose it with flatMap instead");
+        }
         Mode before = mode;
         mode = before == Mode.STANDING ? Mode.ADVANCING : before;
         try {
-            if (!run.runUntil(isDone, limit)) {
-                throw run.failure("a call still blocks after " + limit + " of virtual time, the limit" + THREAD_HINT);
+            undriven.leaveOut(() -> onBehalfOf(wait, () -> run.runUntil(isOver, duration)));
+        } catch (AssertionError failedRun) {
+            if (!hasDemandOf(wait)) {
+                throw failedRun;
             }
+            stop(demandOf(wait), failedRun);
         } finally {
             mode = before;
         }
+    }
+
+    boolean hasDemandOf(Wait wait) {
+        return !demandOf(wait).isEmpty();
+    }
+
+    /** Tells the subscriptions of a wait that the limit is over; false if none has demand. */
+    boolean failDemandOf(Wait wait) {
+        List<Ride<?>> rides = demandOf(wait);
+        if (!rides.isEmpty()) {
+            onBehalfOf(wait, () -> stop(rides, limitFailure(rides.get(0).complaint())));
+        }
+        return !rides.isEmpty();
+    }
+
+    AssertionError limitFailure(String complaint) {
+        return run.failure(complaint + THREAD_HINT);
+    }
+
+    ClusterRun run() {
+        return run;
+    }
+
+    Duration limit() {
+        return limit;
+    }
+
+    long undrivenCount() {
+        return undriven.count();
+    }
+
+    /** Says that a test is running with this cluster, and will close it. */
+    void belongToRunningTest() {
+        isOfRunningTest = true;
+    }
+
+    boolean isOfRunningTest() {
+        return isOfRunningTest;
+    }
+
+    void close() {
+        isOfRunningTest = false;
+        WaitingSubscribers.remove(this);
+    }
+
+    boolean isOccupied() {
+        return run.elapsed().compareTo(occupiedUntil) < 0;
     }
 
     /** Something begins that takes so long: the limit of those who wait counts from its end. */
@@ -119,8 +189,8 @@ final class TimeDriver {
         occupiedUntil = end.compareTo(occupiedUntil) > 0 ? end : occupiedUntil;
     }
 
-    private <T> Publisher<T> driven(Publisher<T> source) {
-        return subscriber -> drive(() -> source.subscribe(new Ride<>(subscriber, source instanceof Mono)));
+    private <T> Publisher<T> driven(Publisher<T> source, boolean isEager) {
+        return subscriber -> drive(() -> source.subscribe(new Ride<>(subscriber, source instanceof Mono, isEager)));
     }
 
     /** Does something that may make somebody wait, and moves time until nobody does. */
@@ -137,7 +207,7 @@ final class TimeDriver {
         mode = Mode.DRIVING;
         try {
             action.run();
-            while (!waiting.isEmpty()) {
+            while (!isNobodyDriving()) {
                 moveTime();
             }
         } finally {
@@ -148,14 +218,15 @@ final class TimeDriver {
 
     private void moveTime() {
         try {
-            if (run.runUntil(waiting::isEmpty, limit) || runUntilNobodyWaits(occupiedUntil.plus(limit))) {
+            if (run.runUntil(this::isNobodyDriving, limit) || runUntilNobodyWaits(occupiedUntil.plus(limit))) {
                 vainCount = 0;
             } else {
-                stop(run.failure(
-                        waiting.stream().findFirst().map(Ride::complaint).orElse(STILL_WAITING) + THREAD_HINT));
+                stop(
+                        List.copyOf(waiting),
+                        limitFailure(waiting.iterator().next().complaint()));
             }
         } catch (AssertionError failedRun) {
-            stop(failedRun);
+            stop(List.copyOf(waiting), failedRun);
         }
     }
 
@@ -164,20 +235,51 @@ final class TimeDriver {
         Duration left = end.minus(run.elapsed());
         return !left.isNegative()
                 && !left.isZero()
-                && (run.runUntil(waiting::isEmpty, left) || runUntilNobodyWaits(occupiedUntil.plus(limit)));
+                && (run.runUntil(this::isNobodyDriving, left) || runUntilNobodyWaits(occupiedUntil.plus(limit)));
     }
 
-    private void stop(AssertionError reason) {
+    private void stop(List<Ride<?>> rides, AssertionError reason) {
         if (++vainCount > MAX_VAIN_COUNT) {
-            List.copyOf(waiting).forEach(Ride::cancel);
+            rides.forEach(Ride::cancel);
             throw Exceptions.bubble(reason);
         }
-        List.copyOf(waiting).forEach(ride -> ride.stop(reason));
+        rides.forEach(ride -> ride.stop(reason));
     }
 
     private void await(Ride<?> ride) {
         if (mode == Mode.DRIVING) {
             waiting.add(ride);
+        }
+        if (ride.wait != null) {
+            ofWaits.add(ride);
+        }
+    }
+
+    private boolean isNobodyDriving() {
+        for (Ride<?> ride : waiting) {
+            if (ride.isEager || ride.wait == null || !ride.wait.movesTimeItself()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private List<Ride<?>> demandOf(Wait wait) {
+        return ofWaits.stream().filter(ride -> wait.equals(ride.wait)).toList();
+    }
+
+    /** The subscriptions that begin meanwhile belong to this wait. Any thread may call this. */
+    private void onBehalfOf(@Nullable Wait wait, Runnable action) {
+        if (!run.isOwner()) {
+            action.run();
+            return;
+        }
+        Wait before = currentWait;
+        currentWait = wait;
+        try {
+            action.run();
+        } finally {
+            currentWait = before;
         }
     }
 
@@ -185,15 +287,18 @@ final class TimeDriver {
     private final class Ride<T> implements CoreSubscriber<T>, Subscription {
         private final CoreSubscriber<? super T> subscriber;
         private final boolean isSingle;
+        private final boolean isEager;
+        private final @Nullable Wait wait = currentWait;
         private final UnaryOperator<Throwable> trueCauses = run.trueCauses();
         private Subscription upstream = Operators.emptySubscription();
         private long requestedCount;
         private long arrivedCount;
         private boolean isOver;
 
-        Ride(Subscriber<? super T> subscriber, boolean isSingle) {
+        Ride(Subscriber<? super T> subscriber, boolean isSingle, boolean isEager) {
             this.subscriber = Operators.toCoreSubscriber(subscriber);
             this.isSingle = isSingle;
+            this.isEager = isEager;
         }
 
         @Override
@@ -229,21 +334,21 @@ final class TimeDriver {
         public void onNext(T value) {
             arrivedCount++;
             if (arrivedCount == requestedCount) {
-                waiting.remove(this);
+                stopWaiting();
             }
-            undriven.include(() -> subscriber.onNext(value));
+            signal(() -> subscriber.onNext(value));
         }
 
         @Override
         public void onError(Throwable error) {
             end();
-            undriven.include(() -> subscriber.onError(trueCauses.apply(error)));
+            signal(() -> subscriber.onError(trueCauses.apply(error)));
         }
 
         @Override
         public void onComplete() {
             end();
-            undriven.include(subscriber::onComplete);
+            signal(subscriber::onComplete);
         }
 
         /** Another one's end may have ended this one already. */
@@ -264,9 +369,18 @@ final class TimeDriver {
                     : complaint + "for " + (requestedCount - arrivedCount) + " of " + requestedCount + " elements";
         }
 
+        private void signal(Runnable signal) {
+            undriven.include(() -> onBehalfOf(wait, signal));
+        }
+
         private void end() {
             isOver = true;
+            stopWaiting();
+        }
+
+        private void stopWaiting() {
             waiting.remove(this);
+            ofWaits.remove(this);
         }
     }
 }

@@ -7,10 +7,8 @@ import io.github.reactiveraft.api.RaftClient;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
-import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -20,12 +18,6 @@ class ThreadsOfTheTestTest {
 
     private final RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(Sum::new);
     private final RaftClient<Long, String, Long> client = cluster.backgroundClient("application");
-    private final Disposable driving = cluster.driveBlockingCalls();
-
-    @AfterEach
-    void stopDriving() {
-        driving.dispose();
-    }
 
     @Test
     void blockingMovesTimeUntilTheResult() {

@@ -19,15 +19,14 @@ import reactor.test.StepVerifier;
 class DrivingTest {
 
     @Test
-    void watchIsRequestedFrom(RaftClusters clusters) {
+    void stepsRunWhereTheyStand(RaftClusters clusters) {
         RaftCluster<Long, String, Long> cluster = clusters.simulated(Tally::new);
 
-        // snippet: request
-        StepVerifier.create(cluster.node(2).watch().map(Change::value), 0)
-                .then(() -> cluster.advance(Duration.ofSeconds(3)))
-                .then(() -> cluster.submit(5L).subscribe())
-                .thenRequest(1)
+        // snippet: watch
+        StepVerifier.create(cluster.node(2).watch().map(Change::value))
+                .then(() -> cluster.submit(5L).block())
                 .expectNext(5L)
+                .expectNoEvent(Duration.ofMinutes(1))
                 .thenCancel()
                 .verify();
         // end
@@ -61,7 +60,7 @@ class DrivingTest {
 
         cluster.nodes().forEach(cluster::isolate);
         Mono<Long> patient = cluster.submit(5L).timeout(Duration.ofSeconds(30), cluster.scheduler());
-        StepVerifier.create(cluster.drive(patient)).verifyError(TimeoutException.class);
+        StepVerifier.create(patient).verifyError(TimeoutException.class);
         // end
     }
 }

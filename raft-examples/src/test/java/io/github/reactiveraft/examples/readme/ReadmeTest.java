@@ -24,6 +24,8 @@ class ReadmeTest {
     private static final List<Path> SOURCES = List.of(
             MAIN.resolve("readme"),
             TEST.resolve("readme"),
+            MAIN.resolve("quickstart"),
+            TEST.resolve("quickstart"),
             MAIN.resolve("kv"),
             MAIN.resolve("sql"),
             TEST.resolve("sql"),
@@ -69,7 +71,7 @@ class ReadmeTest {
                         "contract",
                         "full-disk",
                         "linearizability",
-                        "request",
+                        "watch",
                         "drive",
                         "no-majority",
                         "service-tester",

@@ -1,11 +1,10 @@
 package io.github.reactiveraft.spring.example;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.github.reactiveraft.spring.RaftTest;
 import io.github.reactiveraft.test.RaftCluster;
 import io.github.reactiveraft.test.Seeds;
 import org.springframework.beans.factory.annotation.Autowired;
+import reactor.test.StepVerifier;
 
 // snippet: slice
 @RaftTest(SequenceController.class)
@@ -19,11 +18,11 @@ class SequenceControllerTest {
 
     @Seeds(5)
     void numbersGoOnAfterTheLeaderCrashes() {
-        assertThat(cluster.drive(controller.next("invoices")).block()).isEqualTo(1);
+        StepVerifier.create(controller.next("invoices")).expectNext(1L).verifyComplete();
 
         cluster.crash(cluster.leader());
 
-        assertThat(cluster.drive(controller.next("invoices")).block()).isEqualTo(2);
+        StepVerifier.create(controller.next("invoices")).expectNext(2L).verifyComplete();
     }
 }
 // end

@@ -1,0 +1,124 @@
+package io.github.reactiveraft.test;
+
+import java.lang.reflect.Field;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.reactivestreams.Subscription;
+import reactor.core.CorePublisher;
+import reactor.core.CoreSubscriber;
+import reactor.core.Scannable;
+import reactor.test.scheduler.VirtualTimeScheduler;
+
+/**
+ * Makes a StepVerifier wait in the virtual time of the clusters. A StepVerifier waits only on one latch or, with
+ * {@code withVirtualTime}, on one scheduler. It has no way to be given others, so this replaces the two fields; see
+ * docs/internals/adr/0045-blocking-calls-move-virtual-time.md.
+ */
+final class VerifierClock extends CountDownLatch {
+
+    private final CoreSubscriber<Object> verifier;
+    private final Wait wait;
+    private final BooleanSupplier isDone = () -> getCount() == 0;
+    private final BooleanSupplier isDoneOrHasStep;
+
+    private VerifierClock(CoreSubscriber<Object> verifier, List<TimeDriver> drivers, Queue<?> steps) {
+        super(1);
+        this.verifier = verifier;
+        this.wait = new Wait(drivers, "a StepVerifier still waits for a signal", () -> !steps.isEmpty());
+        this.isDoneOrHasStep = () -> getCount() == 0 || !steps.isEmpty();
+    }
+
+    static void subscribe(CorePublisher<Object> chain, CoreSubscriber<Object> verifier, List<TimeDriver> drivers) {
+        VerifierClock clock;
+        try {
+            clock = new VerifierClock(
+                    verifier, drivers, (Queue<?>) field(verifier, "taskEvents").get(verifier));
+            clock.install();
+        } catch (ReflectiveOperationException | RuntimeException unknown) {
+            subscribeUnknown(chain, verifier, drivers, unknown);
+            return;
+        }
+        clock.wait.subscribe(() -> chain.subscribe(verifier));
+    }
+
+    /** A StepVerifier polls in nanoseconds for a signal, and passes the milliseconds of a step that lets time pass. */
+    @Override
+    public boolean await(long timeout, TimeUnit unit) throws InterruptedException {
+        boolean isVirtual = wait.usesCluster();
+        try {
+            if (getCount() > 0 && unit == TimeUnit.NANOSECONDS) {
+                wait.proceed(isDoneOrHasStep);
+            } else if (getCount() > 0) {
+                wait.pass(Duration.of(timeout, unit.toChronoUnit()), isDone);
+            }
+        } catch (AssertionError failure) {
+            cancel(verifier);
+            throw failure;
+        }
+        return super.await(isVirtual ? 0 : timeout, unit);
+    }
+
+    private void install() throws ReflectiveOperationException {
+        Field scheduler = field(verifier, "virtualTimeScheduler");
+        field(verifier, "completeLatch").set(verifier, this);
+        if (scheduler.get(verifier) instanceof VirtualTimeScheduler reactorTime) {
+            wait.keepPace(reactorTime);
+            scheduler.set(verifier, new BothTimes(reactorTime));
+        }
+    }
+
+    /** With other fields, only those publishers work that move time themselves. The others must not hang. */
+    private static void subscribeUnknown(
+            CorePublisher<Object> chain, CoreSubscriber<Object> verifier, List<TimeDriver> drivers, Exception cause) {
+        Wait wait = new Wait(drivers, "", () -> false);
+        wait.subscribe(() -> chain.subscribe(verifier));
+        if (wait.needsTime()) {
+            cancel(verifier);
+            throw new IllegalStateException(
+                    "This version of StepVerifier cannot move virtual time: wrap the publisher in cluster.drive(..)",
+                    cause);
+        }
+    }
+
+    private static void cancel(CoreSubscriber<Object> verifier) {
+        if (Scannable.from(verifier).scanUnsafe(Scannable.Attr.PARENT) instanceof Subscription subscription) {
+            subscription.cancel();
+        }
+    }
+
+    private static Field field(Object verifier, String name) throws NoSuchFieldException {
+        for (Class<?> type = verifier.getClass(); type != null; type = type.getSuperclass()) {
+            for (Field field : type.getDeclaredFields()) {
+                if (field.getName().equals(name)) {
+                    field.setAccessible(true);
+                    return field;
+                }
+            }
+        }
+        throw new NoSuchFieldException(name);
+    }
+
+    /** What the StepVerifier advances; the operators keep the scheduler that it had. */
+    private final class BothTimes extends VirtualTimeScheduler {
+
+        private final VirtualTimeScheduler reactorTime;
+
+        BothTimes(VirtualTimeScheduler reactorTime) {
+            super(false);
+            this.reactorTime = reactorTime;
+        }
+
+        @Override
+        public void advanceTimeBy(Duration duration) {
+            if (wait.usesCluster() && !isDone.getAsBoolean()) {
+                wait.pass(duration, isDone);
+            } else {
+                reactorTime.advanceTimeBy(duration);
+            }
+        }
+    }
+}

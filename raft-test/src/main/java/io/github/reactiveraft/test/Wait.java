@@ -1,0 +1,150 @@
+package io.github.reactiveraft.test;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import reactor.test.scheduler.VirtualTimeScheduler;
+
+/**
+ * The test's thread waits for one subscription, and moves the time of the clusters that the subscription needs.
+ *
+ * <p>It needs a cluster if it has left it tasks or demand that nobody drives. Otherwise it waits for something real, or
+ * for a hot publisher of a cluster, which look the same. Then real time gets a head start, after which the clusters of
+ * the test move too.
+ */
+final class Wait {
+
+    /** Several clusters, and Reactor's virtual time, take turns of this length. */
+    private static final Duration TURN = Duration.ofMillis(10);
+
+    /** The real time that other threads get before a cluster moves on suspicion, and before a wait fails. */
+    private static final Duration GRACE = Duration.ofSeconds(1);
+
+    private static final Duration REAL_LIMIT = Duration.ofMinutes(1);
+    private static final Duration REAL_TURN = Duration.ofMillis(1);
+
+    private final List<Baseline> baselines;
+    private final String complaint;
+    private final BooleanSupplier hasStep;
+    private final CountDownLatch never = new CountDownLatch(1);
+    private @Nullable VirtualTimeScheduler reactorTime;
+    private boolean isSubscribed;
+    private Duration virtualTime = Duration.ZERO;
+    private Duration realTime = Duration.ZERO;
+
+    /** What had been done with a cluster before the subscription. */
+    private record Baseline(TimeDriver driver, long useCount, long undrivenCount) {
+        boolean isUsed() {
+            return driver.run().useCount() != useCount;
+        }
+    }
+
+    /** @param hasStep whether a StepVerifier has a step to run, such as {@code then} */
+    Wait(List<TimeDriver> drivers, String complaint, BooleanSupplier hasStep) {
+        this.baselines = drivers.stream()
+                .map(driver -> new Baseline(driver, driver.run().useCount(), driver.undrivenCount()))
+                .toList();
+        this.complaint = complaint;
+        this.hasStep = hasStep;
+    }
+
+    /** Keeps the scheduler of {@code withVirtualTime} at the pace of the clusters. */
+    void keepPace(VirtualTimeScheduler scheduler) {
+        reactorTime = scheduler;
+    }
+
+    /** Runs the subscription, so that the clusters know whom its demand belongs to. */
+    void subscribe(Runnable subscription) {
+        Runnable whole = subscription;
+        for (Baseline baseline : baselines) {
+            Runnable inner = whole;
+            whole = () -> baseline.driver().subscribeFor(this, inner);
+        }
+        whole.run();
+        isSubscribed = true;
+    }
+
+    /** Whether demand must leave time to this wait, and not move it inside the request: steps would come too late. */
+    boolean movesTimeItself() {
+        return isSubscribed || hasStep.getAsBoolean();
+    }
+
+    boolean needsTime() {
+        return !needed().isEmpty();
+    }
+
+    /** Whether the subscription, or a step since then, has done anything with a cluster. */
+    boolean usesCluster() {
+        return baselines.stream().anyMatch(Baseline::isUsed);
+    }
+
+    /**
+     * Waits for one turn, or until the wait is over. Call it again and again.
+     *
+     * @throws AssertionError at the limit, or if a run has failed
+     */
+    void proceed(BooleanSupplier isOver) throws InterruptedException {
+        List<TimeDriver> needed = needed();
+        boolean isSure = !needed.isEmpty();
+        List<TimeDriver> clusters = isSure ? needed : suspected();
+        if (clusters.isEmpty()) {
+            return;
+        }
+        TimeDriver first = clusters.get(0);
+        if (virtualTime.compareTo(first.limit()) < 0 && (isSure || realTime.compareTo(GRACE) >= 0)) {
+            turn(clusters, TURN, isOver);
+            virtualTime = first.isOccupied() ? Duration.ZERO : virtualTime.plus(TURN);
+        } else if (first.failDemandOf(this)) {
+            virtualTime = Duration.ZERO;
+        } else if (realTime.compareTo(isSure ? GRACE : REAL_LIMIT) < 0) {
+            boolean unused = never.await(REAL_TURN.toNanos(), NANOSECONDS);
+            realTime = realTime.plus(REAL_TURN);
+        } else {
+            throw first.limitFailure(complaint + " after " + first.limit() + " of virtual time, the limit");
+        }
+        if (isOver.getAsBoolean()) {
+            virtualTime = Duration.ZERO;
+            realTime = Duration.ZERO;
+        }
+    }
+
+    /** Lets so much virtual time pass in the clusters that may be meant, unless the wait is over before. */
+    void pass(Duration duration, BooleanSupplier isOver) {
+        Duration left = duration;
+        List<TimeDriver> unknown = suspected();
+        do {
+            Duration length = left.compareTo(TURN) < 0 ? left : TURN;
+            turn(usesCluster() ? drivers(Baseline::isUsed) : unknown, length, isOver);
+            left = left.minus(length);
+        } while (!left.isZero() && !isOver.getAsBoolean());
+    }
+
+    private void turn(List<TimeDriver> clusters, Duration length, BooleanSupplier isOver) {
+        clusters.forEach(cluster -> cluster.moveFor(this, length, isOver));
+        VirtualTimeScheduler scheduler = reactorTime;
+        if (scheduler != null && !isOver.getAsBoolean()) {
+            // Without a task, the scheduler would save the time up, and later timers would fire at once.
+            scheduler.schedule(() -> {}, length.toNanos(), NANOSECONDS);
+            scheduler.advanceTimeBy(length);
+        }
+    }
+
+    private List<TimeDriver> needed() {
+        return drivers(baseline -> baseline.driver().undrivenCount() != baseline.undrivenCount()
+                || baseline.driver().hasDemandOf(this)
+                || (reactorTime != null && baseline.isUsed()));
+    }
+
+    private List<TimeDriver> suspected() {
+        return drivers(baseline -> baseline.isUsed() || baseline.driver().isOfRunningTest());
+    }
+
+    private List<TimeDriver> drivers(Predicate<Baseline> isWanted) {
+        return baselines.stream().filter(isWanted).map(Baseline::driver).toList();
+    }
+}
