@@ -25,18 +25,19 @@ final class VerifierClock extends CountDownLatch {
     private final BooleanSupplier isDone = () -> getCount() == 0;
     private final BooleanSupplier isDoneOrHasStep;
 
-    private VerifierClock(CoreSubscriber<Object> verifier, List<TimeDriver> drivers, Queue<?> steps) {
+    private VerifierClock(
+            CorePublisher<Object> chain, CoreSubscriber<Object> verifier, List<TimeDriver> drivers, Queue<?> steps) {
         super(1);
         this.verifier = verifier;
-        this.wait = new Wait(drivers, "a StepVerifier still waits for a signal", () -> !steps.isEmpty());
+        this.wait = new Wait(chain, drivers, "a StepVerifier still waits for a signal", () -> !steps.isEmpty());
         this.isDoneOrHasStep = () -> getCount() == 0 || !steps.isEmpty();
     }
 
     static void subscribe(CorePublisher<Object> chain, CoreSubscriber<Object> verifier, List<TimeDriver> drivers) {
         VerifierClock clock;
         try {
-            clock = new VerifierClock(
-                    verifier, drivers, (Queue<?>) field(verifier, "taskEvents").get(verifier));
+            clock = new VerifierClock(chain, verifier, drivers, (Queue<?>)
+                    field(verifier, "taskEvents").get(verifier));
             clock.install();
         } catch (ReflectiveOperationException | RuntimeException unknown) {
             subscribeUnknown(chain, verifier, drivers, unknown);
@@ -74,7 +75,7 @@ final class VerifierClock extends CountDownLatch {
     /** With other fields, only those publishers work that move time themselves. The others must not hang. */
     private static void subscribeUnknown(
             CorePublisher<Object> chain, CoreSubscriber<Object> verifier, List<TimeDriver> drivers, Exception cause) {
-        Wait wait = new Wait(drivers, "", () -> false);
+        Wait wait = new Wait(chain, drivers, "", () -> false);
         wait.subscribe(() -> chain.subscribe(verifier));
         if (wait.needsTime()) {
             cancel(verifier);

@@ -7,15 +7,18 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
+import reactor.core.Scannable;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
 /**
  * The test's thread waits for one subscription, and moves the time of the clusters that the subscription needs.
  *
  * <p>It needs a cluster if it has left it tasks or demand that nobody drives. Otherwise it waits for something real, or
- * for a hot publisher of a cluster, which look the same. Then real time gets a head start, after which the clusters of
- * the test move too.
+ * for a hot publisher of a cluster, which can look the same. Then real time gets a head start, after which the clusters
+ * of the test move too.
  */
 final class Wait {
 
@@ -29,6 +32,7 @@ final class Wait {
     private static final Duration REAL_TURN = Duration.ofMillis(1);
 
     private final List<Baseline> baselines;
+    private final boolean isReal;
     private final String complaint;
     private final BooleanSupplier hasStep;
     private final CountDownLatch never = new CountDownLatch(1);
@@ -45,10 +49,11 @@ final class Wait {
     }
 
     /** @param hasStep whether a StepVerifier has a step to run, such as {@code then} */
-    Wait(List<TimeDriver> drivers, String complaint, BooleanSupplier hasStep) {
+    Wait(Publisher<?> chain, List<TimeDriver> drivers, String complaint, BooleanSupplier hasStep) {
         this.baselines = drivers.stream()
                 .map(driver -> new Baseline(driver, driver.run().useCount(), driver.undrivenCount()))
                 .toList();
+        this.isReal = usesRealScheduler(Scannable.from(chain));
         this.complaint = complaint;
         this.hasStep = hasStep;
     }
@@ -76,6 +81,10 @@ final class Wait {
 
     boolean needsTime() {
         return !needed().isEmpty();
+    }
+
+    boolean mayNeedTime() {
+        return !suspected().isEmpty();
     }
 
     /** Whether the subscription, or a step since then, has done anything with a cluster. */
@@ -141,7 +150,14 @@ final class Wait {
     }
 
     private List<TimeDriver> suspected() {
-        return drivers(baseline -> baseline.isUsed() || baseline.driver().isOfRunningTest());
+        return drivers(
+                baseline -> !isReal && (baseline.isUsed() || baseline.driver().isOfRunningTest()));
+    }
+
+    /** Reactor's schedulers are Scannable, and the simulated ones are not. */
+    private static boolean usesRealScheduler(Scannable chain) {
+        return Stream.concat(Stream.of(chain), chain.parents())
+                .anyMatch(operator -> operator.scanUnsafe(Scannable.Attr.RUN_ON) instanceof Scannable);
     }
 
     private List<TimeDriver> drivers(Predicate<Baseline> isWanted) {

@@ -80,11 +80,11 @@ final class WaitingSubscribers {
             explained = explained.onErrorMap(cluster.run().trueCauses());
         }
         Flux<Object> whole = explained;
-        Wait wait = new Wait(clusters, "a call still blocks", () -> false);
+        Wait wait = new Wait(chain, clusters, "a call still blocks", () -> false);
         wait.subscribe(() -> whole.subscribe(last));
         try {
-            // The timeout of block(Duration) begins afterwards, so this must not wait for anything real.
-            while (!isDone.getAsBoolean() && wait.needsTime()) {
+            boolean isPatient = !isDone.getAsBoolean() && blocksForEver();
+            while (!isDone.getAsBoolean() && (wait.needsTime() || (isPatient && wait.mayNeedTime()))) {
                 wait.proceed(isDone);
             }
         } catch (AssertionError | IllegalStateException failure) {
@@ -92,6 +92,15 @@ final class WaitingSubscribers {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** The timeout of {@code block(Duration)} begins after the subscription, which must not take real time then. */
+    private static boolean blocksForEver() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.filter(frame -> frame.getClassName().startsWith("reactor.")
+                                && frame.getMethodName().startsWith("block"))
+                        .limit(1)
+                        .anyMatch(frame -> frame.getDescriptor().startsWith("()")));
     }
 
     private static boolean isCalledByAdapter() {

@@ -201,7 +201,11 @@ class PlainStepVerifierTest {
     void verifierOfSomethingElseMovesNoTime() {
         Duration before = cluster.elapsed();
 
-        StepVerifier.create(Mono.delay(Duration.ofMillis(1))).expectNext(0L).verifyComplete();
+        StepVerifier.create(Mono.delay(Duration.ofMillis(2)).map(tick -> tick + 1))
+                .thenAwait(Duration.ofMillis(1))
+                .expectNext(1L)
+                .verifyComplete();
+        assertThatThrownBy(() -> Mono.never().block(Duration.ofMillis(1))).hasMessageContaining("Timeout");
         StepVerifier.withVirtualTime(() -> Mono.delay(Duration.ofDays(365)))
                 .thenAwait(Duration.ofDays(365))
                 .expectNext(0L)
@@ -219,6 +223,14 @@ class PlainStepVerifierTest {
     }
 
     @Test
+    void hotSignalOfTheClusterEndsABlock() {
+        Sinks.One<String> hot = Sinks.one();
+        cluster.scheduler().schedule(() -> hot.tryEmitValue("lost"), 5, TimeUnit.SECONDS);
+
+        assertThat(hot.asMono().block()).isEqualTo("lost");
+    }
+
+    @Test
     void clustersThatNobodyClosesDoNotPileUp() {
         List<RaftCluster<Long, String, Long>> unclosed = Stream.generate(
                         () -> RaftCluster.simulated(Sum::new, spec -> spec.nodes(1)))
@@ -226,7 +238,8 @@ class PlainStepVerifierTest {
                 .toList();
         Mono<Integer> depth = Mono.fromCallable(() -> Thread.currentThread().getStackTrace().length);
 
-        StepVerifier.create(depth.delayUntil(any -> cluster.backgroundClient("c1").submit(1L)))
+        StepVerifier.create(
+                        depth.delayUntil(any -> cluster.backgroundClient("c1").submit(1L)))
                 .assertNext(frames -> assertThat(frames).isLessThan(500))
                 .verifyComplete();
 
