@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.github.reactiveraft.api.CheckpointCodec;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.recipes.Lease;
 import io.github.reactiveraft.recipes.MapCache;
 import java.lang.reflect.Modifier;
@@ -107,8 +108,8 @@ class SubscriberContractTest {
 
     @Test
     void coversEveryTypeThatHasStreams() {
-        // The library is the subscriber of these.
-        List<Class<?>> others = List.of(StateMachine.class, CheckpointCodec.class);
+        // The library is the subscriber of the first two. The last one only transforms a stream of its caller.
+        List<Class<?>> others = List.of(StateMachine.class, CheckpointCodec.class, WatchPosition.class);
         Set<String> packages = Set.of(
                 "io.github.reactiveraft.api",
                 "io.github.reactiveraft.api.host",
