@@ -24,7 +24,6 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import reactor.core.Disposable;
-import reactor.test.StepVerifier;
 
 @DisplayName("Thesis §6.2: a leader without a majority steps down")
 class QuorumCheckTest {
@@ -36,12 +35,12 @@ class QuorumCheckTest {
 
     @Test
     void silenceOfAllFromTheStartEndsTheLeadershipOnce() {
-        StepVerifier.withVirtualTime(() -> watch.watch(leader(1)), () -> bench.clock, Long.MAX_VALUE)
-                .expectSubscription()
+        bench.script(() -> watch.watch(leader(1)))
                 .expectNoEvent(MAX.minusNanos(1))
                 .thenAwait(MIN)
                 .expectNext(new QuorumLost(4))
-                .verifyComplete();
+                .expectComplete()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test
