@@ -36,7 +36,10 @@ final class KeepAlives {
 
     /** Closes an accepted connection unless its first frame comes in time. */
     void awaitSetup() {
-        use(channel.eventLoop().schedule(() -> channel.close(), SETUP_TIMEOUT_SECONDS, TimeUnit.SECONDS));
+        Runnable close = () -> {
+            var unused = channel.close();
+        };
+        use(channel.eventLoop().schedule(close, SETUP_TIMEOUT_SECONDS, TimeUnit.SECONDS));
     }
 
     /** Sees each frame of stream 0 before it is sent; from any thread. */
