@@ -162,6 +162,7 @@ public final class HostCluster {
     /** @deprecated {@code block()} always moves time, so this does nothing. */
     @Deprecated
     public Disposable driveBlockingCalls() {
+        run.requireOwner();
         return Disposables.single();
     }
 

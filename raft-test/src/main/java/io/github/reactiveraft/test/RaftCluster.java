@@ -139,6 +139,7 @@ public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoClo
     /** @deprecated {@code block()} always moves time, so this does nothing. */
     @Deprecated
     public Disposable driveBlockingCalls() {
+        run.requireOwner();
         return Disposables.single();
     }
 

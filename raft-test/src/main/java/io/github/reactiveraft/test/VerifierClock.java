@@ -22,7 +22,6 @@ final class VerifierClock extends CountDownLatch {
 
     private final CoreSubscriber<Object> verifier;
     private final Wait wait;
-    private final BooleanSupplier isDone = () -> getCount() == 0;
     private final BooleanSupplier isDoneOrHasStep;
 
     private VerifierClock(
@@ -30,7 +29,7 @@ final class VerifierClock extends CountDownLatch {
         super(1);
         this.verifier = verifier;
         this.wait = new Wait(chain, drivers, "a StepVerifier still waits for a signal", () -> !steps.isEmpty());
-        this.isDoneOrHasStep = () -> getCount() == 0 || !steps.isEmpty();
+        this.isDoneOrHasStep = () -> isDone() || !steps.isEmpty();
     }
 
     static void subscribe(CorePublisher<Object> chain, CoreSubscriber<Object> verifier, List<TimeDriver> drivers) {
@@ -51,16 +50,20 @@ final class VerifierClock extends CountDownLatch {
     public boolean await(long timeout, TimeUnit unit) throws InterruptedException {
         boolean isVirtual = wait.usesCluster();
         try {
-            if (getCount() > 0 && unit == TimeUnit.NANOSECONDS) {
+            if (!isDone() && unit == TimeUnit.NANOSECONDS) {
                 wait.proceed(isDoneOrHasStep);
-            } else if (getCount() > 0) {
-                wait.pass(Duration.of(timeout, unit.toChronoUnit()), isDone);
+            } else if (!isDone()) {
+                wait.pass(Duration.of(timeout, unit.toChronoUnit()), this::isDone);
             }
         } catch (AssertionError failure) {
             cancel(verifier);
             throw failure;
         }
         return super.await(isVirtual ? 0 : timeout, unit);
+    }
+
+    private boolean isDone() {
+        return getCount() == 0;
     }
 
     private void install() throws ReflectiveOperationException {
@@ -94,8 +97,7 @@ final class VerifierClock extends CountDownLatch {
     private static Field field(Object verifier, String name) throws NoSuchFieldException {
         for (Class<?> type = verifier.getClass(); type != null; type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
-                if (field.getName().equals(name)) {
-                    field.setAccessible(true);
+                if (field.getName().equals(name) && field.trySetAccessible()) {
                     return field;
                 }
             }
@@ -115,8 +117,8 @@ final class VerifierClock extends CountDownLatch {
 
         @Override
         public void advanceTimeBy(Duration duration) {
-            if (wait.usesCluster() && !isDone.getAsBoolean()) {
-                wait.pass(duration, isDone);
+            if (wait.usesCluster() && !isDone()) {
+                wait.pass(duration, VerifierClock.this::isDone);
             } else {
                 reactorTime.advanceTimeBy(duration);
             }
