@@ -1,4 +1,4 @@
-/** The code in README.md. A test checks that both are equal. */
+/** Code that the manual shows. A test checks that both are equal. */
 @NullMarked
 package io.github.reactiveraft.examples.readme;
 

@@ -26,6 +26,7 @@ class ReadmeTest {
             TEST.resolve("readme"),
             MAIN.resolve("quickstart"),
             TEST.resolve("quickstart"),
+            Path.of("../raft-core/src/main/java/io/github/reactiveraft/core/runtime/internal/role"),
             MAIN.resolve("kv"),
             MAIN.resolve("sql"),
             TEST.resolve("sql"),
@@ -64,7 +65,7 @@ class ReadmeTest {
 
     @Test
     void readmeShowsWhatItTakes() throws IOException {
-        assertThat(snippets(README)).containsExactly("service", "start", "main", "use");
+        assertThat(snippets(README)).containsExactly("counter", "test", "appends");
         assertThat(snippets(DOCS.resolve("develop/testing.md")))
                 .containsExactly(
                         "test",
