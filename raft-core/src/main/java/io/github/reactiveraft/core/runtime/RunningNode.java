@@ -63,7 +63,7 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
      *
      * @hidden because its parameters are internal types
      */
-    @SuppressWarnings("exports")
+    @SuppressWarnings({"exports", "InvalidBlockTag"})
     public RunningNode(
             NodeParts parts,
             Recovered recovered,
