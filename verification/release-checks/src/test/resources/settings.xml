@@ -9,7 +9,7 @@
                     <id>release</id>
                     <url>${release.url}</url>
                 </repository>
-                <!-- What our own build has fetched needs no download. Maven 3.8 has no maven.repo.local.tail. -->
+                <!-- What our own build has fetched needs no download. Snapshots that were installed there stay out. -->
                 <repository>
                     <id>fetched</id>
                     <url>${fetched.url}</url>

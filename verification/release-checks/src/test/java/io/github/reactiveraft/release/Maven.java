@@ -73,8 +73,6 @@ final class Maven {
                 "-gs",
                 Path.of("src/test/resources/settings.xml").toAbsolutePath().toString(),
                 "-Dmaven.repo.local=" + repository,
-                // Our own local repository is only read.
-                "-Dmaven.repo.local.tail=" + fetched,
                 "-Dfetched.url=" + fetched.toUri(),
                 "-Drelease.url=" + Path.of(System.getProperty("release.folder")).toUri()));
         command.addAll(arguments);
