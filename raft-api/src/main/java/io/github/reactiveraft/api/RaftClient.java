@@ -89,7 +89,10 @@ public interface RaftClient<C, Q, R> {
      */
     Mono<R> read(Q query, ReadMode mode);
 
-    /** The changes that a replica applies after the subscription, see {@link #watch(long)}. */
+    /**
+     * The changes that a replica applies after the subscription, except those that were committed before its node
+     * started; see {@link #watch(long)}.
+     */
     Flux<Change<R>> watch();
 
     /**

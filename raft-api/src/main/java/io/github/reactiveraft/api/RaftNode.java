@@ -57,8 +57,9 @@ public interface RaftNode<C, Q, R> extends RaftClient<C, Q, R> {
     Mono<R> read(Q query, ReadMode mode);
 
     /**
-     * The changes that this replica applies after the subscription; otherwise like {@link #watch(long)}.
-     * {@link RaftException.Compacted} shows how to read the state first and then watch from there.
+     * The changes that this replica applies after the subscription, except those that were committed before this node
+     * started; otherwise like {@link #watch(long)}. {@link RaftException.Compacted} shows how to read the state first
+     * and then watch from there.
      */
     @Override
     Flux<Change<R>> watch();
