@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -88,6 +89,36 @@ class WatchFromNowTest {
         cluster.advance(Duration.ofSeconds(1));
 
         assertThat(seen).containsExactly(11L, 12L, 13L);
+    }
+
+    @Test
+    void newChangeIsNotMissedWhenTheLogTimeJumpsAfterIt() {
+        cluster.startAll();
+        int leader = leader();
+        int watched = (leader + 1) % 3;
+        List<Integer> others = List.of(leader, (leader + 2) % 3);
+        add(leader, 1);
+        cluster.advance(Duration.ofSeconds(1));
+        cluster.crash(watched);
+        cluster.start(watched);
+        cluster.disconnect(watched);
+        assertThat(cluster.runUntil(() -> cluster.node(watched).isPresent(), TIMEOUT))
+                .isTrue();
+        watch(cluster.node(watched).orElseThrow());
+        cluster.advance(Duration.ofSeconds(1));
+        add(leader, 1);
+
+        others.forEach(cluster::crash);
+        for (int other : others) {
+            cluster.start(other);
+            cluster.wallClockJump(other, Duration.ofMinutes(10));
+            cluster.connect(other);
+        }
+        add(leader(), 1);
+        cluster.connect(watched);
+        cluster.advance(TIMEOUT);
+
+        assertThat(seen).containsExactly(2L, 3L);
     }
 
     @ParameterizedTest(name = "feature level {0}")

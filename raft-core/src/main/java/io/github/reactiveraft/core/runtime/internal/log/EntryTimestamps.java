@@ -78,7 +78,6 @@ public final class EntryTimestamps implements StepObserver {
     /** The current leader has told its time, in answer to a request at this monotonic time. */
     public void heardLeader(LogClock.Reading leader, long askedAt) {
         logClock.followLeader(leader, askedAt, group.time().nanos());
-        start.onLeaderTime(leader.millis(), askedAt);
     }
 
     @Override

@@ -15,9 +15,10 @@ import reactor.core.scheduler.Scheduler;
  * Where in the log this node has started: it tells the entries that the node replays or catches up on from new ones.
  *
  * <p>An old entry was committed when the node first heard of a leader. That alone is not enough, because the others go
- * on while this node connects. So an old entry was also in this node's log at the start, or has a timestamp before the
- * start. The leader's answer to a handshake gives that time to within a round trip, and the wall clock may refine it.
- * Without such an answer, an entry counts as new rather than being missed. On the loop only, unless a method says so.
+ * on while this node connects. So an old entry was also in this node's log at the start, or was made before the start.
+ * Only a leader that has led since before the start can tell the latter, because the log's time may jump when another
+ * one takes over. In any doubt, an entry counts as new rather than being missed. On the loop only, unless a method says
+ * so.
  */
 public final class StartPoint {
 
@@ -31,16 +32,26 @@ public final class StartPoint {
     private final Duration timeout;
     private final long startedAt;
 
-    private final long wallAtStart;
+    /**
+     * The leader's term at the start, and the log's time then or a little earlier; 0 unless that leader has told them.
+     */
+    private long termAtStart;
 
-    /** The log's time at the start; 0 until the leader has told its time. */
     private long timestamp;
+
+    /** The latest term in which this node has led, and from when. */
+    private long ledTerm;
+
+    private long ledSince;
 
     private long leaderTerm;
     private long leaderCommitIndex;
     private boolean hasLeaderTime;
     private boolean isKnown;
     private @Nullable Runnable waiter;
+
+    /** In which term a node leads, and for how long. */
+    public record Tenure(long term, long millis) {}
 
     /**
      * @param lastStored the end of the log at the start
@@ -54,10 +65,13 @@ public final class StartPoint {
         this.timers = timers;
         this.timeout = timeout;
         this.startedAt = time.nanos();
-        this.wallAtStart = time.wallMillis();
     }
 
     void onStep(Event event, RaftView view) {
+        if (view.role() == Role.LEADER && view.term() != ledTerm) {
+            ledTerm = view.term();
+            ledSince = time.nanos();
+        }
         if (isKnown && leaderTerm > 0) {
             return;
         }
@@ -84,16 +98,25 @@ public final class StartPoint {
         }
     }
 
-    /** The leader has read the log's time after this monotonic time, and before now. */
-    public void onLeaderTime(long millis, long askedAt) {
+    /** What this node tells others; null unless it leads. */
+    public @Nullable Tenure tenure(RaftView view) {
+        return view.role() == Role.LEADER && view.term() == ledTerm
+                ? new Tenure(ledTerm, TimeUnit.NANOSECONDS.toMillis(time.nanos() - ledSince))
+                : null;
+    }
+
+    /** The leader has just told the log's time. */
+    public void onLeaderTime(long millis, @Nullable Tenure tenure) {
         if (hasLeaderTime) {
             return;
         }
         hasLeaderTime = true;
         long passed = millisSinceStart(time.nanos());
-        long earliest = millis - passed - passed / DRIFT - 1;
-        long latest = millis - millisSinceStart(askedAt) + 1;
-        timestamp = wallAtStart >= earliest && wallAtStart <= latest ? wallAtStart : earliest;
+        long longest = passed + passed / DRIFT + 1;
+        if (tenure != null && tenure.millis() > longest) {
+            termAtStart = tenure.term();
+            timestamp = millis - longest;
+        }
         if (leaderTerm > 0) {
             becomeKnown();
         }
@@ -135,7 +158,7 @@ public final class StartPoint {
         boolean wasStored = entry.index() <= lastStored.index()
                 && entry.term() <= lastStored.term()
                 && entry.timestamp() <= lastStoredTimestamp;
-        return wasCommitted(entry) && (wasStored || entry.timestamp() < timestamp);
+        return wasCommitted(entry) && (wasStored || wasMadeBefore(entry, timestamp));
     }
 
     /**
@@ -145,7 +168,11 @@ public final class StartPoint {
     public boolean hasNoCommandSince(WatchPosition last, long nanos) {
         long passed = millisSinceStart(nanos);
         long since = timestamp + (wasCommitted(last) ? passed - passed / DRIFT : 0);
-        return isAfter(last) || (hasLeaderTime && last.timestamp() < since);
+        return isAfter(last) || wasMadeBefore(last, since);
+    }
+
+    private boolean wasMadeBefore(WatchPosition entry, long millis) {
+        return entry.term() < termAtStart || (entry.term() == termAtStart && entry.timestamp() < millis);
     }
 
     private boolean wasCommitted(WatchPosition entry) {

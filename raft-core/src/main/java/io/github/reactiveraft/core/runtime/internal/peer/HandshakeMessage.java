@@ -6,25 +6,30 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Member;
 import io.github.reactiveraft.core.protocol.Handshake;
 import io.github.reactiveraft.core.runtime.internal.log.LogClock;
+import io.github.reactiveraft.core.runtime.internal.log.StartPoint;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link Handshake} on the wire, with what only the runtime needs. See {@code docs/internals/wire-format.md}.
  *
  * @param address where the sender can be reached; empty if it does not know. One that no member can have is not sent
  * @param logTime the log's time as the sender keeps it
+ * @param tenure null unless the sender leads; release 0.3 does not send it
  */
-record HandshakeMessage(Handshake handshake, String address, LogClock.Reading logTime) {
+record HandshakeMessage(
+        Handshake handshake, String address, LogClock.Reading logTime, StartPoint.@Nullable Tenure tenure) {
 
     private static final int HAS_CLUSTER = 1;
     private static final int BOUND = 2;
     private static final int HAS_DATA = 4;
     private static final int COMMITTED = 8;
     private static final int MEMBER = 16;
+    private static final int LEADS = 32;
 
     /** More than the fields beside the names take. */
     private static final int FIELDS_BYTES = 512;
@@ -38,7 +43,8 @@ record HandshakeMessage(Handshake handshake, String address, LogClock.Reading lo
                 | (handshake.isBound() ? BOUND : 0)
                 | (handshake.hasData() ? HAS_DATA : 0)
                 | (receiver.isCommitted() ? COMMITTED : 0)
-                | (receiver.isMember() ? MEMBER : 0);
+                | (receiver.isMember() ? MEMBER : 0)
+                | (tenure == null ? 0 : LEADS);
         ByteBuffer out = ByteBuffer.allocate(
                         FIELDS_BYTES + NAME_BYTES * handshake.initialMembers().size())
                 .put((byte) flags)
@@ -54,6 +60,9 @@ record HandshakeMessage(Handshake handshake, String address, LogClock.Reading lo
         putText(out, Member.isAddress(address) ? address : "");
         out.put((byte) handshake.initialMembers().size());
         handshake.initialMembers().forEach(node -> putText(out, node.value()));
+        if (tenure != null) {
+            out.putLong(tenure.term()).putLong(tenure.millis());
+        }
         return Bytes.copyOf(out.flip());
     }
 
@@ -89,7 +98,8 @@ record HandshakeMessage(Handshake handshake, String address, LogClock.Reading lo
                     allowedLevel,
                     initial,
                     receiver);
-            return new HandshakeMessage(handshake, address, logTime);
+            StartPoint.Tenure tenure = (flags & LEADS) == 0 ? null : new StartPoint.Tenure(in.getLong(), in.getLong());
+            return new HandshakeMessage(handshake, address, logTime, tenure);
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("A handshake is cut off", e);
         }

@@ -98,7 +98,12 @@ public final class Handshaker {
 
     private Bytes own(NodeId peer) {
         LogClock.Reading time = logTime.reading(view().role() == Role.LEADER);
-        return new HandshakeMessage(view().handshakeFor(peer), transport.advertisedAddress(), time).encode();
+        return new HandshakeMessage(
+                        view().handshakeFor(peer),
+                        transport.advertisedAddress(),
+                        time,
+                        logTime.start().tenure(view()))
+                .encode();
     }
 
     private PeerReply answered(NodeId peer, PeerReply reply, long askedAt) {
@@ -114,6 +119,7 @@ public final class Handshaker {
             if (view().strangerRefusal(from) == null && view().handshakeRefusal(from, message.handshake()) == null) {
                 if (peer.equals(view().leader())) {
                     logTime.heardLeader(message.logTime(), askedAt);
+                    logTime.start().onLeaderTime(message.logTime().millis(), message.tenure());
                 } else {
                     logTime.heard(message.logTime());
                 }

@@ -12,6 +12,7 @@ import io.github.reactiveraft.api.model.Member;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.core.protocol.Handshake;
 import io.github.reactiveraft.core.runtime.internal.log.LogClock;
+import io.github.reactiveraft.core.runtime.internal.log.StartPoint;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -30,7 +31,10 @@ class HandshakeMessageTest {
         ClusterIdentity cluster = ClusterIdentity.restored(ClusterId.of(1, 2), ClusterId.of(3, 4));
         Handshake.Listing listing = new Handshake.Listing(7, true, true, -9);
         return new HandshakeMessage(
-                new Handshake(cluster, true, true, 200, 1, new TreeSet<>(), listing), address, TIME);
+                new Handshake(cluster, true, true, 200, 1, new TreeSet<>(), listing),
+                address,
+                TIME,
+                new StartPoint.Tenure(3, 500));
     }
 
     private static HandshakeMessage empty(int memberCount) {
@@ -40,7 +44,7 @@ class HandshakeMessageTest {
         }
         Handshake handshake =
                 new Handshake(null, false, false, 1, 0, initial, new Handshake.Listing(0, false, true, 0));
-        return new HandshakeMessage(handshake, "a".repeat(Member.MAX_ADDRESS_LENGTH), TIME);
+        return new HandshakeMessage(handshake, "a".repeat(Member.MAX_ADDRESS_LENGTH), TIME, null);
     }
 
     private static byte[] bytes(HandshakeMessage message) {
@@ -69,7 +73,7 @@ class HandshakeMessageTest {
     void flagsAndBytesOfLaterReleasesAreIgnored() {
         byte[] known = bytes(bound("a:1"));
         byte[] later = Arrays.copyOf(known, known.length + 9);
-        later[0] |= (byte) 0xE0;
+        later[0] |= (byte) 0xC0;
 
         assertThat(HandshakeMessage.decode(Bytes.of(later))).isEqualTo(bound("a:1"));
     }
