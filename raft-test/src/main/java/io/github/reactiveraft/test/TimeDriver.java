@@ -48,6 +48,7 @@ final class TimeDriver {
     private final ClusterRun run;
     private final Duration limit;
     private final UndrivenTaskCounter undriven;
+    private final EndlessRetryCheck retries = new EndlessRetryCheck();
     /** Whose demand is not met, in the order they came; empty but during a drive. */
     private final Set<Ride<?>> waiting = new LinkedHashSet<>();
 
@@ -190,7 +191,8 @@ final class TimeDriver {
     }
 
     private <T> Publisher<T> driven(Publisher<T> source, boolean isEager) {
-        return subscriber -> drive(() -> source.subscribe(new Ride<>(subscriber, source instanceof Mono, isEager)));
+        return subscriber -> drive(() -> retries.around(source, run.simulation())
+                .subscribe(new Ride<>(subscriber, source instanceof Mono, isEager)));
     }
 
     /** Does something that may make somebody wait, and moves time until nobody does. */

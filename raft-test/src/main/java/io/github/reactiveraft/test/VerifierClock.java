@@ -117,7 +117,7 @@ final class VerifierClock extends CountDownLatch {
 
         @Override
         public void advanceTimeBy(Duration duration) {
-            if (wait.usesCluster() && !isDone()) {
+            if (wait.mayNeedTime() && !isDone()) {
                 wait.pass(duration, VerifierClock.this::isDone);
             } else {
                 reactorTime.advanceTimeBy(duration);

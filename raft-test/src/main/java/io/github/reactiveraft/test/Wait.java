@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -42,7 +43,8 @@ final class Wait {
     private Duration realTime = Duration.ZERO;
 
     /** What had been done with a cluster before the subscription. */
-    private record Baseline(TimeDriver driver, long useCount, long undrivenCount) {
+    private record Baseline(
+            TimeDriver driver, long useCount, long undrivenCount, Optional<IllegalStateException> foreignCall) {
         boolean isUsed() {
             return driver.run().useCount() != useCount;
         }
@@ -51,7 +53,11 @@ final class Wait {
     /** @param hasStep whether a StepVerifier has a step to run, such as {@code then} */
     Wait(Publisher<?> chain, List<TimeDriver> drivers, String complaint, BooleanSupplier hasStep) {
         this.baselines = drivers.stream()
-                .map(driver -> new Baseline(driver, driver.run().useCount(), driver.undrivenCount()))
+                .map(driver -> new Baseline(
+                        driver,
+                        driver.run().useCount(),
+                        driver.undrivenCount(),
+                        driver.run().simulation().foreignCall()))
                 .toList();
         this.isReal = usesRealScheduler(Scannable.from(chain));
         this.complaint = complaint;
@@ -76,7 +82,7 @@ final class Wait {
 
     /** Whether demand must leave time to this wait, and not move it inside the request: steps would come too late. */
     boolean movesTimeItself() {
-        return isSubscribed || hasStep.getAsBoolean();
+        return isSubscribed || reactorTime != null || hasStep.getAsBoolean();
     }
 
     boolean needsTime() {
@@ -98,10 +104,14 @@ final class Wait {
      * @throws AssertionError at the limit, or if a run has failed
      */
     void proceed(BooleanSupplier isOver) throws InterruptedException {
+        if (realTime.compareTo(GRACE) >= 0) {
+            failIfAnotherThreadWasRefused();
+        }
         List<TimeDriver> needed = needed();
         boolean isSure = !needed.isEmpty();
         List<TimeDriver> clusters = isSure ? needed : suspected();
         if (clusters.isEmpty()) {
+            awaitOtherThreads();
             return;
         }
         TimeDriver first = clusters.get(0);
@@ -111,8 +121,7 @@ final class Wait {
         } else if (first.failDemandOf(this)) {
             virtualTime = Duration.ZERO;
         } else if (realTime.compareTo(isSure ? GRACE : REAL_LIMIT) < 0) {
-            boolean unused = never.await(REAL_TURN.toNanos(), NANOSECONDS);
-            realTime = realTime.plus(REAL_TURN);
+            awaitOtherThreads();
         } else {
             throw first.limitFailure(complaint + " after " + first.limit() + " of virtual time, the limit");
         }
@@ -122,13 +131,35 @@ final class Wait {
         }
     }
 
+    private void awaitOtherThreads() throws InterruptedException {
+        boolean unused = never.await(REAL_TURN.toNanos(), NANOSECONDS);
+        realTime = realTime.plus(REAL_TURN);
+    }
+
+    /** The refusal may have gone where the test does not hear of it, for example into a retry. */
+    private void failIfAnotherThreadWasRefused() {
+        for (Baseline baseline : baselines) {
+            Optional<IllegalStateException> refusal =
+                    baseline.driver().run().simulation().foreignCall();
+            if (refusal.isPresent() && !refusal.equals(baseline.foreignCall())) {
+                throw new AssertionError(refusal.get().getMessage(), refusal.get());
+            }
+        }
+    }
+
     /** Lets so much virtual time pass in the clusters that may be meant, unless the wait is over before. */
     void pass(Duration duration, BooleanSupplier isOver) {
         Duration left = duration;
         List<TimeDriver> unknown = suspected();
         do {
-            Duration length = left.compareTo(TURN) < 0 ? left : TURN;
-            turn(usesCluster() ? drivers(Baseline::isUsed) : unknown, length, isOver);
+            List<TimeDriver> clusters = usesCluster() ? drivers(Baseline::isUsed) : unknown;
+            Duration passed = duration.minus(left);
+            // An operator's delay of a day must not take the minutes that the heartbeats of a day would.
+            boolean isSkipped = reactorTime != null
+                    && clusters.stream()
+                            .allMatch(each -> passed.compareTo(each.limit()) >= 0 && !each.hasDemandOf(this));
+            Duration length = isSkipped || left.compareTo(TURN) < 0 ? left : TURN;
+            turn(isSkipped ? List.of() : clusters, length, isOver);
             left = left.minus(length);
         } while (!left.isZero() && !isOver.getAsBoolean());
     }
@@ -150,8 +181,8 @@ final class Wait {
     }
 
     private List<TimeDriver> suspected() {
-        return drivers(
-                baseline -> !isReal && (baseline.isUsed() || baseline.driver().isOfRunningTest()));
+        return drivers(baseline -> (!isReal || reactorTime != null)
+                && (baseline.isUsed() || baseline.driver().isOfRunningTest()));
     }
 
     /** Reactor's schedulers are Scannable, and the simulated ones are not. */

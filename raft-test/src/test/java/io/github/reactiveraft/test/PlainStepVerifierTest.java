@@ -48,6 +48,65 @@ class PlainStepVerifierTest {
         cluster.awaitConverged().block();
     }
 
+    @Test
+    void subscriptionOnAnotherThreadFailsAndNamesIt() {
+        Mono<Long> foreign = Mono.defer(() -> cluster.backgroundClient("c1").submit(1L))
+                .onErrorResume(refused -> Mono.never())
+                .subscribeOn(Schedulers.boundedElastic());
+
+        assertThatThrownBy(() -> StepVerifier.create(foreign).expectNext(1L).verifyComplete())
+                .hasMessageContaining("boundedElastic");
+    }
+
+    @Test
+    void clocksKeepPaceAlsoBeforeTheFirstCall() {
+        Duration before = cluster.elapsed();
+
+        StepVerifier.withVirtualTime(() -> Mono.delay(Duration.ofSeconds(30)).then(cluster.submit(1L)))
+                .thenAwait(Duration.ofSeconds(30))
+                .expectNext(1L)
+                .verifyComplete();
+
+        assertThat(cluster.elapsed().minus(before)).isGreaterThanOrEqualTo(Duration.ofSeconds(30));
+    }
+
+    @Test
+    void timeoutFiresInVirtualTimeWithoutAStep() {
+        RaftClient<Long, String, Long> client = cluster.client("c1");
+        cluster.nodes().forEach(cluster::isolate);
+
+        StepVerifier.withVirtualTime(() -> client.submit(1L).timeout(SECOND)).verifyError(TimeoutException.class);
+    }
+
+    @Test
+    void endlessRetryFailsTheTest() {
+        RaftCluster<Long, String, Long> refusing = RaftCluster.simulated(() -> new Sum() {
+            @Override
+            public void validate(Long delta) {
+                throw new IllegalArgumentException("never valid");
+            }
+        });
+
+        assertThatThrownBy(() -> StepVerifier.create(
+                                refusing.client("c1").submit(1L).retry())
+                        .expectNext(1L)
+                        .verifyComplete())
+                .hasMessageContaining("give the retry a limit");
+        refusing.close();
+    }
+
+    @Test
+    void operatorsDelayOfADayIsNotSimulatedWhole() {
+        Duration day = Duration.ofDays(1);
+
+        StepVerifier.withVirtualTime(() -> cluster.submit(1L).delayElement(day))
+                .thenAwait(day.plus(SECOND))
+                .expectNext(1L)
+                .verifyComplete();
+
+        assertThat(cluster.elapsed()).isLessThan(Duration.ofHours(1));
+    }
+
     @ParameterizedTest
     @EnumSource
     void resultArrives(Client kind) {
@@ -206,10 +265,6 @@ class PlainStepVerifierTest {
                 .expectNext(1L)
                 .verifyComplete();
         assertThatThrownBy(() -> Mono.never().block(Duration.ofMillis(1))).hasMessageContaining("Timeout");
-        StepVerifier.withVirtualTime(() -> Mono.delay(Duration.ofDays(365)))
-                .thenAwait(Duration.ofDays(365))
-                .expectNext(0L)
-                .verifyComplete();
 
         assertThat(cluster.elapsed()).isEqualTo(before);
     }
