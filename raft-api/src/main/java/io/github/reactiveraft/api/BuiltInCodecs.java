@@ -3,7 +3,6 @@ package io.github.reactiveraft.api;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 
@@ -31,7 +30,7 @@ final class BuiltInCodecs {
 
     private static byte[] encodeUtf8(String text) {
         int half = unpairedSurrogate(text);
-        if (half >= 0 && !isWithinApply()) {
+        if (half >= 0 && isWithinRequest()) {
             throw new IllegalArgumentException("The text has an unpaired surrogate at index " + half
                     + ", which UTF-8 cannot encode: cut texts between code points, as with offsetByCodePoints");
         }
@@ -50,12 +49,15 @@ final class BuiltInCodecs {
         return -1;
     }
 
-    /** An exception there would stop every member at a committed command, also in a log that 0.3 has applied. */
-    private static boolean isWithinApply() {
-        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(frames ->
-                        frames.anyMatch(frame -> List.of("apply", "endBatch").contains(frame.getMethodName())
-                                && StateMachine.class.isAssignableFrom(frame.getDeclaringClass())));
+    /**
+     * Whether a caller's command or query is being encoded, perhaps by a codec of the application that uses this one.
+     * That caller can be told. An exception in {@code apply} or in a snapshot would stop every member, or fill its
+     * disk.
+     */
+    private static boolean isWithinRequest() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().endsWith("Request")
+                        && frame.getClassName().equals("io.github.reactiveraft.api.session.PayloadCodec")));
     }
 
     private static Long decodeInt64(ByteBuffer bytes) {

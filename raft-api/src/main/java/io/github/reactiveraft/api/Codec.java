@@ -57,9 +57,8 @@ public interface Codec<T> {
     }
 
     /**
-     * A string in UTF-8. Malformed bytes and unpaired surrogates are refused, not replaced. Only within
-     * {@link StateMachine#apply}, which must not fail and must give the same bytes in every release, an unpaired
-     * surrogate becomes a question mark.
+     * A string in UTF-8. Malformed bytes are refused, not replaced. So is an unpaired surrogate in a command or a
+     * query. In what the state machine makes itself, such as a snapshot, it becomes a question mark.
      */
     static Codec<String> utf8() {
         return BuiltInCodecs.UTF8;

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.session.PayloadCodec;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
@@ -34,7 +35,7 @@ final class EncodedValue {
     }
 
     static <T> EncodedValue of(Codec<T> codec, T value) {
-        return new EncodedValue(codec.encode(value));
+        return new EncodedValue(PayloadCodec.encodeForRequest(codec, value));
     }
 
     ByteBuffer buffer() {

@@ -3,6 +3,7 @@ package io.github.reactiveraft.recipes;
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.session.SubscriberHooks;
 import io.github.reactiveraft.recipes.MessageTypes.Command;
 import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import java.time.Duration;
@@ -30,7 +31,7 @@ import reactor.core.publisher.Mono;
 public final class ReplicatedMap<V> {
 
     /** Changes that wait in the client; each may be as large as a value. */
-    private static final int PREFETCH = 32;
+    private static final int PREFETCH = 4;
 
     private final RecipeClient client;
     private final LeaseAcquirer sessions;
@@ -237,7 +238,8 @@ public final class ReplicatedMap<V> {
                     .transform(client::failWhenStale)
                     .transform(this::withinRange)
                     .publish(
-                            later -> UserCodeBoundary.around(Flux.defer(() -> present.apply(entries)))
+                            later -> UserCodeBoundary.around(Flux.defer(() -> SubscriberHooks.restoredFor(
+                                            present.apply(UserCodeBoundary.around(entries)))))
                                     .concatWith(later.filter(change -> isNews(change, readAt))
                                             .concatMap(UserCodeBoundary.calling(
                                                     change -> change(change.value(), change.index())))),

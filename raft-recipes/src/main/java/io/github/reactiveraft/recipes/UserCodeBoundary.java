@@ -51,15 +51,21 @@ final class UserCodeBoundary<T> implements CoreSubscriber<T>, Subscription {
     }
 
     static <T> Mono<T> around(Mono<T> ours) {
-        return around(ours, value -> {});
+        return between(UserCodeGuard.around(ours), value -> {});
     }
 
-    /** @param untaken gets the value if the subscriber throws at it */
+    /** @param untaken gets the value if the subscriber throws at it, or has just cancelled */
     static <T> Mono<T> around(Mono<T> ours, Consumer<? super T> untaken) {
+        @SuppressWarnings("unchecked") // Only the guard discards here, and only the value.
+        Consumer<Object> discard = value -> untaken.accept((T) value);
+        return between(UserCodeGuard.around(ours).doOnDiscard(Object.class, discard), untaken);
+    }
+
+    private static <T> Mono<T> between(Mono<T> source, Consumer<? super T> untaken) {
         return new Mono<>() {
             @Override
             public void subscribe(CoreSubscriber<? super T> subscriber) {
-                new UserCodeBoundary<T>(subscriber, null, untaken).subscribeTo(UserCodeGuard.around(ours));
+                new UserCodeBoundary<T>(subscriber, null, untaken).subscribeTo(source);
             }
         };
     }

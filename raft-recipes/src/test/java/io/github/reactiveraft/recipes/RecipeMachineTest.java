@@ -84,10 +84,12 @@ class RecipeMachineTest {
         try (Stream<Path> files = Files.walk(Path.of("src/main/java/io"))) {
             assertThat(files.filter(Files::isRegularFile))
                     .isNotEmpty()
-                    .allSatisfy(file -> assertThat(file)
-                            .content(UTF_8)
-                            .doesNotContainPattern("reactiveraft\\.(?!recipes|api\\.[A-Z]|tables\\.internal\\.store\\."
-                                    + "|api\\.session\\.(UserCodeGuard|SubscriberHooks|SharedSchedulers);)"));
+                    .allSatisfy(
+                            file -> assertThat(file)
+                                    .content(UTF_8)
+                                    .doesNotContainPattern(
+                                            "reactiveraft\\.(?!recipes|api\\.[A-Z]|tables\\.internal\\.store\\."
+                                                    + "|api\\.session\\.(UserCodeGuard|SubscriberHooks|SharedSchedulers|PayloadCodec);)"));
         }
     }
 

@@ -2,6 +2,7 @@ package io.github.reactiveraft.tables;
 
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.Codecs;
+import io.github.reactiveraft.api.session.PayloadCodec;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 
 /**
@@ -16,7 +17,7 @@ public interface ServiceMessage {
      * @throws IllegalArgumentException if the text has an unpaired surrogate that is not written as an escape
      */
     static ServiceMessage of(String json) {
-        return new JsonMessage(Codec.utf8().encode(json));
+        return new JsonMessage(PayloadCodec.encodeForRequest(Codec.utf8(), json));
     }
 
     /** The codecs for a remote client, which are the same for every service. */

@@ -3,8 +3,10 @@ package io.github.reactiveraft.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.session.CommandWindow;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
 import reactor.test.StepVerifier;
@@ -126,7 +129,8 @@ class SubmitAllTest {
     void largeCommandsAreNotTakenFromTheSourceByTheHundred() {
         commandBytes = MIB;
         AtomicInteger taken = new AtomicInteger();
-        Flux<Long> commands = Flux.range(0, 1_000).map(line -> 1L).doOnNext(command -> taken.incrementAndGet());
+        Flux<Long> commands =
+                Flux.just(1L).repeat().subscribeOn(cluster.scheduler()).doOnNext(command -> taken.incrementAndGet());
 
         on("leader")
                 .submitAll(commands)
@@ -134,6 +138,57 @@ class SubmitAllTest {
         cluster.advance(Duration.ofSeconds(5));
 
         assertThat(taken).hasValueBetween(8, 17);
+    }
+
+    @Test
+    void sourceMayReuseItsBuffer() {
+        List<Byte> executed = new ArrayList<>();
+        Codecs<byte[], byte[], byte[]> codecs = new Codecs<>() {
+            @Override
+            public Codec<byte[]> commandCodec() {
+                return Codec.bytes();
+            }
+
+            @Override
+            public Codec<byte[]> queryCodec() {
+                return Codec.bytes();
+            }
+
+            @Override
+            public Codec<byte[]> resultCodec() {
+                return Codec.bytes();
+            }
+        };
+        byte[] buffer = new byte[1];
+        Flux<byte[]> commands = Flux.range(1, 3).map(number -> {
+            buffer[0] = number.byteValue();
+            return buffer;
+        });
+
+        CommandWindow.submitAll(
+                        commands,
+                        codecs,
+                        admitted -> admitted.doOnNext(command -> executed.add(command[0]))
+                                .delayElements(Duration.ofMillis(1), cluster.scheduler()))
+                .subscribe();
+        cluster.advance(Duration.ofSeconds(1));
+
+        assertThat(executed).containsExactly((byte) 1, (byte) 2, (byte) 3);
+    }
+
+    @Test
+    void endlessRetryOfASourceThatFailsAtOnceLetsTimePass() {
+        RaftClient<Long, String, Long> node = on("leader");
+        AtomicInteger attempts = new AtomicInteger();
+        Flux<Long> unreadable = Flux.error(() -> new IllegalStateException("attempt " + attempts.incrementAndGet()));
+
+        Disposable call = node.read("sum")
+                .thenMany(node.submitAll(unreadable).retry(100_000))
+                .subscribe();
+        cluster.advance(Duration.ofSeconds(1));
+        call.dispose();
+
+        assertThat(attempts).hasValueBetween(100, 10_000);
     }
 
     @Test

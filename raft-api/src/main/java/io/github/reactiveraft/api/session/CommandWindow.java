@@ -44,6 +44,9 @@ public final class CommandWindow<C> extends BaseSubscriber<C> {
 
     private long waitingBytes;
     private long underWayBytes;
+
+    // Negative until the first one was seen.
+    private long expectedCommandBytes = -1;
     private long expectedResultBytes = -1;
 
     /** How the source has ended, which is passed on after the commands that wait. */
@@ -102,11 +105,12 @@ public final class CommandWindow<C> extends BaseSubscriber<C> {
 
     @Override
     protected void hookOnNext(C command) {
-        Sized<C> sized = new Sized<>(command, sizeOf(command, codec));
+        Sized<C> sized = new Sized<>(PayloadCodec.unsharedRequest(codec, command), sizeOf(command, codec));
         step(() -> {
             requestedCount--;
             waiting.add(sized);
             waitingBytes += sized.bytes();
+            expectedCommandBytes = expectation(expectedCommandBytes, sized.bytes());
         });
     }
 
@@ -123,8 +127,13 @@ public final class CommandWindow<C> extends BaseSubscriber<C> {
     private void onResultTaken(int bytes) {
         step(() -> {
             underWayBytes -= underWay.remove().bytes();
-            expectedResultBytes = Math.max(bytes, expectedResultBytes - expectedResultBytes / 8);
+            expectedResultBytes = expectation(expectedResultBytes, bytes);
         });
+    }
+
+    /** The largest of the recent sizes. */
+    private static long expectation(long before, int bytes) {
+        return Math.max(bytes, before - before / 8);
     }
 
     private void step(Runnable change) {
@@ -151,7 +160,7 @@ public final class CommandWindow<C> extends BaseSubscriber<C> {
             last.run();
         }
         // One by one, so that the size of a command that comes at once is known before the next is requested. A source
-        // that emits later gets the whole window, because it may drop what nobody has requested.
+        // that drops what nobody has requested gets its window while it emits the first command.
         while (steps.isEmpty() && !isDisposed() && hasRoomToRequest()) {
             requestedCount++;
             request(1);
@@ -165,7 +174,9 @@ public final class CommandWindow<C> extends BaseSubscriber<C> {
     }
 
     private boolean hasRoomToRequest() {
-        return requestedCount + waiting.size() + underWay.size() < RaftClient.STREAM_WINDOW
-                && waitingBytes < MOST_BYTES;
+        return expectedCommandBytes < 0
+                ? requestedCount == 0
+                : requestedCount + waiting.size() + underWay.size() < RaftClient.STREAM_WINDOW
+                        && waitingBytes + requestedCount * expectedCommandBytes < MOST_BYTES;
     }
 }

@@ -167,7 +167,8 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     @Override
     public Flux<Change<R>> watch(long fromIndex) {
         if (fromIndex < 1) {
-            return Flux.error(new IllegalArgumentException("A watch begins at index 1 or later, not at " + fromIndex));
+            return UserCodeGuard.around(Flux.error(
+                    new IllegalArgumentException("A watch begins at index 1 or later, not at " + fromIndex)));
         }
         return watched(watches -> watches.from(fromIndex));
     }
@@ -176,6 +177,11 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     @Override
     public Flux<Change<R>> watch(WatchPosition position) {
         return watched(watches -> watches.after(position));
+    }
+
+    @Override
+    public Flux<Change<R>> watch(String topic, long fromIndex) {
+        return UserCodeGuard.around(RaftClient.super.watch(topic, fromIndex));
     }
 
     /** Continues with another member when one is lost, after the latest change or bookmark. */

@@ -38,6 +38,24 @@ public final class PayloadCodec {
         return bytes;
     }
 
+    /**
+     * Like {@link #encode}, for a caller's command or query. Below the methods that end in "Request",
+     * {@link Codec#utf8} refuses a text that it would have to change.
+     */
+    public <T> Bytes encodeRequest(Supplier<Codec<T>> codec, T request) {
+        return encode(codec, request);
+    }
+
+    /** Encodes a caller's value for a request, and throws what the codec throws. */
+    public static <T> byte[] encodeForRequest(Codec<T> codec, T value) {
+        return codec.encode(value);
+    }
+
+    /** Like {@link #unshared}, for a command or query that is encoded later, when its caller may have modified it. */
+    public static <T> T unsharedRequest(Supplier<Codec<T>> codec, T request) {
+        return unshared(codec, request);
+    }
+
     /** See {@link Codec#unsharedCopy}. If the codec cannot copy the value, it is still of use in this process. */
     public static <T> T unshared(Supplier<Codec<T>> codec, T value) {
         try {

@@ -77,7 +77,7 @@ final class RemoteCalls<C, Q, R> {
     }
 
     private <T> Bytes admitted(Supplier<Codec<T>> codec, T value) {
-        Bytes payload = payloads.encode(codec, value);
+        Bytes payload = payloads.encodeRequest(codec, value);
         RaftException overloaded = admission.admit(payload.length());
         if (overloaded != null) {
             throw overloaded;

@@ -7,60 +7,75 @@ import reactor.core.scheduler.Scheduler;
 
 /**
  * The time for which a subscriber has a thread of the library, while it handles one signal. With {@code retry()} or
- * {@code repeat()} on a call that is answered at once, that turn would never end, and the thread may be a node's loop.
- * So after a number of such calls, further ones begin a moment later, on another thread.
+ * {@code repeat()} on a call that is answered at once, the thread would never be free again, and it may be a node's
+ * loop. So after a number of rounds, further calls begin a moment later, on another thread.
  *
- * <p>This is kept for each thread, because the calls need not go to the node whose signal began the turn.
+ * <p>A round is a call that is answered within the turn in which it was made, or that fails: a closed node or client
+ * fails its calls one after the other, without a break between their turns. This is kept for each thread, because the
+ * calls need not go to the node whose signal began the turn.
  */
 public final class SignalTurn {
 
-    private static final int MOST_IMMEDIATE_CALLS = 64;
+    private static final int MOST_ROUNDS = 64;
     private static final Duration PAUSE = Duration.ofMillis(10);
 
-    /** The thread is the application's own, which may use it as it likes. */
-    private static final int NO_TURN = -1;
+    private static final ThreadLocal<SignalTurn> OF_THREAD =
+            ThreadLocal.withInitial(() -> new SignalTurn(SharedSchedulers::retries));
 
-    private static final ThreadLocal<SignalTurn> OF_THREAD = ThreadLocal.withInitial(SignalTurn::new);
+    private final Supplier<Scheduler> pauses;
 
-    private int immediateCallCount = NO_TURN;
-    private Supplier<Scheduler> pauses = SharedSchedulers::retries;
+    /** Signals pass several guards. At depth 0, the thread is free, or is the application's own. */
+    private int depth;
 
-    private SignalTurn() {}
+    private int number;
+    private int roundCount;
 
-    /**
-     * For a simulation: lets this thread's subscribers pause on a scheduler in virtual time. Returns the one so far.
-     */
-    public static Supplier<Scheduler> pauseOn(Supplier<Scheduler> scheduler) {
-        SignalTurn turn = current();
-        Supplier<Scheduler> before = turn.pauses;
-        turn.pauses = scheduler;
-        return before;
+    private SignalTurn(Supplier<Scheduler> pauses) {
+        this.pauses = pauses;
+    }
+
+    /** For a simulation on this thread, whose subscribers must pause in virtual time. Run the result at its end. */
+    public static Runnable simulate(Supplier<Scheduler> pauses) {
+        SignalTurn before = current();
+        OF_THREAD.set(new SignalTurn(pauses));
+        return () -> OF_THREAD.set(before);
     }
 
     static SignalTurn current() {
         return OF_THREAD.get();
     }
 
-    /** Begins a turn, perhaps inside another one. The result is for {@link #end}. */
-    int begin() {
-        int outer = immediateCallCount;
-        immediateCallCount = 0;
-        return outer;
+    void begin() {
+        depth++;
     }
 
-    void end(int outer) {
-        immediateCallCount = outer;
-    }
-
-    /** A call was answered while it was subscribed to. */
-    void onImmediateAnswer() {
-        if (immediateCallCount != NO_TURN) {
-            immediateCallCount++;
+    void end() {
+        if (--depth == 0) {
+            number++;
+            roundCount = 0;
         }
     }
 
+    boolean isRunning() {
+        return depth > 0;
+    }
+
+    /** Tells this thread's turns apart. */
+    int number() {
+        return number;
+    }
+
+    int roundCount() {
+        return roundCount;
+    }
+
+    /** A round has ended that began after so many others. */
+    void onRound(int roundsBefore) {
+        roundCount = Math.max(roundCount, roundsBefore + 1);
+    }
+
     boolean isOver() {
-        return immediateCallCount >= MOST_IMMEDIATE_CALLS;
+        return roundCount >= MOST_ROUNDS;
     }
 
     Mono<Long> pause() {

@@ -36,10 +36,10 @@ public final class UserCodeGuard<T> extends AtomicReference<@Nullable Subscripti
     private final transient Consumer<? super Throwable> listener;
     private final transient Context context;
 
-    /**
-     * The thread that is subscribing, until it has returned or got a signal. No other thread can mistake itself for it.
-     */
-    private transient @Nullable Thread subscribing;
+    // The turn in which the subscription was made, if any.
+    private transient @Nullable SignalTurn subscribedIn;
+    private int turnNumber;
+    private int roundsBefore;
 
     private UserCodeGuard(CoreSubscriber<? super T> actual, Consumer<? super Throwable> listener) {
         this.actual = actual;
@@ -114,21 +114,32 @@ public final class UserCodeGuard<T> extends AtomicReference<@Nullable Subscripti
     private void subscribeTo(CorePublisher<T> ours) {
         SignalTurn turn = SignalTurn.current();
         if (turn.isOver()) {
-            turn.pause().thenMany(ours).subscribe(this);
-            return;
+            // The end of the pause passes a guard too, and so begins the next turn.
+            from(turn.pause())
+                    .doOnComplete(() -> onSubscribedIn(SignalTurn.current()))
+                    .thenMany(ours)
+                    .subscribe(this);
+        } else {
+            onSubscribedIn(turn);
+            ours.subscribe(this);
         }
-        subscribing = Thread.currentThread();
-        ours.subscribe(this);
-        subscribing = null;
     }
 
-    /** Begins the subscriber's turn. A signal that comes during the subscription also counts for the turn around it. */
-    private int beginTurn(SignalTurn turn) {
-        if (subscribing == Thread.currentThread()) {
-            subscribing = null;
-            turn.onImmediateAnswer();
+    private void onSubscribedIn(SignalTurn turn) {
+        if (turn.isRunning()) {
+            subscribedIn = turn;
+            turnNumber = turn.number();
+            roundsBefore = turn.roundCount();
         }
-        return turn.begin();
+    }
+
+    private SignalTurn beginTurn(boolean isFailure) {
+        SignalTurn turn = SignalTurn.current();
+        turn.begin();
+        if (isFailure || (subscribedIn == turn && turnNumber == turn.number())) {
+            turn.onRound(roundsBefore);
+        }
+        return turn;
     }
 
     private void refused(Throwable thrown) {
@@ -160,30 +171,29 @@ public final class UserCodeGuard<T> extends AtomicReference<@Nullable Subscripti
     @Override
     public void onNext(T value) {
         if (get() == Operators.cancelledSubscription()) {
+            Operators.onDiscard(value, actual.currentContext());
             return;
         }
-        SignalTurn turn = SignalTurn.current();
-        int outer = beginTurn(turn);
+        SignalTurn turn = beginTurn(false);
         try {
             actual.onNext(value);
         } catch (Throwable thrown) {
             stop(thrown);
         } finally {
-            turn.end(outer);
+            turn.end();
         }
     }
 
     @Override
     public void onComplete() {
         if (end() != Operators.cancelledSubscription()) {
-            SignalTurn turn = SignalTurn.current();
-            int outer = beginTurn(turn);
+            SignalTurn turn = beginTurn(false);
             try {
                 actual.onComplete();
             } catch (Throwable thrown) {
                 tell(thrown);
             } finally {
-                turn.end(outer);
+                turn.end();
             }
         }
     }
@@ -194,14 +204,13 @@ public final class UserCodeGuard<T> extends AtomicReference<@Nullable Subscripti
             dropped(failure);
             return;
         }
-        SignalTurn turn = SignalTurn.current();
-        int outer = beginTurn(turn);
+        SignalTurn turn = beginTurn(true);
         try {
             actual.onError(failure);
         } catch (Throwable thrown) {
             dropped(thrown);
         } finally {
-            turn.end(outer);
+            turn.end();
         }
     }
 

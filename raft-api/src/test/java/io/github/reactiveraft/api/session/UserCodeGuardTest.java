@@ -3,15 +3,15 @@ package io.github.reactiveraft.api.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.Queue;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Scheduler;
 import reactor.test.StepVerifier;
 import reactor.test.publisher.TestPublisher;
 import reactor.test.scheduler.VirtualTimeScheduler;
@@ -89,17 +89,49 @@ class UserCodeGuardTest {
                 .onErrorComplete()
                 .subscribe();
 
-        Supplier<Scheduler> before = SignalTurn.pauseOn(() -> clock);
+        Runnable end = SignalTurn.simulate(() -> clock);
         try {
             node.complete();
             assertThat(told).hasSize(64);
             clock.advanceTimeBy(Duration.ofMillis(10));
-            assertThat(told).hasSize(64 + 65);
+            assertThat(told).hasSize(2 * 64);
             clock.advanceTimeBy(Duration.ofSeconds(1));
             assertThat(told).hasSize(1_001);
         } finally {
-            SignalTurn.pauseOn(before);
+            end.run();
         }
+    }
+
+    @Test
+    void retriesPauseAlsoIfEachFailureComesInATurnOfItsOwn() {
+        Queue<Runnable> closedLoop = new ArrayDeque<>();
+        Mono<Integer> refused = UserCodeGuard.around(
+                Mono.create(sink -> closedLoop.add(() -> sink.error(new IllegalStateException("closed")))));
+        refused.doOnError(told::add).retry(1_000).onErrorComplete().subscribe();
+
+        Runnable end = SignalTurn.simulate(VirtualTimeScheduler::create);
+        try {
+            while (!closedLoop.isEmpty()) {
+                closedLoop.remove().run();
+            }
+        } finally {
+            end.run();
+        }
+
+        assertThat(told).hasSize(64);
+    }
+
+    @Test
+    void valueThatComesAfterTheCancellationIsDiscarded() {
+        TestPublisher<Integer> ours = TestPublisher.createNoncompliant(TestPublisher.Violation.DEFER_CANCELLATION);
+        UserCodeGuard.around(ours.mono())
+                .doOnDiscard(Integer.class, told::add)
+                .subscribe()
+                .dispose();
+
+        ours.next(1);
+
+        assertThat(told).containsExactly(1);
     }
 
     @Test

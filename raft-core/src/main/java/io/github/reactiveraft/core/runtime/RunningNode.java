@@ -124,6 +124,11 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
     }
 
     @Override
+    public Flux<Change<R>> watch(String topic, long fromIndex) {
+        return UserCodeGuard.around(RaftNode.super.watch(topic, fromIndex));
+    }
+
+    @Override
     public Flux<Change<R>> watch(String topic, WatchPosition position) {
         return UserCodeGuard.around(runtime.watches().watch(topic, position));
     }

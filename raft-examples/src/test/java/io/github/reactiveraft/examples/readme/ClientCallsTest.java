@@ -41,15 +41,15 @@ class ClientCallsTest {
     @Test
     void everyCommandOfAStreamHasItsOutcome(RaftClusters clusters) {
         RaftClient<Long, String, Long> client = clusters.simulated(Tally::new).client("c1");
-        Flux<Long> commands = Flux.just(5L, 5L);
+        Flux<String> lines = Flux.just("5", "five", "5");
 
         // snippet: outcomes
-        Flux<Signal<Long>> outcomes =
-                commands.flatMapSequential(command -> client.submit(command).materialize());
+        Flux<Signal<Long>> outcomes = lines.flatMapSequential(
+                line -> Mono.defer(() -> client.submit(Long.valueOf(line))).materialize());
         // end
 
         StepVerifier.create(outcomes.map(Signal::isOnNext))
-                .expectNext(true, true)
+                .expectNext(true, false, true)
                 .verifyComplete();
     }
 

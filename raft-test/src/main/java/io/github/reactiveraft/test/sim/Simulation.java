@@ -10,7 +10,6 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import reactor.core.scheduler.Scheduler;
@@ -122,7 +121,7 @@ public final class Simulation {
         }
         isRunning = true;
         logs.begin();
-        Supplier<Scheduler> realPauses = SignalTurn.pauseOn(this::scheduler);
+        Runnable endOfTurns = SignalTurn.simulate(this::scheduler);
         try {
             long end = Math.addExact(now, limit.toNanos());
             rethrow();
@@ -135,7 +134,7 @@ public final class Simulation {
             }
             return true;
         } finally {
-            SignalTurn.pauseOn(realPauses);
+            endOfTurns.run();
             logs.end();
             running = world;
             isRunning = false;

@@ -81,11 +81,11 @@ class OwnValuesTest {
 
         assertThat(await(node.submit(HALF + "\uDE00"))).isEqualTo(HALF + 5);
         assertThat(await(node.watch(1).next()).value()).isEqualTo(HALF + 5);
-        assertThatThrownBy(() -> await(node.admin().takeSnapshot())).isInstanceOf(RaftException.class);
+        assertThat(await(node.admin().takeSnapshot())).isPositive();
 
         node.close().block(LIMIT);
         RaftNode<String, String, String> again = SingleNode.started(new Cutting(), directory);
-        assertThat(await(again.read(""))).isEqualTo(HALF + 5);
+        assertThat(await(again.read(""))).endsWith("?5");
         again.close().block(LIMIT);
     }
 }

@@ -34,7 +34,7 @@ class StartAgainTest {
     Path directory;
 
     private static ServerSocket busyPort() throws IOException {
-        return new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+        return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     }
 
     /** Removes the obstacle after the second failure. */

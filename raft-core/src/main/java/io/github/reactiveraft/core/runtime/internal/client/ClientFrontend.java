@@ -176,12 +176,12 @@ public final class ClientFrontend<C, Q, R> {
         // It is encoded only after the wait for its version, when the caller may have modified it.
         AtomicReference<C> subscribed = new AtomicReference<>(command);
         return UserCodeGuard.around(versions.before(command, submission(subscribed::get))
-                .doFirst(() -> subscribed.compareAndSet(command, PayloadCodec.unshared(commandCodec, command))));
+                .doFirst(() -> subscribed.compareAndSet(command, PayloadCodec.unsharedRequest(commandCodec, command))));
     }
 
     private Mono<R> submission(Supplier<C> command) {
         return Submission.once(submission -> {
-            Bytes payload = payloads.encode(commandCodec, command.get());
+            Bytes payload = payloads.encodeRequest(commandCodec, command.get());
             Runnable release = admit(EntryBatch.ENTRY_OVERHEAD + payload.length());
             return retries.work(
                     left -> settings.sessions().isExactlyOnce()

@@ -115,7 +115,7 @@ public final class ClientReads<Q, R> {
     /** One read of the application; waits for a leader if there is none. */
     public Mono<R> read(Q query, ReadMode mode) {
         return Mono.defer(() -> {
-            Q asked = PayloadCodec.unshared(queryCodec, query);
+            Q asked = PayloadCodec.unsharedRequest(queryCodec, query);
             admit();
             return retries.work(left -> attempt(asked, mode).map(unshared), () -> {}, release);
         });
@@ -203,7 +203,7 @@ public final class ClientReads<Q, R> {
     }
 
     private Mono<R> readFromLeader(NodeId node, Q query) {
-        return Mono.defer(() -> forwarding.read(node, payloads.encode(queryCodec, query)))
+        return Mono.defer(() -> forwarding.read(node, payloads.encodeRequest(queryCodec, query)))
                 .map(answer -> payloads.decodeResult(resultCodec, answer));
     }
 
