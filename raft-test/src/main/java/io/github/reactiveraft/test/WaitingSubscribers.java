@@ -37,7 +37,7 @@ final class WaitingSubscribers {
     /** Weak, because a cluster need not be closed. */
     private final List<WeakReference<TimeDriver>> drivers = new ArrayList<>();
 
-    @SuppressWarnings("UnusedVariable") // Keeps a cluster of which the test has kept only a client.
+    /** Keeps a cluster of which the test has kept only a client, until it is closed. */
     private @Nullable TimeDriver newest;
 
     /** From now on, whoever waits on this thread for this cluster moves its time. */
@@ -57,6 +57,7 @@ final class WaitingSubscribers {
         WaitingSubscribers own = OF_THREAD.get();
         if (own != null) {
             own.drivers.removeIf(known -> known.refersTo(driver) || known.refersTo(null));
+            own.newest = own.newest == driver ? null : own.newest;
             if (own.drivers.isEmpty()) {
                 OF_THREAD.remove();
             }

@@ -26,7 +26,7 @@ class CostBudgetTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final SimCluster<Long, String, Long> cluster =
-            SimCluster.of(Sum::new, spec -> spec.disks(StorageSettings.defaults()));
+            SimCluster.of(Sum::new, spec -> spec.disks(new StorageSettings(16 << 20)));
     private int doneCount;
 
     @ParameterizedTest(name = "{0} at a time")

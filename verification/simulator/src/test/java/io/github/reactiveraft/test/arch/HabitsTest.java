@@ -31,6 +31,11 @@ class HabitsTest {
     /** The two that own their subscriptions and end them; a subscription made elsewhere outlives its role. */
     private static final Set<String> SUBSCRIBERS = Set.of("RaftLoop", "RaftServer", "HostRuntime");
 
+    /** Two classes describe a thread and not a flow: who holds it (ADR 0057), and whose time it moves (ADR 0045). */
+    private static final DescribedPredicate<JavaClass> NOT_ABOUT_A_THREAD = DescribedPredicate.describe(
+            "do not describe a thread",
+            type -> !Set.of("SignalTurn", "WaitingSubscribers").contains(type.getSimpleName()));
+
     @ArchTest
     static final ArchRule staticFieldsAreFinal = fields().that()
             .areStatic()
@@ -40,19 +45,14 @@ class HabitsTest {
             .allowEmptyShould(true);
 
     @ArchTest
-    static final ArchRule staticFieldsHoldNoState = noFields()
-            .that()
-            .areStatic()
-            .should()
-            .haveRawType(
-                    nameMatching(
+    static final ArchRule staticFieldsHoldNoState = noFields().that().areStatic().and().areDeclaredInClassesThat(NOT_ABOUT_A_THREAD).should().haveRawType( nameMatching(
                             "java\\.util\\.concurrent\\.(atomic|locks)\\..*"
                                     + "|java\\.util\\.concurrent\\.Concurrent.*|java\\.lang\\.ThreadLocal|reactor\\.core\\.publisher\\.Sinks.*"))
             .because("two nodes in one virtual machine share nothing")
             .allowEmptyShould(true);
 
     @ArchTest
-    static final ArchRule threadLocalsAreAbsent = noClasses()
+    static final ArchRule threadLocalsAreAbsent = noClasses().that(NOT_ABOUT_A_THREAD)
             .should()
             .dependOnClassesThat()
             .areAssignableTo(ThreadLocal.class)
