@@ -65,7 +65,7 @@ record PublicStream(String owner, Supplier<Object> target, Method method, Produc
         try {
             return (Publisher<?>) method.invoke(target.get(), arguments);
         } catch (ReflectiveOperationException failed) {
-            throw new AssertionError(this + " cannot be called", failed);
+            throw new IllegalStateException(this + " cannot be called", failed);
         }
     }
 
