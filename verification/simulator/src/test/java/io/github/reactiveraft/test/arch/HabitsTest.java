@@ -45,14 +45,22 @@ class HabitsTest {
             .allowEmptyShould(true);
 
     @ArchTest
-    static final ArchRule staticFieldsHoldNoState = noFields().that().areStatic().and().areDeclaredInClassesThat(NOT_ABOUT_A_THREAD).should().haveRawType( nameMatching(
+    static final ArchRule staticFieldsHoldNoState = noFields()
+            .that()
+            .areStatic()
+            .and()
+            .areDeclaredInClassesThat(NOT_ABOUT_A_THREAD)
+            .should()
+            .haveRawType(
+                    nameMatching(
                             "java\\.util\\.concurrent\\.(atomic|locks)\\..*"
                                     + "|java\\.util\\.concurrent\\.Concurrent.*|java\\.lang\\.ThreadLocal|reactor\\.core\\.publisher\\.Sinks.*"))
             .because("two nodes in one virtual machine share nothing")
             .allowEmptyShould(true);
 
     @ArchTest
-    static final ArchRule threadLocalsAreAbsent = noClasses().that(NOT_ABOUT_A_THREAD)
+    static final ArchRule threadLocalsAreAbsent = noClasses()
+            .that(NOT_ABOUT_A_THREAD)
             .should()
             .dependOnClassesThat()
             .areAssignableTo(ThreadLocal.class)
