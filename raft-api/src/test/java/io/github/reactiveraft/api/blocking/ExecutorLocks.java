@@ -22,7 +22,14 @@ public final class ExecutorLocks implements BlockHoundIntegration {
         for (String method : List.of("offer", "remove", "size", "poll", "toArray", "clear")) {
             builder.allowBlockingCallsInside(QUEUE, method);
         }
-        for (String method : List.of("addWorker", "shutdown", "shutdownNow", "tryTerminate", "interruptIdleWorkers")) {
+        for (String method : List.of(
+                "addWorker",
+                "shutdown",
+                "shutdownNow",
+                "tryTerminate",
+                "interruptIdleWorkers",
+                "processWorkerExit",
+                "toString")) {
             builder.allowBlockingCallsInside(EXECUTOR, method);
         }
     }
