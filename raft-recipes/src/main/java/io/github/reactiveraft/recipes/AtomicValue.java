@@ -68,7 +68,8 @@ public final class AtomicValue<T> {
 
     /** The value now, then after every change; empty while it is absent. Ends as {@link ReplicatedMap#watch} does. */
     public Flux<Optional<T>> watch() {
-        return map.watch(present -> present.defaultIfEmpty(new MapChange<>(KEY, Optional.empty(), 0, false)))
+        return map.watch(present -> present.defaultIfEmpty(new MapChange<>(KEY, Optional.empty(), 0, false))
+                        .as(UserCodeBoundary::around))
                 .map(MapChange::value)
                 .as(UserCodeBoundary::around);
     }

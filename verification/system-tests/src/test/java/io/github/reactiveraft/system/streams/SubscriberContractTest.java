@@ -215,8 +215,8 @@ class SubscriberContractTest {
         }
 
         subscriber.getReceivedOnNext().forEach(SubscriberContractTest::giveBack);
-        // These two make a Flux of the application's own work, which gets the hooks back.
-        assertThat(reached).isSubsetOf("source(FluxJust)", "FluxFromMono()");
+        // Two make a Flux of the application's own work, which gets the hooks back. The third is a part of the guard.
+        assertThat(reached).isSubsetOf("source(FluxJust)", "FluxFromMono()", "contextWrite");
     }
 
     private static Flux<Object> first(Publisher<?> stream) {
