@@ -1,11 +1,14 @@
 package io.github.reactiveraft.test.chaos;
 
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.Incarnation;
 import io.github.reactiveraft.api.model.Member;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.SimCluster;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Tells whether the members find each other, and recognise each other's data. */
 final class Recognition {
@@ -15,25 +18,37 @@ final class Recognition {
     private final int initialMemberCount;
     private final boolean isReadmitting;
 
+    /** The nodes that have had something to lose. */
+    private final Set<NodeId> withData = new TreeSet<>();
+
     Recognition(SimCluster<RegisterWrite, Integer, RegisterAnswer> cluster, Machines machines, ChaosPlan plan) {
         this.cluster = cluster;
         this.machines = machines;
         this.initialMemberCount = plan.nodeCount();
         this.isReadmitting = plan.has(Fault.READMIT_MEMBER);
+        cluster.observe((node, effects, view) -> {
+            if (!view.isEmpty()) {
+                withData.add(node);
+            }
+        });
     }
 
     /**
-     * Whether every other member has on disk which data directory this member has. Only then a member that comes back
-     * with an empty disk is recognised: with one that never met it, it looks just like a cluster that starts for the
-     * first time. Members that were added are recognised by what the log says.
+     * Whether every other member has data, and has on disk which data directory this member has. Only then a member
+     * that comes back with an empty disk is recognised: with one that never met it, or is empty too, it looks just like
+     * a cluster that starts for the first time. Members that were added are recognised by what the log says.
      */
     boolean isMetByAll(int node) {
         return machines.trusted().stream()
                 .filter(other -> other != node && node < initialMemberCount && other < initialMemberCount)
                 .filter(other -> !machines.isChanging() || !machines.mayBeSpoiled(other))
-                .map(other ->
-                        cluster.checks().disk(cluster.id(other)).hardState().incarnations())
-                .allMatch(known -> known.containsKey(cluster.id(node)));
+                .map(cluster::id)
+                .allMatch(other -> withData.contains(other)
+                        && cluster.checks()
+                                .disk(other)
+                                .hardState()
+                                .incarnations()
+                                .containsKey(cluster.id(node)));
     }
 
     /** Whether every other member has on disk that this member has started since. */

@@ -249,6 +249,26 @@ class MachinesTest {
         assertThat(bench.machines.recognition().isMetByAll(0)).isFalse();
     }
 
+    /** Members without data bootstrap with whoever answers, so the new disk would rightly count. */
+    @Test
+    void memberThatOnlyEmptyMembersMetIsNotMissed() {
+        ChaosBench bench = ChaosBench.of(ChaosBench.plan(THREE_SEED));
+        bench.cluster.startAll();
+        boolean isKnown = bench.cluster.runUntil(
+                () -> IntStream.of(1, 2)
+                        .allMatch(other -> bench.cluster
+                                .checks()
+                                .disk(bench.cluster.id(other))
+                                .hardState()
+                                .incarnations()
+                                .containsKey(bench.cluster.id(0))),
+                Duration.ofSeconds(5));
+        assertThat(isKnown).isTrue();
+        assertThat(bench.cluster.checks().committed().lastIndex()).isZero();
+
+        assertThat(bench.machines.recognition().isMetByAll(0)).isFalse();
+    }
+
     @Test
     void healingLeavesNothingSlowAndNoClockWrong() {
         ChaosBench bench = three();
