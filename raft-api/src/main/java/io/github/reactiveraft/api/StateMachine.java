@@ -1,5 +1,6 @@
 package io.github.reactiveraft.api;
 
+import io.github.reactiveraft.api.spi.LeaderExecution;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.reactivestreams.Publisher;
@@ -128,6 +129,17 @@ public interface StateMachine<C, Q, R> extends Codecs<C, Q, R> {
      * stops the node.
      */
     default Optional<C> upgradeCommand() {
+        return Optional.empty();
+    }
+
+    /**
+     * Lets only the leader run the commands, so that the log holds their writes; asked at the start. <b>A wrapper
+     * around the state machine of a service must pass on this method,</b> {@link #commandVersion} and
+     * {@link #commandVersionAt}. Otherwise every replica runs the handlers, and they must be deterministic.
+     *
+     * @return empty, the default, if every replica applies the commands themselves
+     */
+    default Optional<LeaderExecution> leaderExecution() {
         return Optional.empty();
     }
 }

@@ -26,10 +26,12 @@ import io.github.reactiveraft.core.runtime.internal.files.MachineFiles;
 import io.github.reactiveraft.core.runtime.internal.group.BlockingThreads;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.group.HandlerThreads;
 import io.github.reactiveraft.core.runtime.internal.group.MachineThreads;
 import io.github.reactiveraft.core.runtime.internal.group.MachineUse;
 import io.github.reactiveraft.core.runtime.internal.identity.StoredBinding;
 import io.github.reactiveraft.core.runtime.internal.log.LogMemberships;
+import io.github.reactiveraft.core.runtime.internal.state.LogCompaction;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -223,10 +225,12 @@ public final class RaftServer<C, Q, R> {
                 setup.random != null ? setup.random : new SplittableRandom(new SecureRandom().nextLong());
         NodeParts parts = new NodeParts(
                 settings, transport, storage, schedulers.loop(), schedulers.io(), setup.time, random, setup.observer);
+        Scheduler handlers =
+                setup.time instanceof SystemNodeTime ? HandlerThreads.shared() : HandlerThreads.within(parts.io());
         if (!(machine instanceof BlockingStateMachine)) {
             return start(
                     parts,
-                    GroupContext.of(parts, MachineThreads.LOOP, setup.host, use),
+                    GroupContext.of(parts, MachineThreads.LOOP, setup.host, use, handlers),
                     new MachineFiles.Places(parts.loop(), parts.io(), setup.temporary),
                     schedulers.end());
         }
@@ -234,7 +238,7 @@ public final class RaftServer<C, Q, R> {
         MachineThreads threads = new BlockingThreads(parts.loop(), own.state(), own.queries(), parts.time());
         return start(
                 parts,
-                GroupContext.of(parts, threads, setup.host, use),
+                GroupContext.of(parts, threads, setup.host, use, handlers),
                 new MachineFiles.Places(own.state(), own.files(), setup.temporary),
                 own.end().then(schedulers.end()));
     }
@@ -265,6 +269,7 @@ public final class RaftServer<C, Q, R> {
                 .delayUntil(locked ->
                         group.files().open(parts, machine, setup.codec, places).then(clear(group.threads())))
                 .flatMap(found -> ForcedRecovery.complete(group, GroupStorage.of(parts), found, machine, setup.options))
+                .map(found -> machine.leaderExecution().isPresent() ? LogCompaction.behindSnapshot(found) : found)
                 .flatMap(recovered -> parts.onIo(() -> StoredBinding.read(parts, recovered, setup.options))
                         .flatMap(binding -> start(parts, recovered, binding, group)));
     }

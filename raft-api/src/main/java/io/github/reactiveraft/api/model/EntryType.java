@@ -4,7 +4,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The type of an entry. Codes are on disk and on the wire, so they never change; 0 is never used. */
 public enum EntryType {
-    /** Changes nothing: a new leader's first entry (§8). */
+    /**
+     * Changes nothing by itself: a new leader's first entry (§8). With a payload of four bytes, it switches the command
+     * version. A longer payload is the beginning of the next command, whose writes do not fit into one entry.
+     */
     NOOP(1),
     /** A command for the state machine: executed once for each {@link Ticket}, and always if it has none. */
     COMMAND(2),

@@ -5,11 +5,14 @@ import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.EntryBatch;
+import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.UserCodeGuard;
+import io.github.reactiveraft.api.spi.LeaderExecution;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +35,8 @@ public final class Replica<C, R> {
     private final Runnable beforeChange;
     private SessionTable<R> sessions = new SessionTable<>();
     private final int understoodVersion;
+    private final @Nullable LeaderExecution execution;
+    private final CommandParts parts = new CommandParts();
 
     private boolean isInBatch;
     private volatile int commandVersion = 1;
@@ -47,6 +52,34 @@ public final class Replica<C, R> {
         this.machine = machine;
         this.results = machine.resultCodec();
         this.understoodVersion = machine.commandVersion();
+        this.execution = machine.leaderExecution().orElse(null);
+    }
+
+    /** See {@link StateMachine#leaderExecution}; from any thread. */
+    public Optional<LeaderExecution> execution() {
+        return Optional.ofNullable(execution);
+    }
+
+    /** See {@link LeaderExecution#compactionIndex}; from any thread. */
+    public long compactionIndex() {
+        return execution == null ? 0 : execution.compactionIndex();
+    }
+
+    /** Whether it holds {@link CommandParts}, which a snapshot would lack; from any thread. */
+    public boolean isWithinCommand() {
+        return parts.isUnfinished();
+    }
+
+    /** Whether a command would reach the state machine if it were the next entry, and its session did not expire. */
+    public boolean wouldExecute(Proposal command) {
+        if (command.session() == 0) {
+            return true;
+        }
+        Session<R> session = sessions.find(command.session());
+        long sequence = Ticket.sequence(command.sequence());
+        return session != null
+                && sequence >= session.replies().unanswered()
+                && session.replies().reply(sequence) == null;
     }
 
     /** The newest command version that the state machine understands; from any thread. */
@@ -72,7 +105,10 @@ public final class Replica<C, R> {
      */
     public Applied<R> apply(EntryBatch batch, long index) {
         sessions.expire(batch.timestamp(index));
-        return switch (batch.type(index)) {
+        if (parts.add(batch, index)) {
+            return Applied.nothing();
+        }
+        Applied<R> applied = switch (batch.type(index)) {
             case NOOP -> switchTo(VersionEntry.version(batch.payload(index)));
             case MEMBERSHIP -> {
                 cluster = batch.clusterIdentity(index).orElse(cluster);
@@ -81,6 +117,8 @@ public final class Replica<C, R> {
             case COMMAND -> batch.session(index) == 0 ? execute(batch, index) : executeOnce(batch, index);
             case OPEN_SESSION -> open(batch, index);
         };
+        parts.clear();
+        return applied;
     }
 
     /**
@@ -102,6 +140,9 @@ public final class Replica<C, R> {
     private Applied<R> switchTo(int version) {
         requireUnderstood(version);
         commandVersion = Math.max(commandVersion, version);
+        if (execution != null && commandVersion >= execution.commandVersion()) {
+            execution.switchedOn();
+        }
         return Applied.nothing();
     }
 
@@ -173,7 +214,8 @@ public final class Replica<C, R> {
             isInBatch = true;
         }
         try {
-            @Nullable R result = machine.apply(machine.commandCodec().decode(batch.payload(index)), context);
+            C command = machine.commandCodec().decode(parts.endingWith(batch.payload(index)));
+            @Nullable R result = machine.apply(command, context);
             return Applied.executed(result, context.changes());
         } catch (Throwable thrown) {
             throw new IllegalStateException(
@@ -219,6 +261,7 @@ public final class Replica<C, R> {
         return Mono.defer(() -> restoreMachine(state, restorer))
                 .then(Mono.defer(() -> reader.isDone() ? Mono.empty() : state.then()))
                 .then(Mono.fromRunnable(() -> {
+                    parts.clear();
                     sessions = reader.table();
                     cluster = reader.cluster();
                     switchTo(reader.commandVersion());

@@ -20,7 +20,7 @@ final class SessionTable<R> {
     /** The limit for all encoded results; above it, the oldest are dropped. */
     static final long MAX_REPLY_BYTES = 64L * 1024 * 1024;
 
-    private final Map<Long, Session<R>> sessions = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Long, Session<R>> sessions = new LinkedHashMap<>();
     /** The sessions whose results take bytes, in the same order. */
     private final Map<Long, Session<R>> withResults = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -86,13 +86,22 @@ final class SessionTable<R> {
         }
     }
 
+    /** Returns an open session, or null; it changes nothing. */
+    @Nullable
+    Session<R> find(long id) {
+        return sessions.get(id);
+    }
+
     /** Returns an open session and marks it as used now, or null if there is none with this id. */
     @Nullable
     Session<R> touch(long id, long now) {
         Session<R> session = newest;
         if (session == null || session.id() != id) {
-            session = sessions.get(id);
-            // The map is in access order, like the other one.
+            session = sessions.remove(id);
+            if (session != null) {
+                sessions.put(id, session);
+            }
+            // This map is in access order.
             withResults.get(id);
             newest = session;
         }

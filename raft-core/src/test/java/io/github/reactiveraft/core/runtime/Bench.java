@@ -31,6 +31,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 import reactor.test.StepVerifier;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
@@ -82,7 +83,8 @@ public final class Bench {
                 MachineThreads.LOOP,
                 new MachineFiles(),
                 GroupHost.ALONE,
-                new MachineUse());
+                new MachineUse(),
+                Schedulers.immediate());
     }
 
     public GroupStorage groupStorage() {

@@ -3,6 +3,7 @@ package io.github.reactiveraft.test.replicas;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.Wakeup;
+import io.github.reactiveraft.api.spi.LeaderExecution;
 import java.util.Optional;
 
 /**
@@ -58,6 +59,11 @@ public abstract class ForwardingMachine<C, Q, R> implements StateMachine<C, Q, R
     @Override
     public Optional<C> upgradeCommand() {
         return target.upgradeCommand();
+    }
+
+    @Override
+    public Optional<LeaderExecution> leaderExecution() {
+        return target.leaderExecution();
     }
 
     @Override

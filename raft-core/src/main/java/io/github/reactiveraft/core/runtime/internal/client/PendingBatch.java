@@ -19,6 +19,7 @@ final class PendingBatch<R> extends PendingEntries<R> {
     private final MonoSink<List<BatchOutcome>> sink;
     private final Runnable end;
     private int next;
+    private int appliedCount;
 
     /**
      * @param proposals one or more
@@ -78,7 +79,7 @@ final class PendingBatch<R> extends PendingEntries<R> {
         } catch (RaftException withoutResult) {
             outcomes[next] = new BatchOutcome.Failed(withoutResult);
         }
-        if (index == lastIndex) {
+        if (++appliedCount == proposals.size()) {
             answer();
         }
     }

@@ -41,6 +41,7 @@ public final class ProposalQueue<R> {
     private final Deque<PendingEntries<R>> placed = new ArrayDeque<>();
     private List<PendingEntries<R>> offered = List.of();
     private @Nullable RaftException closed;
+    private @Nullable ExecutionStage<R> stage;
 
     /** @param logTime supplies the log's time, if this node leads */
     ProposalQueue(RaftLoop loop, NodeId self, RaftLimits limits, LongSupplier logTime) {
@@ -87,31 +88,65 @@ public final class ProposalQueue<R> {
         }
     }
 
+    /** Lets a stage take the requests from now on. */
+    void passThrough(ExecutionStage<R> next) {
+        stage = next;
+    }
+
+    boolean isEmpty() {
+        return queue.isEmpty();
+    }
+
+    long logTime() {
+        return logTime.getAsLong();
+    }
+
     private void offerAll() {
         isScheduled.set(false);
+        if (stage != null && closed == null) {
+            stage.wake();
+            return;
+        }
         for (List<PendingEntries<R>> batch = take(); !batch.isEmpty(); batch = take()) {
-            if (closed != null) {
-                fail(batch, StatusPublisher.ended(closed));
-            } else {
-                offered = batch;
-                List<Proposal> proposals = new ArrayList<>(batch.size());
-                for (PendingEntries<R> pending : batch) {
-                    pending.addTo(proposals);
-                }
-                loop.step(new Proposed(proposals, logTime.getAsLong()));
-            }
+            offerBatch(batch);
         }
     }
 
-    private List<PendingEntries<R>> take() {
+    /** Gives these to the core at once, so that all or none of them get consecutive places in the log. */
+    void offer(List<PendingEntries<R>> requests) {
+        Queue<PendingEntries<R>> rest = new ArrayDeque<>(requests);
+        while (!rest.isEmpty()) {
+            offerBatch(take(rest));
+        }
+    }
+
+    private void offerBatch(List<PendingEntries<R>> batch) {
+        if (closed != null) {
+            fail(batch, StatusPublisher.ended(closed));
+            return;
+        }
+        offered = batch;
+        List<Proposal> proposals = new ArrayList<>(batch.size());
+        for (PendingEntries<R> pending : batch) {
+            pending.addTo(proposals);
+        }
+        loop.step(new Proposed(proposals, logTime()));
+    }
+
+    /** The next batch of requests, without those that are withdrawn. */
+    List<PendingEntries<R>> take() {
+        return take(queue);
+    }
+
+    private List<PendingEntries<R>> take(Queue<PendingEntries<R>> from) {
         List<PendingEntries<R>> batch = new ArrayList<>();
         int count = 0;
         int bytes = 0;
-        for (PendingEntries<R> next = queue.peek(); next != null; next = queue.peek()) {
+        for (PendingEntries<R> next = from.peek(); next != null; next = from.peek()) {
             if (count > 0 && (count + next.count() > limits.batchEntryCount() || bytes >= limits.batchBytes())) {
                 break;
             }
-            queue.poll();
+            from.poll();
             if (next.taken()) {
                 batch.add(next);
                 count += next.count();
@@ -158,6 +193,9 @@ public final class ProposalQueue<R> {
                 lost,
                 new RaftException.OutcomeUnknown(
                         self + " lost its leadership before the command was applied: it may still be", null));
+        if (stage != null) {
+            stage.wake();
+        }
     }
 
     /** Fails all requests, now and from now on. */
@@ -166,6 +204,9 @@ public final class ProposalQueue<R> {
         fail(offered, cause);
         offered = List.of();
         leadershipLost();
+        if (stage != null) {
+            stage.close(StatusPublisher.ended(cause));
+        }
         offerAll();
     }
 

@@ -79,19 +79,23 @@ public final class WakeupTimer<C> {
         }
     }
 
-    /** Never ends. From now on, the reads of a new leader wait for its first wakeup. */
-    public Flux<Void> run() {
+    /**
+     * Never ends. From now on, the reads of a new leader wait for its first wakeup.
+     *
+     * @param preparation runs before each submission
+     */
+    public Flux<Void> run(Mono<?> preparation) {
         reads.awaitWakeups();
         return moments.asFlux()
                 .distinctUntilChanged()
-                .switchMap(due -> Mono.defer(() -> attempt(due)).repeat(() -> leads(due.term())));
+                .switchMap(due -> Mono.defer(() -> attempt(due, preparation)).repeat(() -> leads(due.term())));
     }
 
     private boolean leads(long term) {
         return view.get().role() == Role.LEADER && view.get().term() == term;
     }
 
-    private Mono<Void> attempt(Due due) {
+    private Mono<Void> attempt(Due due, Mono<?> preparation) {
         if (!leads(due.term())) {
             return Mono.empty();
         }
@@ -100,16 +104,18 @@ public final class WakeupTimer<C> {
             return pause(due.at().isAfter(now.plus(LONGEST_WAIT)) ? LONGEST_WAIT : Duration.between(now, due.at()));
         }
         // A command that is refused, or leaves the wakeup as it is, must not fill the log.
-        return submit(due.term()).then(pause(group.timing().heartbeat()));
+        return submit(due.term(), preparation).then(pause(group.timing().heartbeat()));
     }
 
     /** One at a time, though the next moment changes meanwhile. */
-    private Mono<?> submit(long term) {
+    private Mono<?> submit(long term, Mono<?> preparation) {
         if (isProposing) {
             return Mono.empty();
         }
         isProposing = true;
-        return Mono.defer(() -> propose.apply(next.orElseThrow().command()))
+        C command = next.orElseThrow().command();
+        return preparation
+                .then(Mono.defer(() -> propose.apply(command)))
                 .doOnNext(applied -> settledTerm = term)
                 .doOnNext(index -> reads.timeMoved(term, index))
                 .doOnError(

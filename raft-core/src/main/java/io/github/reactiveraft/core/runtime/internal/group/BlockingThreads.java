@@ -94,6 +94,11 @@ public final class BlockingThreads implements MachineThreads {
         });
     }
 
+    @Override
+    public <T> Mono<T> look(Supplier<T> reader) {
+        return read(reached -> reader.get());
+    }
+
     /** Works on the query thread, and answers there; on any thread. */
     public <T> Mono<T> onQueryThread(Supplier<T> work) {
         return queries.call(work);

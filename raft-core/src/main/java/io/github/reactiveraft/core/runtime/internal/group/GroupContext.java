@@ -23,6 +23,7 @@ import reactor.core.scheduler.Scheduler;
  * @param files its files, if it has any
  * @param host what it shares with other groups
  * @param use keeps other nodes from the state machine
+ * @param handlers where a leader executes commands; a task that is disposed may be interrupted, and may never end
  */
 public record GroupContext(
         RaftSettings settings,
@@ -33,13 +34,15 @@ public record GroupContext(
         MachineThreads threads,
         MachineFiles files,
         GroupHost host,
-        MachineUse use) {
+        MachineUse use,
+        Scheduler handlers) {
 
     public static GroupContext of(NodeParts parts, MachineThreads threads) {
-        return of(parts, threads, GroupHost.ALONE, new MachineUse());
+        return of(parts, threads, GroupHost.ALONE, new MachineUse(), HandlerThreads.within(parts.io()));
     }
 
-    public static GroupContext of(NodeParts parts, MachineThreads threads, GroupHost host, MachineUse use) {
+    public static GroupContext of(
+            NodeParts parts, MachineThreads threads, GroupHost host, MachineUse use, Scheduler handlers) {
         return new GroupContext(
                 parts.settings(),
                 parts.loop(),
@@ -49,7 +52,8 @@ public record GroupContext(
                 threads,
                 new MachineFiles(),
                 host,
-                use);
+                use,
+                handlers);
     }
 
     /**
@@ -70,7 +74,7 @@ public record GroupContext(
     }
 
     public GroupContext with(Scheduler otherLoop, NodeTime otherTime) {
-        return new GroupContext(settings, otherLoop, otherTime, random, observer, threads, files, host, use);
+        return new GroupContext(settings, otherLoop, otherTime, random, observer, threads, files, host, use, handlers);
     }
 
     /** A new limit for waiting requests. On a host, the objects around a request count as 256 bytes of its memory. */

@@ -30,6 +30,14 @@ public interface MachineThreads {
         return Mono.fromSupplier(work::getAsLong);
     }
 
+    /**
+     * Looks at the state on subscription, between two changes, and answers on the state machine's thread. Fails if a
+     * change has failed.
+     */
+    default <T> Mono<T> look(Supplier<T> reader) {
+        return Mono.fromSupplier(reader);
+    }
+
     /** Captures the state before any later change, whenever the chunks are read. The supplier must not throw. */
     default Flux<ByteBuffer> capture(Supplier<Publisher<ByteBuffer>> snapshot) {
         return Flux.from(snapshot.get());

@@ -6,8 +6,11 @@ package io.github.reactiveraft.core.runtime.internal.identity;
  */
 public final class ClusterOptions {
 
-    /** The feature level of this release: clusters have an id. Releases 0.1 and 0.2 have level 0. */
-    public static final int FEATURE_LEVEL = 1;
+    /** From this feature level on, clusters have an id. Handshakes tell no higher one. */
+    public static final int LEVEL_WITH_ID = 1;
+
+    /** The feature level of this release. What it adds is switched on by the command versions of state machines. */
+    public static final int FEATURE_LEVEL = 2;
 
     /** A majority of the initial members bootstraps the cluster, and all features are switched on. */
     public static final ClusterOptions DEFAULTS = new ClusterOptions(false, FEATURE_LEVEL);

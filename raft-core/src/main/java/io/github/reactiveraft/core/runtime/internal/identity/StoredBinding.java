@@ -24,7 +24,7 @@ public final class StoredBinding {
     public static ClusterBindingState read(NodeParts parts, Recovered recovered, ClusterOptions settings) {
         Optional<ClusterIdentityStorage> storage = parts.storage().clusterIdentity();
         boolean carriesMessages = parts.transport().carriesMessages();
-        int supported = storage.isPresent() ? ClusterOptions.FEATURE_LEVEL : 0;
+        int supported = storage.isPresent() ? ClusterOptions.LEVEL_WITH_ID : 0;
         int allowed = carriesMessages ? Math.min(supported, settings.maxFeatureLevel()) : 0;
         ClusterBindingState unbound = ClusterBindingState.unbound(
                 recovered.incarnation().drawn(),

@@ -59,6 +59,11 @@ public final class MemberParts {
         return versions.reached().switchIfEmpty(requests.commandVersions());
     }
 
+    /** See {@link VersionSwitch#first}. */
+    public Mono<?> firstVersion() {
+        return versions.first();
+    }
+
     /**
      * What a leader does unasked; runs as long as the node.
      *

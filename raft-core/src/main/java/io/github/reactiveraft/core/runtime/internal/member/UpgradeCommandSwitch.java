@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +38,7 @@ public final class UpgradeCommandSwitch<C> {
     private final StateMachine<C, ?, ?> machine;
     private final Supplier<Optional<C>> upgradeCommand;
     private final ProposalQueue<?> proposals;
+    private final BooleanSupplier isHeld;
     private final Sinks.Many<Boolean> hasCommand = Sinks.many().multicast().directBestEffort();
 
     private Optional<C> command = Optional.empty();
@@ -44,18 +46,21 @@ public final class UpgradeCommandSwitch<C> {
     private volatile Bytes offer = Bytes.empty();
     private Set<NodeId> awaited = new TreeSet<>();
 
+    /** @param isHeld whether this node must not agree yet; asked on any thread */
     public UpgradeCommandSwitch(
             GroupContext group,
             RaftLoop loop,
             PeerClients peers,
             StateMachine<C, ?, ?> machine,
-            ProposalQueue<?> proposals) {
+            ProposalQueue<?> proposals,
+            BooleanSupplier isHeld) {
         this.group = group;
         this.loop = loop;
         this.peers = peers;
         this.machine = machine;
         this.upgradeCommand = group.threads().afterChange(machine::upgradeCommand);
         this.proposals = proposals;
+        this.isHeld = isHeld;
     }
 
     /** Entries were applied, or a snapshot was restored. */
@@ -78,13 +83,13 @@ public final class UpgradeCommandSwitch<C> {
 
     /** The answer to {@link MessageType#UPGRADE_COMMAND}; from any thread. */
     public Bytes offer() {
-        return offer;
+        return isHeld.getAsBoolean() ? Bytes.empty() : offer;
     }
 
     /** Never ends. It tries after each election timeout while this node has a command, and has no timer otherwise. */
     public Flux<Long> run() {
         Mono<Long> attempt = Mono.delay(group.timing().electionTimeoutMax(), group.loop())
-                .filter(waited -> loop.view().role() == Role.LEADER)
+                .filter(waited -> loop.view().role() == Role.LEADER && !isHeld.getAsBoolean())
                 .flatMap(waited -> attempt(offer))
                 .onErrorResume(RaftException.class, refused -> {
                     LOG.debug(

@@ -8,6 +8,8 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
+import io.github.reactiveraft.api.spi.LeaderExecution;
+import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.replicated.VersionEntry;
 import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
@@ -22,6 +24,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
@@ -95,10 +98,25 @@ final class VersionSwitch {
     Mono<CommandVersions> raise() {
         return loop.call(proposer::leading)
                 .delayUntil(view -> frontend.reads().caughtUpOnce())
-                .flatMapIterable(view -> everybody(view.membership()))
-                .flatMap(node -> understoodBy(node).map(version -> Map.entry(node, version)), Membership.MAX_MEMBERS)
-                .collect(() -> new TreeMap<NodeId, Integer>(), (all, one) -> all.put(one.getKey(), one.getValue()))
+                .flatMap(view -> raise(view, this::understoodBy));
+    }
 
+    /**
+     * Switches before the first command of a new cluster whose leader executes, so that none is ever replayed. Such a
+     * cluster may start with a majority, so a member that does not answer is taken to have this release.
+     */
+    Mono<?> first() {
+        Function<NodeId, Mono<Integer>> hopefully = node -> understoodBy(node).map(told -> told == 0 ? allowed : told);
+        return Mono.defer(() ->
+                isAhead() && replica.execution().filter(LeaderExecution::isNew).isPresent()
+                        ? loop.call(proposer::leading).flatMap(view -> raise(view, hopefully))
+                        : Mono.empty());
+    }
+
+    private Mono<CommandVersions> raise(RaftView view, Function<NodeId, Mono<Integer>> versionOf) {
+        return Flux.fromIterable(everybody(view.membership()))
+                .flatMap(node -> versionOf.apply(node).map(version -> Map.entry(node, version)), Membership.MAX_MEMBERS)
+                .collect(() -> new TreeMap<NodeId, Integer>(), (all, one) -> all.put(one.getKey(), one.getValue()))
                 // In a task of its own: without peers, all of this happens within a step of the core.
                 .delayUntil(understood ->
                         loop.<Mono<?>>call(() -> switchTo(understood)).flatMap(applied -> applied))

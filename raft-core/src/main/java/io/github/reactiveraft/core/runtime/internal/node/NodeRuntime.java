@@ -47,11 +47,9 @@ import io.github.reactiveraft.core.runtime.internal.peer.MissingTailProbe;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import io.github.reactiveraft.core.runtime.internal.peer.RepairEntrySource;
 import io.github.reactiveraft.core.runtime.internal.role.RoleFlows;
-import io.github.reactiveraft.core.runtime.internal.state.Applier;
 import io.github.reactiveraft.core.runtime.internal.state.DivergenceDetector;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotFetcher;
-import io.github.reactiveraft.core.runtime.internal.state.SnapshotRequests;
 import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.ILoggerFactory;
@@ -136,7 +134,7 @@ public final class NodeRuntime<C, Q, R> {
                 group.pausable(), peers, loop::view, loop.views(), loop.milestones(), log, snapshots, disk);
         frontend = new ClientFrontend<>(
                 loop, machine, group, transport, publisher, base.logClock::now, Mono.defer(this::versions), meters);
-        state = new StateParts<>(group, storage, machine, base, log, snapshots, roles.followers(), frontend);
+        state = new StateParts<>(group, storage, machine, base, log, snapshots, roles.followers(), frontend, publisher);
 
         LegacyIdentityChecks withoutId =
                 new LegacyIdentityChecks(group, transport, loop, log, recovered, publisher, peers);
@@ -144,7 +142,8 @@ public final class NodeRuntime<C, Q, R> {
         identity = new PeerParts(storage, loop, base.handshaker, own, withoutId);
         members = new MemberParts(
                 group, loop, peers, roles.followers(), publisher, state.replica, frontend, withoutId.legacy());
-        upgrades = new UpgradeCommandSwitch<>(group, loop, peers, machine, frontend.proposals());
+        upgrades =
+                new UpgradeCommandSwitch<>(group, loop, peers, machine, frontend.proposals(), state.compaction::isDue);
 
         survey = new MemberStatusCollector(group, transport, peers::members, loop::view, publisher);
         NodeDiagnosis.Problems problems = identity.problems(publisher::status, base.logClock::problem);
@@ -175,7 +174,7 @@ public final class NodeRuntime<C, Q, R> {
     }
 
     private OperatorRequests newOperatorRequests() {
-        SnapshotRequests requests = new SnapshotRequests(group, loop, publisher, state.applier, state.taker, snapshots);
+
         return new OperatorRequests(
                 group,
                 storage,
@@ -184,7 +183,7 @@ public final class NodeRuntime<C, Q, R> {
                 peers,
                 roles.followers()::isReady,
                 frontend.reads().caughtUp(),
-                requests);
+                state.snapshotRequests);
     }
 
     private Mono<CommandVersions> versions() {
@@ -228,10 +227,9 @@ public final class NodeRuntime<C, Q, R> {
         if (snapshot != null) {
             frontend.reads().waiters().adopted(snapshot);
         }
-        loop.follow(frontend.wakeups().run(), never -> {});
+        loop.follow(frontend.wakeups().run(members.firstVersion()), never -> {});
         loop.follow(upgrades.run(), submitted -> {});
-        loop.follow(state.applier.applied(), this::applied);
-        loop.follow(state.taker.taken(), loop::emit);
+        state.run(this::applied);
         loop.follow(snapshots.verifier().sound(), sound -> {});
         loop.follow(fetcher.staged(), loop::emit);
         loop.follow(fetcher.withoutRoom(), disk::full);
@@ -268,8 +266,7 @@ public final class NodeRuntime<C, Q, R> {
         shutdown.onRoleEvent(event);
     }
 
-    private void applied(Applier.Slice slice) {
-        state.applied(slice);
+    private void applied() {
         upgrades.applied();
         health.applied(state.applier.lastApplied(), loop.view());
         publisher.applied(state.applier.lastApplied());
@@ -376,7 +373,8 @@ public final class NodeRuntime<C, Q, R> {
     }
 
     public Health health() {
-        return health.conclude(publisher.status(), loop.view(), diagnosis.diagnose(), disk.sinceCheck());
+        return state.conclude(
+                health.conclude(publisher.status(), loop.view(), diagnosis.diagnose(), disk.sinceCheck()));
     }
 
     private boolean isReady() {

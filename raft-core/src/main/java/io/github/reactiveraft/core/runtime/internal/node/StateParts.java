@@ -1,22 +1,28 @@
 package io.github.reactiveraft.core.runtime.internal.node;
 
+import io.github.reactiveraft.api.Health;
 import io.github.reactiveraft.api.NodeMetrics;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.SnapshotMeta;
+import io.github.reactiveraft.api.spi.LeaderExecution;
 import io.github.reactiveraft.core.replicated.Applied;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.internal.client.ChangeRing;
 import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
+import io.github.reactiveraft.core.runtime.internal.client.ExecutionStage;
 import io.github.reactiveraft.core.runtime.internal.client.LocalWatches;
 import io.github.reactiveraft.core.runtime.internal.client.WatchRegistry;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.log.LogCache;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
+import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.loop.Stopwatch;
 import io.github.reactiveraft.core.runtime.internal.role.Followers;
 import io.github.reactiveraft.core.runtime.internal.state.Applier;
+import io.github.reactiveraft.core.runtime.internal.state.LogCompaction;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
+import io.github.reactiveraft.core.runtime.internal.state.SnapshotRequests;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotTaker;
 import io.github.reactiveraft.core.runtime.internal.state.StateDigests;
 
@@ -29,6 +35,10 @@ final class StateParts<C, R> {
     final StateDigests<R> digests;
     final Applier<C, R> applier;
     final SnapshotTaker taker;
+    final SnapshotRequests snapshotRequests;
+    final LogCompaction compaction;
+    private final ExecutionStage<R> executions;
+    private final RaftLoop loop;
     private final ClientFrontend<C, ?, R> frontend;
     private final SnapshotCatalog snapshots;
     private final Followers followers;
@@ -41,11 +51,12 @@ final class StateParts<C, R> {
             LogCache log,
             SnapshotCatalog snapshots,
             Followers followers,
-            ClientFrontend<C, ?, R> frontend) {
+            ClientFrontend<C, ?, R> frontend,
+            StatusPublisher publisher) {
         this.frontend = frontend;
         this.snapshots = snapshots;
         this.followers = followers;
-        RaftLoop loop = base.loop;
+        this.loop = base.loop;
         SnapshotMeta snapshot = snapshots.newest();
         // The changes before this state are not told to anybody.
         ChangeRing<R> changes = new ChangeRing<>(
@@ -70,6 +81,30 @@ final class StateParts<C, R> {
                 index -> loop.view().memberships().at(index),
                 followers::retainedIndex,
                 log.throttle());
+        snapshotRequests = new SnapshotRequests(group, loop, publisher, applier, taker, snapshots);
+        compaction = new LogCompaction(snapshotRequests, replica);
+        executions = new ExecutionStage<>(group, loop, replica, frontend.proposals());
+    }
+
+    /** Starts the streams of these parts; the listener hears of each slice after them. */
+    void run(Runnable onApplied) {
+        loop.follow(executions.batches(), proposed -> {});
+        loop.follow(compaction.run(), adopted -> {});
+        loop.follow(applier.applied(), slice -> {
+            applied(slice);
+            onApplied.run();
+        });
+        loop.follow(applier.silences(), never -> {});
+        loop.follow(taker.taken(), loop::emit);
+    }
+
+    /** A process that needs a restart is not live, though it may still serve. */
+    Health conclude(Health health) {
+        return replica.execution()
+                .flatMap(LeaderExecution::restartReason)
+                .filter(reason -> health.isLive())
+                .map(reason -> new Health(health.readiness(), false, reason))
+                .orElse(health);
     }
 
     /** Passes on what an applied entry produced: changes for watchers, and a result for its proposer. */
@@ -79,11 +114,13 @@ final class StateParts<C, R> {
     }
 
     /** Tells those that wait for the state that it has moved on. */
-    void applied(Applier.Slice slice) {
+    private void applied(Applier.Slice slice) {
         if (slice.isRestored()) {
             watches.restored(applier.lastApplied(), snapshots.newest());
         }
         taker.applied(slice);
+        compaction.applied();
+        executions.applied(slice.last().term());
         followers.announceCommit(watches.lastWithTopic());
         frontend.applied(slice.last().term());
         frontend.reads().waiters().applied(applier.lastApplied());

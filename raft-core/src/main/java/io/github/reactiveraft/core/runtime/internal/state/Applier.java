@@ -11,6 +11,8 @@ import io.github.reactiveraft.core.runtime.internal.log.LogCache;
 import io.github.reactiveraft.core.runtime.internal.loop.DrainLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.Stopwatch;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -34,10 +36,13 @@ public final class Applier<C, R> {
     private final Stopwatch stopwatch;
     private final ObjLongConsumer<Applied<R>> output;
     private final DrainLoop drain = new DrainLoop();
+    private final DrainLoop silences = new DrainLoop();
     private EntryBatch loaded = EntryBatch.empty();
     private long commitIndex;
     private long lastApplied;
     private boolean isInBlockingBatch;
+    private long appliedAt;
+    private boolean isSilent;
 
     private volatile int sessionCount;
     /** The last index of a snapshot that replaces the log: entries before it are not looked for. */
@@ -114,9 +119,31 @@ public final class Applier<C, R> {
     /** Applies entries, and emits each slice. Fails if the log cannot be read or the state machine throws. */
     public Flux<Slice> applied() {
         return drain.rounds(this::slice, this::hasMore).doOnNext(slice -> {
+            appliedAt = group.time().nanos();
+            isSilent = false;
+            silences.wake();
             sessionCount = replica.sessionCount();
             loaded = loaded.lastIndex() > lastApplied ? loaded : EntryBatch.empty();
         });
+    }
+
+    /** Never ends. It has a digest taken when no entry has come for a period, and has no timer after that. */
+    public Flux<Void> silences() {
+        return silences.rounds(this::awaitSilence);
+    }
+
+    private Mono<Void> awaitSilence() {
+        LongSupplier left =
+                () -> appliedAt + StateDigests.PERIOD.toNanos() - group.time().nanos();
+        if (lastApplied == 0 || isSilent) {
+            return Mono.empty();
+        }
+        return Mono.defer(() -> Mono.delay(Duration.ofNanos(Math.max(0, left.getAsLong())), group.loop()))
+                .repeat(() -> left.getAsLong() > 0)
+                .then(Mono.fromRunnable(() -> {
+                    isSilent = true;
+                    drain.wake();
+                }));
     }
 
     private boolean hasMore() {
@@ -126,17 +153,26 @@ public final class Applier<C, R> {
     private Mono<Slice> slice() {
         SnapshotMeta snapshot = snapshots.newest();
         if (snapshot != null && snapshot.index() > lastApplied) {
+            digests.forget();
             return snapshots
                     .restore(snapshot, replica)
                     .then(group.threads().change(snapshot::index))
                     .map(index -> restored(snapshot));
         }
         if (!hasMore()) {
-            return Mono.empty();
+            return isSilent ? digestOfSilence() : Mono.empty();
         }
         return group.threads() instanceof BlockingThreads
                 ? available().flatMap(this::applyBlocking)
                 : available().map(entries -> stopwatch.time(() -> apply(entries)));
+    }
+
+    private Mono<Slice> digestOfSilence() {
+        return group.threads()
+                .look(() -> Optional.ofNullable(digests.take()))
+                .publishOn(group.loop())
+                .doOnNext(taken -> digests.keep(taken.orElse(null)))
+                .then(Mono.empty());
     }
 
     private Mono<Slice> applyBlocking(EntryBatch available) {
@@ -214,8 +250,8 @@ public final class Applier<C, R> {
 
     private void apply(EntryBatch batch, long index) {
         Applied<R> applied = replica.apply(batch, index);
-        if (index >= digests.next()) {
-            digests.keep(digests.take(new EntryId(batch.term(index), index), applied));
+        if (digests.isDueAfter(batch, index, applied)) {
+            digests.keep(digests.take());
         }
         output.accept(applied, index);
     }

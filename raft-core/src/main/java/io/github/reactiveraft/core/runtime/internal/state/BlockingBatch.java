@@ -34,16 +34,16 @@ final class BlockingBatch<R> {
     /** On the state thread; returns the last index. A batch ends where a digest is due, which looks at the state. */
     long apply() {
         long begunAt = time.nanos();
-        long last = Math.min(entries.lastIndex(), digests.next());
         long index = entries.firstIndex() - 1;
+        boolean isDigestDue;
         do {
-            outcomes.add(replica.apply(entries, ++index));
-        } while (index < last && time.nanos() - begunAt < BlockingThreads.TURN_NANOS);
+            Applied<R> applied = replica.apply(entries, ++index);
+            outcomes.add(applied);
+            isDigestDue = digests.isDueAfter(entries, index, applied);
+        } while (index < entries.lastIndex() && !isDigestDue && time.nanos() - begunAt < BlockingThreads.TURN_NANOS);
         replica.endBatch();
         entries = entries.upTo(index);
-        if (index >= digests.next()) {
-            digest = digests.take(entries.lastId(), outcomes.get(outcomes.size() - 1));
-        }
+        digest = isDigestDue ? digests.take() : null;
         return index;
     }
 

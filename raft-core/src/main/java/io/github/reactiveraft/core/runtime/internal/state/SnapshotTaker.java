@@ -126,6 +126,10 @@ public final class SnapshotTaker {
         if (members.equals(Membership.NONE)) {
             return;
         }
+        if (replica.isWithinCommand()) {
+            isWanted = true;
+            return;
+        }
         isTaking = true;
         isWanted = false;
         resetCounts();
@@ -234,7 +238,8 @@ public final class SnapshotTaker {
         long forFiles = Math.min(MAX_TRAILING_BYTES, fileBytes / TRAILING_SHARE) / Math.max(1, totalBytes / totalCount);
         long trailing = snapshot.index()
                 - Math.max(forFiles, group.settings().snapshots().trailingCount());
-        return Math.max(0, Math.min(trailing, lowestOffer.getAsLong())) + 1;
+        long unwanted = replica.compactionIndex() <= snapshot.index() ? replica.compactionIndex() : 0;
+        return Math.max(unwanted, Math.min(trailing, lowestOffer.getAsLong())) + 1;
     }
 
     /** The snapshot was adopted, or never will be: another one may take its place on the disk. */

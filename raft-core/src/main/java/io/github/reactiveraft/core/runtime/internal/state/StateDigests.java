@@ -3,12 +3,14 @@ package io.github.reactiveraft.core.runtime.internal.state;
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.RaftRequest.GetDigest;
 import io.github.reactiveraft.api.model.RaftResponse.Digest;
 import io.github.reactiveraft.core.replicated.Applied;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
@@ -19,14 +21,19 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
 
 /**
- * Takes a digest of this node's state every so many entries, between two commands, and keeps the newest ones for peers
- * that ask. No digest depends on an earlier one, so a replica whose state came from a snapshot has the same digests as
- * the others from the next one on.
+ * Takes digests of this node's state at the entries where its peers do, and keeps the newest ones for those that ask. A
+ * digest is due every so many entries, at the first entry of each {@link #PERIOD} of the log's time, and at an entry
+ * that no other has followed for so long. No digest depends on an earlier one, so a replica whose state came from a
+ * snapshot has the same digests as the others from the next one on.
  */
 public final class StateDigests<R> {
 
     /** A peer can be this many digests behind, and still be compared. */
     static final int KEPT = 16;
+
+    static final Duration PERIOD = Duration.ofSeconds(15);
+
+    private static final long UNKNOWN = Long.MIN_VALUE;
 
     private static final Logger LOG = LoggerFactory.getLogger(StateDigests.class);
 
@@ -37,38 +44,57 @@ public final class StateDigests<R> {
     /** The newest last; replaced, never changed. */
     private volatile List<Digest> kept = List.of();
 
-    private long next;
+    private final long every;
+
+    private long lastIndex;
+    private long lastTerm;
+    private @Nullable Applied<R> last;
+    private long period = UNKNOWN;
+    private long takenAt;
 
     public StateDigests(GroupContext group, Replica<?, R> replica, Codec<R> results) {
         this.group = group;
         this.replica = replica;
         this.results = results;
-        this.next = dueAfter(0);
+        this.every = group.settings().digestEntryCount();
+        this.takenAt = group.time().nanos();
     }
 
     /**
-     * The index that the next digest is due at, unless a snapshot replaces that entry; on the state machine's thread.
+     * Notes an entry that was applied; on the state machine's thread.
+     *
+     * @return whether a digest is due before the next entry
      */
-    long next() {
-        return next;
+    boolean isDueAfter(EntryBatch entries, long index, Applied<R> applied) {
+        if (every == 0) {
+            return false;
+        }
+        lastIndex = index;
+        lastTerm = entries.term(index);
+        last = applied;
+        long former = period;
+        period = entries.timestamp(index) / PERIOD.toMillis();
+        // A node that catches up crosses many periods in a moment, and its peers have forgotten those digests.
+        return index % every == 0
+                || (period != former && former != UNKNOWN && group.time().nanos() - takenAt >= PERIOD.toNanos() / 2);
     }
 
-    /** The first index after another one that a digest is due at; a very high one if none ever is. */
-    private long dueAfter(long index) {
-        long every = group.settings().digestEntryCount();
-        return every == 0 ? Long.MAX_VALUE : (index / every + 1) * every;
+    /** A snapshot is about to replace the state. */
+    void forget() {
+        last = null;
+        period = UNKNOWN;
     }
 
-    /**
-     * The digest that is due after this entry; on the state machine's thread, before anything else is applied. Null if
-     * a snapshot has replaced the entry that {@link #next} named.
-     */
+    /** The digest after the latest entry, unless it was taken already; on the state machine's thread. */
     @Nullable
-    Digest take(EntryId entry, Applied<R> applied) {
-        next = dueAfter(entry.index());
-        if (dueAfter(entry.index() - 1) != entry.index()) {
+    Digest take() {
+        Applied<R> applied = last;
+        if (applied == null) {
             return null;
         }
+        last = null;
+        takenAt = group.time().nanos();
+        EntryId entry = new EntryId(lastTerm, lastIndex);
         try {
             return new Digest(entry.index(), true, value(entry, applied));
         } catch (Throwable thrown) {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.helpers.NOPLoggerFactory;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** The frontend of n1, on a loop that the test drives; who waits for a leader has no timeout unless said otherwise. */
 class FrontendFixture {
@@ -62,7 +63,8 @@ class FrontendFixture {
                 given.threads(),
                 given.files(),
                 given.host(),
-                new MachineUse());
+                new MachineUse(),
+                Schedulers.immediate());
         ClientFrontend<Long, Long, Long> frontend = new ClientFrontend<>(
                 lab.loop,
                 machine,
