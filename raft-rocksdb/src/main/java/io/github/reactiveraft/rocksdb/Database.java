@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.FlushOptions;
@@ -22,6 +24,10 @@ final class Database extends DatabaseReader implements KeyValueStore {
     private static final Logger LOG = LoggerFactory.getLogger(Database.class);
 
     private final DatabaseOptions options;
+
+    /** A handler may still be reading when the database is closed. */
+    private final Set<DatabaseReader> frozen = ConcurrentHashMap.newKeySet();
+
     private final WriteOptions writes = new WriteOptions().setDisableWAL(true);
 
     private Database(RocksDB db, Path directory, DatabaseOptions options, RowCache cache) {
@@ -107,7 +113,15 @@ final class Database extends DatabaseReader implements KeyValueStore {
 
     /** The present content, until the reader is closed. */
     DatabaseReader freeze() {
-        return new DatabaseReader(db(), directory, cache, db().getSnapshot());
+        DatabaseReader reader = new DatabaseReader(db(), directory, cache, db().getSnapshot()) {
+            @Override
+            void close() {
+                super.close();
+                frozen.remove(this);
+            }
+        };
+        frozen.add(reader);
+        return reader;
     }
 
     /** Writes to files what is only in memory. */
@@ -138,6 +152,7 @@ final class Database extends DatabaseReader implements KeyValueStore {
     @Override
     void close() {
         RocksDB open = db();
+        frozen.forEach(DatabaseReader::close);
         super.close();
         open.close();
         writes.close();

@@ -39,7 +39,7 @@ class DatabaseReader implements KeyValues {
     /** A parallel stream can outlive its handler, and closing the database under it could crash the JVM. */
     private final StampedLock inUse = new StampedLock();
 
-    private boolean isClosed;
+    private volatile boolean isClosed;
 
     DatabaseReader(RocksDB db, Path directory, RowCache cache, @Nullable Snapshot moment) {
         this.db = db;
@@ -56,6 +56,10 @@ class DatabaseReader implements KeyValues {
             throw new IllegalStateException("Rows can be read only during the call of their handler");
         }
         return db;
+    }
+
+    final boolean isClosed() {
+        return isClosed;
     }
 
     /** Returns the result, unless the database has failed before. */
@@ -139,13 +143,17 @@ class DatabaseReader implements KeyValues {
         return new Pages(range, isDescending);
     }
 
+    /** From any thread, and more than once. */
     void close() {
         long stamp = inUse.writeLock();
-        isClosed = true;
-        inUse.unlockWrite(stamp);
-        reads.close();
-        if (moment != null) {
-            db.releaseSnapshot(moment);
+        try {
+            if (!isClosed && moment != null) {
+                db.releaseSnapshot(moment);
+            }
+            isClosed = true;
+            reads.close();
+        } finally {
+            inUse.unlockWrite(stamp);
         }
     }
 

@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.FileStateMachine;
 import io.github.reactiveraft.api.QueryView;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.Wakeup;
+import io.github.reactiveraft.api.spi.LeaderExecution;
 import io.github.reactiveraft.tables.internal.store.StoredState;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -147,6 +148,13 @@ final class RocksDbMachine<C, Q, R> implements FileStateMachine<C, Q, R> {
     @Override
     public Optional<C> upgradeCommand() {
         return machine.upgradeCommand();
+    }
+
+    @Override
+    public Optional<LeaderExecution> leaderExecution() {
+        return machine.leaderExecution()
+                .map(execution ->
+                        new RocksDbExecution(execution, state, () -> database().freeze()));
     }
 
     @Override

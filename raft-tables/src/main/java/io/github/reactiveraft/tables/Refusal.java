@@ -38,6 +38,10 @@ public final class Refusal extends RuntimeException {
     @StoredAs("raft-QuotaExceeded")
     public record QuotaExceeded(long quotaBytes) {}
 
+    /** The idempotency key was used for another command before, so this one was not executed. */
+    @StoredAs("raft-KeyReused")
+    public record KeyReused() {}
+
     /** @param reason of a type that the service {@link ServiceBuilder#refusal declares} */
     public Refusal(Record reason) {
         this(TypeMapper.of(reason.getClass()), reason);

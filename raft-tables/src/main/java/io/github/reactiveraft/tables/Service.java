@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.tables.internal.client.Calls;
 import io.github.reactiveraft.tables.internal.client.ShardRouter;
+import io.github.reactiveraft.tables.internal.compat.CommandReplay;
 import io.github.reactiveraft.tables.internal.json.ShardKey;
 import io.github.reactiveraft.tables.internal.machine.ServiceMachine;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
@@ -51,7 +52,7 @@ public final class Service {
      * A new, empty state machine. Each start of a node needs its own. It takes the keys of all shards, as in a test.
      */
     public StateMachine<ServiceMessage, ServiceMessage, ServiceMessage> machine() {
-        return new ServiceMachine(definition);
+        return new ServiceMachine(definition, CommandReplay::apply);
     }
 
     /**
@@ -65,7 +66,7 @@ public final class Service {
                     + "), but the group " + group.name() + " was created with " + group.shards()
                     + ". The number cannot be changed: run a release with shards(" + group.shards() + ")");
         }
-        return new ServiceMachine(definition.inShard(group.shard()));
+        return new ServiceMachine(definition.inShard(group.shard()), CommandReplay::apply);
     }
 
     /** The number of {@link ServiceBuilder#shards}; 1 if none are declared. */

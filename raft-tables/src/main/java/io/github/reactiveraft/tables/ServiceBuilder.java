@@ -2,6 +2,8 @@ package io.github.reactiveraft.tables;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.tables.internal.schema.Declarations;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -11,8 +13,10 @@ import java.util.function.Consumer;
  * Collects the parts of a {@link Service}. Each method throws {@link IllegalArgumentException} for an unsupported type,
  * naming the field, and for a name that is invalid or taken.
  *
- * <p>Handlers run on every replica, on the node's thread. They must not block, must keep all state in tables, and may
- * depend only on their arguments.
+ * <p>The handler of a command runs on the leader, and the log holds what it has written. So it may use a clock, random
+ * numbers and configuration, and any release may change it. It must keep all state in tables and have no side effects,
+ * because it may run more than once for a command, of which only one run counts. Commands run one at a time, so a
+ * handler should not wait for anything. Queries run on the node's thread, and must not block.
  */
 public final class ServiceBuilder {
 
@@ -53,8 +57,8 @@ public final class ServiceBuilder {
 
     /**
      * Checks commands on the leader, before they are logged. If the check throws, the caller gets
-     * {@link RaftException.Rejected} with the exception's message. It is not replayed, so a later release may make it
-     * stricter. It runs on any thread and must not block. Commands of timers are not checked.
+     * {@link RaftException.Rejected} with the exception's message. It runs on any thread and must not block. Commands
+     * of timers are not checked.
      *
      * @param type a command, or an interface that some commands implement
      */
@@ -116,8 +120,8 @@ public final class ServiceBuilder {
     }
 
     /**
-     * Declares a change of what handlers do. {@link View#isEnabled} becomes true on all replicas at the same place in
-     * the log, once all members run a release that declares it.
+     * Declares a switch: {@link View#isEnabled} becomes true once all members run a release that declares it. A change
+     * of a handler needs none, unless the old and the new behaviour must never take turns.
      */
     public ServiceBuilder feature(String name) {
         declarations.feature(name);
@@ -126,12 +130,29 @@ public final class ServiceBuilder {
 
     /**
      * Declares a {@link #feature} that first calls a function for each row of a table, to change the row or to move it
-     * to another table. Clients wait until all rows are done. A row for which the function throws stays as it is, and
-     * the members log it. In the table that it reads, the function may write only the row that it was called for.
+     * to another table. All clients wait until all rows are done, so prefer the method that names the tables. A row for
+     * which the function throws stays as it is, and is listed as failed work. In the table that it reads, the function
+     * may write only the row that it was called for.
      */
     public <K, V> ServiceBuilder migration(
             String name, Table<K, V> table, BiConsumer<Row<K, V>, Transaction> function) {
-        declarations.migration(name, table, function);
+        declarations.migration(name, table, List.of(), function);
+        return this;
+    }
+
+    /**
+     * Declares a migration that holds up only the commands and queries which use its tables or ask for its feature.
+     *
+     * @param targets the other tables that the function writes. A row for which it writes any other one fails
+     */
+    public <K, V> ServiceBuilder migration(
+            String name,
+            Table<K, V> table,
+            List<? extends Table<?, ?>> targets,
+            BiConsumer<Row<K, V>, Transaction> function) {
+        List<Table<?, ?>> written = new ArrayList<>(targets);
+        written.add(table);
+        declarations.migration(name, table, written, function);
         return this;
     }
 
@@ -156,15 +177,34 @@ public final class ServiceBuilder {
     }
 
     /**
-     * Limits the size of all rows, timers and undelivered events; 256 MiB by default. Each counts as its key, its JSON
-     * and 120 bytes. A command that would grow the state beyond it is refused with {@link Refusal.QuotaExceeded}.
+     * Limits the size of all rows, timers, undelivered events, failed work and idempotency keys; 256 MiB by default.
+     * Each counts as its key, its JSON and 120 bytes. A command that would grow the state beyond it is refused with
+     * {@link Refusal.QuotaExceeded}.
      */
     public ServiceBuilder quota(long bytes) {
         declarations.quota(bytes);
         return this;
     }
 
-    /** While any member holds the upgrade, the cluster keeps its schema, so that a release can still be rolled back. */
+    /**
+     * How long the handler of a command, a timer or a migrated row may run; 5 s by default. After that, it fails with a
+     * {@link HandlerException}, its thread is interrupted, and the commands that have waited for it go on.
+     */
+    public ServiceBuilder handlerTimeout(Duration timeout) {
+        declarations.handlerTimeout(timeout);
+        return this;
+    }
+
+    /** How long an {@link ServiceClient#submit(Command, String) idempotency key} is kept; 24 hours by default. */
+    public ServiceBuilder idempotencyKeyRetention(Duration retention) {
+        declarations.keyRetention(retention);
+        return this;
+    }
+
+    /**
+     * While any member holds the upgrade, the cluster keeps its schema in force: it takes no new commands, turns on no
+     * features, and neither migrates nor retires anything. A cluster that still logs commands goes on doing so.
+     */
     public ServiceBuilder holdUpgrade(boolean isHeld) {
         declarations.holdUpgrade(isHeld);
         return this;

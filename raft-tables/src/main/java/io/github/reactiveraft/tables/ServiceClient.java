@@ -8,6 +8,7 @@ import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.tables.internal.client.Calls;
 import io.github.reactiveraft.tables.internal.client.ShardRouter;
 import io.github.reactiveraft.tables.internal.json.ShardKey;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -75,7 +76,20 @@ public final class ServiceClient {
      * @return the result; empty for {@link Void}
      */
     public <R> Mono<R> submit(Command<R> command) {
-        return UserCodeGuard.around(router.submit(command));
+        return UserCodeGuard.around(router.submit(command, null));
+    }
+
+    /**
+     * Executes a command once for an idempotency key. A repetition from any process gets the first result or refusal,
+     * until the key {@link ServiceBuilder#idempotencyKeyRetention expires}. Another command with the same key is
+     * refused with {@link Refusal.KeyReused}. A {@link HandlerException} and a full quota change nothing and are not
+     * kept, so the key can be tried again. A result above 256 KiB fails the command.
+     *
+     * @param idempotencyKey 1 to 255 characters. All callers share the keys of a service or shard, so begin a key that
+     *     a user has chosen with the id of that user
+     */
+    public <R> Mono<R> submit(Command<R> command, String idempotencyKey) {
+        return UserCodeGuard.around(router.submit(command, Objects.requireNonNull(idempotencyKey, "idempotencyKey")));
     }
 
     /** A linearizable read. */
@@ -134,7 +148,8 @@ public final class ServiceClient {
     /**
      * Runs a side effect for each event of a durable consumer, in order and at least once. Subscribe in every process:
      * only one of them works at a time, and another takes over within 10 s if it dies. An effect that fails is logged
-     * and tried again, here and by other workers, and later events wait for it.
+     * and tried again, here and by other workers, and later events wait for it. Meanwhile the event is listed as failed
+     * work.
      *
      * @param effect must not block; it is cancelled if this process loses contact with the cluster
      * @return runs until it is cancelled, and completes when the node or client is closed

@@ -38,7 +38,7 @@ public interface Transaction extends View {
 
     /**
      * Sets a timer that executes a command once, after a delay in log time. It replaces a timer of the same name. If
-     * that command throws, it is rolled back and not repeated, and the members log it.
+     * that command throws, it is rolled back and kept as failed work, which only an operator repeats.
      *
      * @throws IllegalArgumentException if the command's shard key belongs to another shard
      */
@@ -50,6 +50,9 @@ public interface Transaction extends View {
     /** The position of this command in the log, which rises from command to command. Timers may share it with one. */
     long index();
 
-    /** Random numbers that are the same on every replica. They are predictable, so do not use them for secrets. */
+    /**
+     * Random numbers that are seeded from the position in the log. They are predictable, so do not use them for
+     * secrets.
+     */
     RandomGenerator random();
 }

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.Chunks;
 import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.host.GroupId;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.spi.LeaderExecution;
 import io.github.reactiveraft.tables.internal.machine.ServiceMachine;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
@@ -19,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.test.StepVerifier;
@@ -35,26 +39,38 @@ final class Member {
 
     private final ServiceMachine twin;
     private MemoryStore store = new MemoryStore();
+    private final boolean logsWrites;
     private long index;
     private Instant now = Instant.parse("2030-01-01T00:00:00Z");
 
-    private Member(Service service) {
-        this(service::machine);
+    private Member(Service service, boolean logsWrites) {
+        this(service::machine, logsWrites);
     }
 
-    private Member(Supplier<StateMachine<ServiceMessage, ServiceMessage, ServiceMessage>> machines) {
+    private Member(
+            Supplier<StateMachine<ServiceMessage, ServiceMessage, ServiceMessage>> machines, boolean logsWrites) {
+        this.logsWrites = logsWrites;
         machine = machines.get();
         twin = (ServiceMachine) machines.get();
         twin.storedState().open(store);
+        Stream.of(machine, twin)
+                .map(each -> each.leaderExecution().orElseThrow())
+                .filter(any -> logsWrites)
+                .forEach(LeaderExecution::switchedOn);
     }
 
     /** The leader of a new cluster. */
     static Member of(Service service) {
-        return bootstrapped(new Member(service));
+        return bootstrapped(new Member(service, true));
+    }
+
+    /** The member of a new cluster that logs commands, as release 0.3 does. */
+    static Member replaying(Service service) {
+        return bootstrapped(new Member(service, false));
     }
 
     static Member of(Service service, GroupId group) {
-        return bootstrapped(new Member(() -> service.machineFor(group)));
+        return bootstrapped(new Member(() -> service.machineFor(group), true));
     }
 
     private static Member bootstrapped(Member member) {
@@ -65,7 +81,11 @@ final class Member {
 
     /** Another release on this one's snapshot, which arrives in chunks of a few bytes. */
     Member restartedAs(Service service) {
-        Member next = new Member(service);
+        return restartedAs(service, logsWrites);
+    }
+
+    Member restartedAs(Service service, boolean isSwitchedOn) {
+        Member next = new Member(service, isSwitchedOn);
         byte[] snapshot = snapshot();
         StepVerifier.create(next.machine.restore(Flux.range(0, (snapshot.length + 6) / 7)
                         .map(n -> ByteBuffer.wrap(snapshot, 7 * n, Math.min(7, snapshot.length - 7 * n)))))
@@ -87,8 +107,9 @@ final class Member {
 
     /** Another release that replays this one's log. */
     Member replayedBy(Service service) {
-        Member next = new Member(service);
-        log.forEach(next::apply);
+        Member next = new Member(service, logsWrites);
+        log.forEach(next::install);
+        next.now = now;
         return next;
     }
 
@@ -162,6 +183,44 @@ final class Member {
     }
 
     ServiceMessage apply(ServiceMessage command) {
+        return install(logsWrites ? execute(command).get(0) : command);
+    }
+
+    /** The writes of one batch, which are not installed yet. The handlers run on the heap and on disk in turns. */
+    List<ServiceMessage> execute(ServiceMessage... commands) {
+        LeaderExecution.Batch batch = index % 2 == 0
+                ? machine.leaderExecution().orElseThrow().begin()
+                : twin.storedState().begin(store.copy());
+        Codec<ServiceMessage> codec = machine.commandCodec();
+        List<ServiceMessage> entries = new ArrayList<>();
+        for (ServiceMessage command : commands) {
+            Place place = new Place(1, now, index + 1 + entries.size());
+            entries.add(codec.decode(
+                    batch.execute(Bytes.of(codec.encode(command)), place).buffer()));
+        }
+        batch.close();
+        return entries;
+    }
+
+    record Place(long term, Instant timestamp, long index) implements LeaderExecution.Context {
+        @Override
+        public long applyIndex(int byteCount) {
+            return index;
+        }
+
+        @Override
+        public boolean isTimeUp() {
+            return false;
+        }
+    }
+
+    /** An entry that the state machine does not see. */
+    void skipIndex() {
+        index++;
+    }
+
+    /** Applies an entry of the log. */
+    ServiceMessage install(ServiceMessage command) {
         index++;
         log.add(command);
         int known = changes.size();

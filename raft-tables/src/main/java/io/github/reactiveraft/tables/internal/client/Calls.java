@@ -8,6 +8,8 @@ import io.github.reactiveraft.tables.Query;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.JsonType;
+import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
+import io.github.reactiveraft.tables.internal.protocol.KeyedCommand;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
 import java.time.Duration;
@@ -42,9 +44,13 @@ public final class Calls {
     }
 
     public <R> Mono<R> submit(Command<R> command) {
+        return submit(command, null);
+    }
+
+    <R> Mono<R> submit(Command<R> command, @Nullable String key) {
         ServiceMessage message;
         try {
-            message = Signature.message(command);
+            message = new KeyedCommand(key, JsonMessage.bytesOf(Signature.message(command))).message();
         } catch (IllegalArgumentException invalid) {
             return Mono.error(rejected(invalid));
         }
@@ -62,8 +68,8 @@ public final class Calls {
     }
 
     /**
-     * A command that entered the log just after the start of a migration was not executed, and must be sent as a new
-     * one. The leader then holds it back until the migration is over.
+     * A command that has met a migration, or whose writes were not installed, has changed nothing. It must be sent as a
+     * new one, because its session remembers that outcome.
      *
      * @param latest is shared by all subscriptions, so that only one of them sends anew
      */

@@ -40,7 +40,11 @@ public final class ConsumerWorker<E> {
      */
     private static final int EFFECT_RETRIES = 5;
 
+    /** An effect that takes longer is listed as failed work, but goes on. */
+    private static final Duration SLOW_EFFECT = Duration.ofMinutes(1);
+
     private final Calls calls;
+    private final LostErrors lostErrors;
     private final DurableConsumer<E> consumer;
     private final JsonType type;
     private final Function<Delivery<E>, ? extends Publisher<?>> effect;
@@ -49,12 +53,17 @@ public final class ConsumerWorker<E> {
     public ConsumerWorker(
             Calls calls, DurableConsumer<E> consumer, Function<Delivery<E>, ? extends Publisher<?>> effect) {
         this.calls = calls;
+        this.lostErrors = new LostErrors(calls.timers);
         this.consumer = consumer;
         this.type = TypeMapper.of(consumer.eventType());
         this.effect = effect;
     }
 
     public Mono<Void> run() {
+        return lostErrors.noticedDuring(work());
+    }
+
+    private Mono<Void> work() {
         return calls.read(new BuiltIn.GetBacklog(consumer.name()), ReadMode.LINEARIZABLE)
                 .flatMap(backlog -> backlog.waiting() == 0 ? awaitEvent(backlog) : backlog.leased() ? pause() : claim())
                 .onErrorResume(
@@ -104,7 +113,7 @@ public final class ConsumerWorker<E> {
     private Mono<Void> process(BuiltIn.Batch batch) {
         AtomicLong done = new AtomicLong();
         Mono<Void> work = Flux.fromIterable(batch.events())
-                .concatMap(event -> deliver(event).doOnSuccess(none -> done.set(event.number())), 0)
+                .concatMap(event -> deliver(batch, event).doOnSuccess(none -> done.set(event.number())), 0)
                 .then();
         Mono<Void> lost = Mono.delay(RENEWAL, calls.timers)
                 .flatMap(due -> acknowledge(batch, done.get(), false))
@@ -129,21 +138,42 @@ public final class ConsumerWorker<E> {
     }
 
     /** A cluster that is bootstrapped again repeats indexes and numbers, so the id also has the time. */
-    private Mono<Void> deliver(BuiltIn.Waiting event) {
-        return Mono.fromSupplier(() -> new Delivery<>(
-                        consumer.name() + "-" + event.time() + "-" + event.index() + "-" + event.number()
-                                + calls.deliverySuffix,
-                        consumer.eventType().cast(type.decode(Json.utf8(event.json())))))
-                .flatMap(delivery -> UserCodeGuard.from(
-                                Flux.defer(() -> SubscriberHooks.withheldFrom(effect.apply(delivery))))
-                        .then()
-                        .doOnError(failure -> LOG.warn(
-                                "consumer={} id={} the effect has failed, and will be tried again",
-                                consumer.name(),
-                                delivery.id(),
-                                failure))
+    private Mono<Void> deliver(BuiltIn.Batch batch, BuiltIn.Waiting event) {
+        String id = consumer.name() + "-" + event.time() + "-" + event.index() + "-" + event.number()
+                + calls.deliverySuffix;
+        Mono<Void> slow = Mono.delay(SLOW_EFFECT, calls.timers)
+                .then(Mono.defer(
+                        () -> tell(batch, event, "The effect has not ended within " + SLOW_EFFECT.toSeconds() + " s")))
+                .then(Mono.never());
+        return Mono.fromSupplier(() ->
+                        new Delivery<>(id, consumer.eventType().cast(type.decode(Json.utf8(event.json())))))
+                .flatMap(delivery -> Mono.firstWithSignal(attempt(delivery), slow)
                         .retryWhen(Retry.backoff(EFFECT_RETRIES, Calls.PAUSE)
                                 .jitter(0)
-                                .scheduler(calls.timers)));
+                                .scheduler(calls.timers)))
+                .onErrorResume(failure -> {
+                    Throwable cause = Exceptions.isRetryExhausted(failure) ? failure.getCause() : failure;
+                    return tell(batch, event, String.valueOf(cause)).then(Mono.error(failure));
+                });
+    }
+
+    private Mono<Void> attempt(Delivery<E> delivery) {
+        Mono<Void> ended = UserCodeGuard.from(Flux.defer(() -> SubscriberHooks.withheldFrom(effect.apply(delivery))))
+                .then();
+        return Mono.firstWithSignal(lostErrors.next(), ended)
+                .doOnError(failure -> LOG.warn(
+                        "consumer={} id={} the effect has failed, and will be tried again",
+                        consumer.name(),
+                        delivery.id(),
+                        failure));
+    }
+
+    /** Lists the event as failed work. The next failure tries again if this does not get through. */
+    private Mono<Void> tell(BuiltIn.Batch batch, BuiltIn.Waiting event, String cause) {
+        return calls.submit(new BuiltIn.Report(
+                        consumer.name(), batch.lease(), event.number(), BuiltIn.Failed.shortened(cause)))
+                .timeout(CALL_TIMEOUT, calls.timers)
+                .doOnError(this::report)
+                .onErrorComplete(failure -> failure instanceof RaftException || failure instanceof TimeoutException);
     }
 }

@@ -72,9 +72,9 @@ public final class ShardRouter {
         return of(shards.get(number));
     }
 
-    public <R> Mono<R> submit(Command<R> command) {
+    public <R> Mono<R> submit(Command<R> command, @Nullable String key) {
         try {
-            return ownerOf(command).submit(command);
+            return ownerOf(command).submit(command, key);
         } catch (IllegalArgumentException invalid) {
             return Mono.error(Calls.rejected(invalid));
         }

@@ -2,8 +2,10 @@ package io.github.reactiveraft.tables.internal.json;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
@@ -14,13 +16,18 @@ public final class KeyParts {
 
     private final List<Part> parts;
 
-    /** @param getter takes the key, or for an index the key and the value of the row */
-    record Part(
-            String name,
-            String element,
-            JsonType type,
-            KeyFormat format,
-            BiFunction<Object, Object, @Nullable Object> getter) {}
+    /**
+     * @param isOfValue whether it is a field of the row's value, and not of its key
+     * @param fallback the JSON that stands for it in a row that lacks it
+     * @param type null for a field that only a later release knows: its JSON then serves as its bytes
+     */
+    @SuppressWarnings("ArrayRecordComponent") // Parts are never compared.
+    record Part(String name, String element, @Nullable JsonType type, boolean isOfValue, byte[] fallback) {
+
+        JsonType knownType() {
+            return Objects.requireNonNull(type);
+        }
+    }
 
     KeyParts(List<Part> parts) {
         this.parts = parts;
@@ -29,33 +36,58 @@ public final class KeyParts {
     /** The parts of an index, which are fields of the value or else of the key. */
     public static KeyParts ofFields(List<String> names, JsonType keys, JsonType values) {
         return new KeyParts(names.stream()
-                .map(name -> field(values, name)
-                        .map(field -> part(field, (key, value) -> field.valueOf(value)))
-                        .or(() -> field(keys, name).map(field -> part(field, (key, value) -> field.valueOf(key))))
+                .map(name -> find(name, keys, values)
                         .orElseThrow(() -> new IllegalArgumentException("neither " + values.name() + " nor "
                                 + keys.name() + " is a record with a field '" + name + "'")))
                 .toList());
+    }
+
+    /** The parts of a later release's index, which may have fields that only the schema describes. */
+    public static KeyParts ofSchema(List<String> names, JsonType keys, JsonType values, Map<String, String> schema) {
+        return new KeyParts(names.stream()
+                .map(name -> find(name, keys, values).orElseGet(() -> {
+                    String element = values.name() + "." + name;
+                    byte[] fallback = Json.utf8(schema.getOrDefault(element + Elements.DEFAULT, "null"));
+                    return new Part(name, element, null, true, fallback);
+                }))
+                .toList());
+    }
+
+    private static Optional<Part> find(String name, JsonType keys, JsonType values) {
+        return field(values, name)
+                .map(field -> part(field, true))
+                .or(() -> field(keys, name).map(field -> part(field, false)));
     }
 
     private static Optional<RecordField> field(JsonType type, String name) {
         return type instanceof RecordType record ? record.field(name) : Optional.empty();
     }
 
-    static Part part(RecordField field, BiFunction<Object, Object, @Nullable Object> getter) {
+    /** Throws {@link IllegalArgumentException} if the field cannot be sorted. */
+    static Part part(RecordField field, boolean isOfValue) {
         JsonType type = field.type() instanceof OptionalType optional ? optional.present() : field.type();
-        return new Part(field.name(), field.element(), type, KeyType.format(type, field.element(), 0), getter);
+        KeyType.format(type, field.element(), 0);
+        return new Part(field.name(), field.element(), type, isOfValue, field.fallbackJson());
     }
 
-    /** The bytes for a row; null if one of the fields is null or empty. */
-    public byte @Nullable [] of(Object key, Object value) {
+    /**
+     * The bytes for a row; null if one of the fields is null. No code of the user runs.
+     *
+     * @param key supplies the JSON of the row's key
+     * @param value the JSON of each field of its value
+     */
+    public byte @Nullable [] of(Supplier<byte[]> key, Map<String, byte[]> value) {
         KeyBuffer out = new KeyBuffer();
         for (Part part : parts) {
-            Object field = part.getter().apply(key, value);
-            Object present = field instanceof Optional<?> optional ? optional.orElse(null) : field;
-            if (present == null) {
+            byte[] json =
+                    (part.isOfValue() ? value : RawJson.fields(key.get())).getOrDefault(part.name(), part.fallback());
+            if (RawJson.isNull(json)) {
                 return null;
+            } else if (part.type() == null) {
+                KeyFormats.STRING.writer().accept(Json.text(json), out);
+            } else {
+                StoredKeys.write(part.type(), json, out);
             }
-            part.format().writer().accept(present, out);
         }
         return out.toArray();
     }
@@ -67,11 +99,11 @@ public final class KeyParts {
             Part part = part(i);
             Object value = values.get(i);
             try {
-                Object widened =
-                        value instanceof Integer small && part.type().name().equals("long")
-                                ? (Object) small.longValue()
-                                : value;
-                part.format().writer().accept(widened, out);
+                Object widened = value instanceof Integer small
+                                && part.knownType().name().equals("long")
+                        ? (Object) small.longValue()
+                        : value;
+                KeyType.format(part.knownType(), part.element(), 0).writer().accept(widened, out);
             } catch (ClassCastException wrongType) {
                 throw new InvalidValueException(
                         InvalidValueException.Kind.MALFORMED,
@@ -90,7 +122,7 @@ public final class KeyParts {
         }
         List<Object> values = new ArrayList<>();
         while (in.nextToken() != JsonToken.END_ARRAY) {
-            values.add(part(values.size()).type().read(in, Scope.STRICT));
+            values.add(part(values.size()).knownType().read(in, Scope.STRICT));
         }
         return values;
     }
@@ -115,7 +147,7 @@ public final class KeyParts {
     @Override
     public String toString() {
         return parts.stream()
-                .map(part -> part.type().name() + " " + part.name())
+                .map(part -> (part.type() == null ? "JSON" : part.type().name()) + " " + part.name())
                 .collect(Collectors.joining(", ", "(", ")"));
     }
 }

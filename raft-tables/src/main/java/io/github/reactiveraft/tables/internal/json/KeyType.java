@@ -26,9 +26,9 @@ public final class KeyType {
         this.parts = new KeyParts(
                 json instanceof RecordType record
                         ? record.fields().stream()
-                                .map(field -> KeyParts.part(field, (key, value) -> field.valueOf(key)))
+                                .map(field -> KeyParts.part(field, false))
                                 .toList()
-                        : List.of(new KeyParts.Part("key", "", json, format, (key, value) -> key)));
+                        : List.of(new KeyParts.Part("key", "", json, false, Json.utf8("null"))));
     }
 
     static KeyFormat format(JsonType type, String place, int depth) {
@@ -97,9 +97,9 @@ public final class KeyType {
         return json.encode(hasDecimals ? decode(encode(key)) : key, scope);
     }
 
-    /** The JSON of a stored key. */
+    /** The JSON of a stored key. No code of the user runs. */
     public byte[] toJson(byte[] stored) {
-        return json.encode(decode(stored), Scope.LENIENT);
+        return StoredKeys.toJson(json, ByteBuffer.wrap(stored));
     }
 
     public Object decode(byte[] bytes) {

@@ -72,14 +72,17 @@ record RecordField(
         return type.writePlain(value, out);
     }
 
+    byte[] fallbackJson() {
+        return fallback == null ? Json.utf8("null") : type.encode(fallback, Scope.LENIENT);
+    }
+
     void describe(Elements elements) {
         // A required field and an Optional of the same type differ only in the second element.
         JsonType present = type instanceof OptionalType optional ? optional.present() : type;
         if (elements.add(element, present.name())) {
             present.describe(elements);
             if (!isRequired) {
-                byte[] json = fallback == null ? Json.utf8("null") : type.encode(fallback, Scope.LENIENT);
-                elements.add(element + Elements.DEFAULT, Json.text(json));
+                elements.add(element + Elements.DEFAULT, Json.text(fallbackJson()));
             }
         }
     }

@@ -189,7 +189,13 @@ final class Scalars {
 
         @Override
         String format(Object value, Scope scope) {
-            return format.apply(type.cast(value));
+            return isWrittenExactly(scope)
+                    ? Double.toHexString(((Number) value).doubleValue())
+                    : format.apply(type.cast(value));
+        }
+
+        private boolean isWrittenExactly(Scope scope) {
+            return (type == Double.class || type == Float.class) && scope.equals(Scope.CANONICAL);
         }
 
         @Override
@@ -208,7 +214,7 @@ final class Scalars {
 
         @Override
         void writeValue(Object value, JsonGenerator out, Scope scope) {
-            if (literal == null) {
+            if (literal == null || isWrittenExactly(scope)) {
                 super.writeValue(value, out, scope);
             } else {
                 literal.accept(type.cast(value), out);

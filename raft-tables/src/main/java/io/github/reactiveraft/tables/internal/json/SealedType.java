@@ -25,6 +25,10 @@ final class SealedType extends JsonType {
         byClass.put(subtype.javaType(), subtype);
     }
 
+    RecordType subtype(String name) {
+        return Objects.requireNonNull(byName.get(name));
+    }
+
     @Override
     void writeValue(Object value, JsonGenerator out, Scope scope) {
         RecordType subtype = Objects.requireNonNull(byClass.get(type.cast(value).getClass()));

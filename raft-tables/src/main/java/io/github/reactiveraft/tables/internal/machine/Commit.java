@@ -1,13 +1,10 @@
 package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.tables.Refusal;
-import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.json.Scope;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
-import io.github.reactiveraft.tables.internal.protocol.Changes;
-import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.SortedRows;
@@ -17,23 +14,23 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.Set;
 
-/** The effects of a transaction under the schema in force. The constructor may still fail; {@link #install} cannot. */
-final class Commit {
+/** The effects of a transaction that has ended, and the tables after them. */
+public final class Commit {
 
     private final ServiceState state;
     private final List<PendingTransaction.Effect> effects;
     private final Map<String, TableData> tables;
 
-    Commit(PendingTransaction transaction) {
+    public Commit(PendingTransaction transaction) {
         state = transaction.state;
         // Otherwise the handler has seen tables and fields that are not kept.
-        boolean isComplete = state.binding().isComplete();
+        boolean isComplete = state.scope().hidden().isEmpty();
         tables = isComplete ? transaction.touched() : new HashMap<>();
         effects = transaction.end();
         Map<String, Long> eventCounts = new HashMap<>(0);
-        for (PendingTransaction.Effect effect : effects) {
+        for (PendingTransaction.Effect effect : List.copyOf(effects)) {
             if (effect instanceof PendingTransaction.Write write && !isComplete) {
                 TableData data = data(write.table());
                 tables.put(write.table().name(), data.replace(data.get(write.keyBytes()), write.row()));
@@ -50,23 +47,20 @@ final class Commit {
 
     private void keepForConsumers(PendingTransaction.Emission event, long number) {
         for (Definition.Outbox outbox : state.definition().outboxes().values()) {
-            if (outbox.event().equals(event.type()) && !state.binding().scope().hides(outbox.element())) {
+            if (outbox.event().equals(event.type()) && !state.scope().hides(outbox.element())) {
                 TableDefinition table = state.definition().table(outbox.table());
                 BuiltIn.Waiting waiting = new BuiltIn.Waiting(
                         number, state.position().index(), state.position().time(), Json.text(event.json()));
-                tables.put(
-                        table.name(),
-                        data(table)
-                                .with(table.row(
-                                        table.keys().encode(number),
-                                        table.values().encode(waiting, Scope.LENIENT),
-                                        SortedRows.NEVER)));
+                byte[] key = table.keys().encode(number);
+                StoredRow row = table.row(key, table.values().encode(waiting, Scope.LENIENT), SortedRows.NEVER);
+                tables.put(table.name(), data(table).with(row));
+                effects.add(new PendingTransaction.Write(table, key, key, row));
             }
         }
     }
 
     /** A command that does not grow the state always passes, so that a full cluster can be emptied. */
-    void requireWithinQuota() {
+    public void requireWithinQuota() {
         long growth = 0;
         for (Map.Entry<String, TableData> table : tables.entrySet()) {
             growth += table.getValue().byteCount() - state.data(table.getKey()).byteCount();
@@ -77,9 +71,20 @@ final class Commit {
         }
     }
 
-    /** A migration would meet the other rows again that it writes to its own table. */
-    void requireOnly(Table<?, ?> table, byte[] key) {
+    /**
+     * A migration would meet the other rows again that it writes to its own table.
+     *
+     * @param targets the tables that it may write; empty for all
+     */
+    public void requireOnly(Table<?, ?> table, byte[] key, Set<String> targets) {
         for (PendingTransaction.Effect effect : effects) {
+            if (effect instanceof PendingTransaction.Write write
+                    && write.table().topic() != null
+                    && !targets.isEmpty()
+                    && !targets.contains(write.table().name())) {
+                throw new IllegalStateException(
+                        "The migration writes the table " + write.table().name() + ": name that among its targets");
+            }
             if (effect instanceof PendingTransaction.Write write
                     && write.table().table().equals(table)
                     && !Arrays.equals(write.keyBytes(), key)) {
@@ -89,24 +94,13 @@ final class Commit {
         }
     }
 
-    void install(Consumer<ServiceMessage> watchers) {
-        tables.forEach(state::install);
-        for (PendingTransaction.Effect effect : effects) {
-            if (effect instanceof PendingTransaction.Write write
-                    && write.table().topic() != null) {
-                watchers.accept(change(write.table().topic(), write));
-            } else if (effect instanceof PendingTransaction.Emission event) {
-                String topic = event.type().topic();
-                watchers.accept(Changes.event(topic, state.countChange(topic), event.json()));
-            }
-        }
+    /** The changed tables, by name. */
+    public Map<String, TableData> tables() {
+        return tables;
     }
 
-    private JsonMessage change(String topic, PendingTransaction.Write write) {
-        long number = state.countChange(topic);
-        StoredRow row = write.row();
-        return row == null
-                ? Changes.removal(topic, number, write.keyJson(), false)
-                : Changes.put(topic, number, write.keyJson(), row.value());
+    /** Those of the handler, and then the writes to the outboxes. */
+    public List<PendingTransaction.Effect> effects() {
+        return effects;
     }
 }

@@ -10,11 +10,12 @@ import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.Handler;
 import io.github.reactiveraft.tables.internal.schema.Schema;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The commands with which workers take turns at a durable consumer. */
-final class ConsumerCommands {
+public final class ConsumerCommands {
 
     private static final int BATCH_EVENTS = 100;
 
@@ -23,6 +24,16 @@ final class ConsumerCommands {
     private static final Handler<Transaction> ACKNOWLEDGE =
             handler(BuiltIn.Acknowledge.class, (done, tx) -> acknowledge((BuiltIn.Acknowledge) done, tx));
 
+    private static final Handler<Transaction> REPORT = handler(BuiltIn.Report.class, (report, tx) -> {
+        report((BuiltIn.Report) report, tx);
+        return null;
+    });
+
+    public static final String REPORT_NAME = REPORT.name();
+
+    private static final Map<String, Handler<Transaction>> BY_NAME =
+            Map.of(CLAIM.name(), CLAIM, ACKNOWLEDGE.name(), ACKNOWLEDGE, REPORT_NAME, REPORT);
+
     private ConsumerCommands() {}
 
     private static Handler<Transaction> handler(Class<?> type, Handler.Code<Transaction> code) {
@@ -30,19 +41,15 @@ final class ConsumerCommands {
     }
 
     /** The handler of a command that clients may send; null if there is none. */
-    static @Nullable Handler<Transaction> orUsers(String name, Definition definition) {
-        return name.equals(CLAIM.name())
-                ? CLAIM
-                : name.equals(ACKNOWLEDGE.name())
-                        ? ACKNOWLEDGE
-                        : definition.commands().get(name);
+    public static @Nullable Handler<Transaction> orUsers(String name, Definition definition) {
+        return BY_NAME.getOrDefault(name, definition.commands().get(name));
     }
 
-    /** Empty unless the consumer is in force, which is the same on all members. */
+    /** Empty unless the schema has the consumer. */
     private static Optional<Table<Long, BuiltIn.Waiting>> outbox(String consumer, Transaction tx) {
         ServiceState state = ((PendingTransaction) tx).state;
         return Optional.ofNullable(state.definition().outboxes().get(consumer))
-                .filter(outbox -> state.binding().schema().has(outbox.element()))
+                .filter(outbox -> state.binding().schema().isStored(outbox.element()))
                 .map(Definition.Outbox::table);
     }
 
@@ -59,6 +66,29 @@ final class ConsumerCommands {
                 : new BuiltIn.Batch(tx.put(Definition.LEASES, claim.consumer(), tx.index(), BuiltIn.LEASE), events);
     }
 
+    private static void report(BuiltIn.Report report, Transaction tx) {
+        Optional<BuiltIn.Waiting> event =
+                outbox(report.consumer(), tx).flatMap(outbox -> tx.get(outbox, report.number()));
+        if (event.isEmpty() || !tx.get(Definition.LEASES, report.consumer()).equals(Optional.of(report.lease()))) {
+            return;
+        }
+        String id = FailedWork.EVENT + report.consumer();
+        long since = tx.get(Definition.FAILED, id)
+                .filter(failed -> FailedWork.eventNumber(failed) == report.number())
+                .map(BuiltIn.Failed::time)
+                .orElse(tx.now().toEpochMilli());
+        tx.put(
+                Definition.FAILED,
+                id,
+                new BuiltIn.Failed(
+                        id,
+                        since,
+                        BuiltIn.Failed.shortened(report.cause()),
+                        BuiltIn.Failed.shortened(event.get().json()),
+                        FailedWork.EVENT_KEYS.encode(report.number()),
+                        0));
+    }
+
     /**
      * Only the holder of the lease deletes events: another worker's numbers may be those of a cluster before a restore.
      */
@@ -70,6 +100,12 @@ final class ConsumerCommands {
         tx.scan(outbox.get(), Range.all().upTo(done.upTo()))
                 .limit(BATCH_EVENTS)
                 .forEach(row -> tx.remove(outbox.get(), row.key()));
+        String id = FailedWork.EVENT + done.consumer();
+        if (tx.get(Definition.FAILED, id)
+                .filter(failed -> FailedWork.eventNumber(failed) <= done.upTo())
+                .isPresent()) {
+            tx.remove(Definition.FAILED, id);
+        }
         if (done.release()) {
             tx.remove(Definition.LEASES, done.consumer());
         } else {

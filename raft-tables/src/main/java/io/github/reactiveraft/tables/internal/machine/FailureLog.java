@@ -1,5 +1,6 @@
 package io.github.reactiveraft.tables.internal.machine;
 
+import io.github.reactiveraft.tables.HandlerException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -8,7 +9,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /** Logs what handlers throw. A stack trace for each failure would let one bad client fill the disks. For any thread. */
-final class FailureLog {
+public final class FailureLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(FailureLog.class);
     private static final int NAMED_ROWS = 20;
@@ -23,8 +24,15 @@ final class FailureLog {
         this.listener = listener;
     }
 
+    /** An {@link Error} of a handler is a failure like any other. */
+    static RuntimeException unchecked(Throwable thrown) {
+        return thrown instanceof RuntimeException exception
+                ? exception
+                : new HandlerException(thrown.toString(), thrown);
+    }
+
     /** Warns of the first rows; {@link #migrated} tells how many there were. */
-    void failedRow(String migration, String key, ServiceState state, RuntimeException thrown) {
+    public void failedRow(String migration, String key, ServiceState state, RuntimeException thrown) {
         listener.accept(migration + " of the key " + key, thrown);
         LOG.atLevel(state.migrating().failedCount() < NAMED_ROWS ? Level.WARN : Level.DEBUG)
                 .setCause(thrown)
@@ -36,7 +44,7 @@ final class FailureLog {
                         key);
     }
 
-    void migrated(String migration, ServiceState state) {
+    public void migrated(String migration, ServiceState state) {
         long failedCount = state.migrating().failedCount();
         LOG.atLevel(failedCount == 0 ? Level.INFO : Level.WARN)
                 .log(
@@ -47,7 +55,7 @@ final class FailureLog {
                         failedCount);
     }
 
-    void failed(String handler, ServiceState state, RuntimeException thrown) {
+    public void failed(String handler, ServiceState state, RuntimeException thrown) {
         listener.accept(handler, thrown);
         ServiceState.Position position = state.position();
         String kind = handler + " " + thrown.getClass().getName();

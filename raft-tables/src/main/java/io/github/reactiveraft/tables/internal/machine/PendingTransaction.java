@@ -9,6 +9,7 @@ import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.json.JsonType;
 import io.github.reactiveraft.tables.internal.json.Scope;
 import io.github.reactiveraft.tables.internal.json.TypeMapper;
+import io.github.reactiveraft.tables.internal.json.UnknownFields;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.Handler;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * The effects of one handler. They go to its own versions of the tables, which a {@link Commit} installs. So a rollback
  * has nothing to undo.
  */
-final class PendingTransaction extends StateView implements Transaction {
+public final class PendingTransaction extends StateView implements Transaction {
 
     /** The most writes and events of one handler, and the most bytes in them. */
     static final int MAX_EFFECTS = 100_000;
@@ -44,40 +45,41 @@ final class PendingTransaction extends StateView implements Transaction {
     private static final Instant LATEST = Instant.parse("9999-12-31T00:00:00Z");
 
     private final long seed;
+    private final Scope scope;
     private final Map<String, TableData> touched = new HashMap<>(2);
     private final List<Effect> effects = new ArrayList<>(2);
     private long effectBytes;
     private @Nullable RandomGenerator random;
     private @Nullable RuntimeException mismatch;
-    private boolean isOver;
+    private volatile boolean isOver;
 
     /** What a handler has done, in its order. */
-    sealed interface Effect {}
+    public sealed interface Effect {}
 
     /** The row is null for a removal. The JSON of the key is there only if the table has a topic. */
     @SuppressWarnings("ArrayRecordComponent")
-    record Write(
+    public record Write(
             TableDefinition table,
             byte[] keyBytes,
             byte[] keyJson,
             @Nullable StoredRow row) implements Effect {}
 
     @SuppressWarnings("ArrayRecordComponent")
-    record Emission(Definition.EventType type, byte[] json) implements Effect {}
+    public record Emission(Definition.EventType type, byte[] json) implements Effect {}
 
     /** @param seed differs between the transactions of one entry */
-    PendingTransaction(ServiceState state, long seed) {
-        super(state);
+    public PendingTransaction(ServiceState state, long seed, boolean seesMigrations) {
+        super(state, seesMigrations);
+        this.scope = state.scope();
         this.seed = seed;
     }
 
     @Override
     TableData data(TableDefinition table) {
         TableData own = touched.get(table.name());
-        return own == null ? state.data(table) : own;
+        return own == null ? super.data(table) : own;
     }
 
-    /** Members with the former release can read the data, so this one must not go on as if the handler had failed. */
     @Override
     <T> T decoding(Supplier<T> decoder) {
         try {
@@ -90,7 +92,7 @@ final class PendingTransaction extends StateView implements Transaction {
 
     /** Encodes a value under the schema in force. */
     private byte[] encode(JsonType type, Object value) {
-        return inForce(() -> type.encode(value, state.binding().scope()));
+        return inForce(() -> type.encode(value, scope));
     }
 
     /** Like {@link #encode}, but it also proves that the bytes can be read, which would be too late to learn later. */
@@ -109,9 +111,8 @@ final class PendingTransaction extends StateView implements Transaction {
         }
     }
 
-    /** Why this member cannot do what one with the former release does, even if the handler has caught it; or null. */
-    @Nullable
-    RuntimeException mismatch() {
+    /** For replaying: why this member cannot do what the former release does, even if the handler has caught it. */
+    public @Nullable RuntimeException mismatch() {
         return mismatch;
     }
 
@@ -148,34 +149,45 @@ final class PendingTransaction extends StateView implements Transaction {
 
     private <K, V> V put(Table<K, V> table, K key, V value, long expiresAt) {
         TableDefinition types = state.definition().table(table);
-        boolean isKept = !state.binding().scope().hides(types.element());
+        boolean isKept = !scope.hides(types.element());
         byte[] json = isKept ? encode(types.values(), value) : types.values().encode(value, Scope.LENIENT);
         TableData data = data(types);
         byte[] keyBytes = types.keys().encode(key);
         StoredRow old = row(data, keyBytes);
         // With the old key, the garbage collector has one array less to copy.
-        StoredRow row = types.checkedRow(old == null ? keyBytes : old.key(), json, expiresAt);
+        StoredRow row =
+                types.checkedRow(old == null ? keyBytes : old.key(), withUnknownFields(types, old, json), expiresAt);
         types.requireStorable(row);
         requireUnique(types, data, old, row);
         write(types, key, row.key(), row);
         touched.put(
-                types.name(),
-                data.replace(old, state.binding().isComplete() ? row : withHiddenFields(types, row, value)));
+                types.name(), data.replace(old, scope.hidden().isEmpty() ? row : withHiddenFields(types, row, value)));
         return value;
     }
 
-    /** The handler reads back the new fields that it has written, though they are not kept. */
-    private static StoredRow withHiddenFields(TableDefinition table, StoredRow row, Object value) {
+    private byte[] withUnknownFields(TableDefinition table, @Nullable StoredRow old, byte[] json) {
+        return old != null && state.binding().hasUnknown() && isLive(old)
+                ? UnknownFields.carryOver(
+                        table.values(),
+                        old.value(),
+                        json,
+                        state.binding().schema().retired())
+                : json;
+    }
+
+    /** The handler reads back the hidden fields that it has written, though they are not kept. */
+    private StoredRow withHiddenFields(TableDefinition table, StoredRow row, Object value) {
         try {
-            return table.checkedRow(row.key(), table.values().encode(value, Scope.LENIENT), row.expiresAt());
+            byte[] json = withUnknownFields(table, row, table.values().encode(value, Scope.LENIENT));
+            return table.checkedRow(row.key(), json, row.expiresAt());
         } catch (InvalidValueException inHiddenField) {
-            // The former release succeeds, so a field that is not in force must not make this one fail.
+            // A field that is not kept must not make the command fail.
             return row;
         }
     }
 
     private void write(TableDefinition table, Object key, byte[] keyBytes, @Nullable StoredRow row) {
-        Scope scope = state.binding().scope();
+
         byte[] keyJson = table.topic() == null || scope.hides(table.element())
                 ? keyBytes
                 : inForce(() -> table.keys().toJson(key, scope));
@@ -191,10 +203,7 @@ final class PendingTransaction extends StateView implements Transaction {
             TableDefinition.IndexDefinition index = table.indexes().get(i);
             byte[] entry = row.indexKeys()[i];
             boolean isKept = old != null && isLive(old) && Arrays.equals(old.indexKeys()[i], entry);
-            if (!index.isUnique()
-                    || entry.length == 0
-                    || isKept
-                    || state.binding().scope().hides(index.element())) {
+            if (!index.isUnique() || entry.length == 0 || isKept || scope.hides(index.element())) {
                 continue;
             }
             KeyRange equal = KeyRange.ALL.withPrefix(Arrays.copyOf(entry, entry.length - row.key().length));
@@ -223,8 +232,8 @@ final class PendingTransaction extends StateView implements Transaction {
         if (type == null) {
             throw Definition.undeclared("event " + event.getClass().getName(), "event()");
         }
-        Scope scope = state.binding().scope();
-        if (state.binding().isComplete()
+
+        if (scope.hidden().isEmpty()
                 || !(scope.hides(type.element())
                         || scope.hides(type.type().name() + "."
                                 + TypeMapper.of(event.getClass()).name()))) {
@@ -245,8 +254,8 @@ final class PendingTransaction extends StateView implements Transaction {
         if (handler == null || handler.signature().request().javaType() != command.getClass()) {
             throw Definition.undeclared("command " + command.getClass().getName(), "command()");
         }
-        if (!state.binding().scope().hides(handler.element())) {
-            // The schema in force has this command's shard key, so every release decides alike.
+        if (!scope.hides(handler.element())) {
+
             state.definition().requireOwnShard(command);
             put(
                     Definition.TIMERS,
@@ -281,8 +290,8 @@ final class PendingTransaction extends StateView implements Transaction {
         if (isOver) {
             throw new IllegalStateException("A transaction is valid only during the call of its handler");
         }
-        // What is not in force is never kept, and must not use up the limits sooner than on other members.
-        if (state.binding().scope().hides(element)) {
+        // What is hidden is never kept, so it does not count towards the limits.
+        if (scope.hides(element)) {
             return;
         }
         if (effects.size() == MAX_EFFECTS || effectBytes + byteCount > MAX_BYTES) {
@@ -294,12 +303,12 @@ final class PendingTransaction extends StateView implements Transaction {
     }
 
     /** Ends the handler's access, and returns what it has done. */
-    List<Effect> end() {
+    public List<Effect> end() {
         isOver = true;
         return effects;
     }
 
-    /** The tables after {@link #end}'s writes, by name, if everything that this release has is in force. */
+    /** The tables after {@link #end}'s writes, by name, if nothing is hidden. */
     Map<String, TableData> touched() {
         return touched;
     }

@@ -1,6 +1,8 @@
 package io.github.reactiveraft.tables.internal.machine;
 
+import io.github.reactiveraft.tables.Range;
 import io.github.reactiveraft.tables.Refusal;
+import io.github.reactiveraft.tables.Row;
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.View;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
@@ -17,6 +19,7 @@ import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.Handler;
 import io.github.reactiveraft.tables.internal.schema.Schema;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
+import io.github.reactiveraft.tables.internal.store.BrokenStoreError;
 import io.github.reactiveraft.tables.internal.store.KeyRange;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
 import java.util.Base64;
@@ -24,7 +27,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,16 +37,26 @@ import org.jspecify.annotations.Nullable;
 /** Answers the queries of users and the built-in ones. */
 final class QueryRunner {
 
-    private static final Map<String, Signature> BUILT_IN = Stream.of(
-                    BuiltIn.GetHead.class, BuiltIn.GetRows.class, BuiltIn.GetStatus.class, BuiltIn.GetBacklog.class)
-            .map(Signature::of)
-            .collect(Collectors.toUnmodifiableMap(Signature::name, signature -> signature));
+    private static final Map<String, Signature> BUILT_IN = CommandRunner.signatures(
+            BuiltIn.GetHead.class,
+            BuiltIn.GetRows.class,
+            BuiltIn.GetStatus.class,
+            BuiltIn.GetBacklog.class,
+            BuiltIn.GetFailed.class);
+
+    private static final int FAILED_PAGE = 1_000;
 
     private final ServiceState state;
     private final FailureLog failures;
+    private final Supplier<String> whyCommandsAreLogged;
     private final @Nullable HandlerInspector inspector;
 
-    QueryRunner(ServiceState state, FailureLog failures, @Nullable HandlerInspector inspector) {
+    QueryRunner(
+            ServiceState state,
+            FailureLog failures,
+            @Nullable HandlerInspector inspector,
+            Supplier<String> whyCommandsAreLogged) {
+        this.whyCommandsAreLogged = whyCommandsAreLogged;
         this.state = state;
         this.failures = failures;
         this.inspector = inspector;
@@ -53,7 +68,10 @@ final class QueryRunner {
             if (query instanceof BuiltIn.GetStatus) {
                 return result(status());
             }
-            if (state.isMigrating()) {
+            if (query instanceof BuiltIn.GetFailed asked) {
+                return failed(asked.after());
+            } else if (state.isMigratingAll()
+                    || (query instanceof BuiltIn.GetRows asked && state.isMigrating(asked.table()))) {
                 return Outcomes.BUSY;
             } else if (query instanceof BuiltIn.GetHead asked) {
                 return result(head(asked.topic()));
@@ -66,6 +84,8 @@ final class QueryRunner {
             return run(query);
         } catch (InvalidValueException invalid) {
             return Outcomes.rejected(invalid.getMessage());
+        } catch (StackOverflowError | LinkageError inConstructor) {
+            return Outcomes.rejected("The query cannot be read: " + inConstructor);
         }
     }
 
@@ -92,25 +112,30 @@ final class QueryRunner {
                     name,
                     handler.source(),
                     tx -> handler.code().run(query, tx),
-                    () -> new PendingTransaction(state, 0));
+                    () -> new PendingTransaction(state, 0, false));
         }
+        StateView view = new StateView(state, false);
+        JsonMessage outcome;
         try {
-            return Outcomes.result(encode(handler.signature(), handler.code().run(query, new StateView(state))));
+            outcome = Outcomes.result(encode(handler.signature(), handler.code().run(query, view)));
         } catch (Refusal refusal) {
-            return Outcomes.refused(refusal.type(), Json.utf8(refusal.json()));
-        } catch (RuntimeException thrown) {
-            failures.failed(name, state, thrown);
-            return Outcomes.failed("The " + name + " has failed with "
+            outcome = Outcomes.refused(refusal);
+        } catch (BrokenStoreError broken) {
+            throw broken;
+        } catch (Throwable thrown) {
+            if (!view.isHeldUp()) {
+                failures.failed(name, state, FailureLog.unchecked(thrown));
+            }
+            outcome = Outcomes.failed("The " + name + " has failed with "
                     + thrown.getClass().getName() + ". The member has logged the cause");
         }
+        return view.isHeldUp() ? Outcomes.BUSY : outcome;
     }
 
-    /**
-     * As the former release would, so that its clients can read it; but an answer is not replicated, so it may differ.
-     */
+    /** Without what is hidden, if it can be left out. */
     private byte[] encode(Signature signature, @Nullable Object answer) {
         try {
-            return signature.encodeResult(answer, state.binding().scope());
+            return signature.encodeResult(answer, state.scope());
         } catch (InvalidValueException notInForce) {
             return signature.encodeResult(answer, Scope.LENIENT);
         }
@@ -176,12 +201,22 @@ final class QueryRunner {
         return Outcomes.result(Json.utf8(rows + next + "}"));
     }
 
+    private JsonMessage failed(String after) {
+        Range range = after.isEmpty() ? Range.all() : Range.all().from(after + '\0');
+        List<BuiltIn.Failed> page = new StateView(state, true)
+                .page(Definition.FAILED, range, FAILED_PAGE).rows().stream()
+                        .map(Row::value)
+                        .toList();
+        return Outcomes.result(Signature.of(BuiltIn.GetFailed.class).encodeResult(page, Scope.LENIENT));
+    }
+
     private BuiltIn.Backlog backlog(String consumer) {
         Definition.Outbox outbox = state.definition().outboxes().get(consumer);
         if (outbox == null) {
             throw unknown("consumer", consumer, state.definition().outboxes().keySet());
         }
-        boolean isLeased = new StateView(state).get(Definition.LEASES, consumer).isPresent();
+        boolean isLeased =
+                new StateView(state, true).get(Definition.LEASES, consumer).isPresent();
         return new BuiltIn.Backlog(outbox.event().topic(), state.position().index(), size(outbox.table()), isLeased);
     }
 
@@ -198,7 +233,13 @@ final class QueryRunner {
                                 .map(name -> "add " + name),
                         schema.elements().keySet().stream()
                                 .filter(name -> !definition.wanted().containsKey(name))
-                                .map(name -> "retire " + name),
+                                .map(name -> (definition.all().containsKey(name) ? "retire " : "keep unknown ") + name),
+                        Stream.of(state.log()).filter(Optional::isEmpty).map(none -> whyCommandsAreLogged.get()),
+                        state
+                                .log()
+                                .filter(log -> !log.isCompacted())
+                                .map(log -> "compact the logs of all members up to index " + log.compactUpTo())
+                                .stream(),
                         state.migrating().names().stream().map(name -> "run migration " + name),
                         Stream.of("end holdUpgrade").filter(held -> definition.isHeld()))
                 .flatMap(names -> names)
@@ -216,6 +257,8 @@ final class QueryRunner {
                                 outbox -> size(outbox.getValue().table()))),
                 size(Definition.TIMERS),
                 state.byteCount(),
-                schema.quota());
+                schema.quota(),
+                size(Definition.FAILED),
+                state.log().flatMap(ServiceState.LogState::handlersMayChangeFrom));
     }
 }

@@ -5,17 +5,15 @@ import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.Wakeup;
+import io.github.reactiveraft.api.spi.LeaderExecution;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.Transaction;
-import io.github.reactiveraft.tables.internal.json.InvalidValueException;
-import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
 import io.github.reactiveraft.tables.internal.schema.Binding;
 import io.github.reactiveraft.tables.internal.schema.Definition;
-import io.github.reactiveraft.tables.internal.schema.Handler;
 import io.github.reactiveraft.tables.internal.schema.Schema;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.HeapTable;
@@ -23,8 +21,8 @@ import io.github.reactiveraft.tables.internal.store.SortedRows;
 import io.github.reactiveraft.tables.internal.store.StoredState;
 import java.nio.ByteBuffer;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.slf4j.Logger;
@@ -49,13 +47,25 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
     /** What is due within so many milliseconds shares one entry of the log. */
     private static final long TICK_MILLIS = 10;
 
+    private static final String HIDDEN_BY_WRAPPER =
+            "A wrapper around the service's state machine must pass on leaderExecution(), commandVersion() and commandVersionAt()";
+
     private final Definition definition;
+    private final Replay replay;
+    private final ServiceExecution execution;
     private final FailureLog failures = new FailureLog();
     private ServiceState state;
     private @Nullable HandlerInspector inspector;
 
     /** What {@link #validate} checks against; null while the service takes no commands. */
     private volatile @Nullable Binding accepting;
+
+    private volatile boolean logsWrites;
+
+    /** Whether the node has seen {@link #leaderExecution}. */
+    private volatile boolean isExecutionKnown;
+
+    private boolean hasWarnedOfWrapper;
 
     // The latest values with their texts, which would be slow to make for each command.
     private Optional<ClusterId> clusterId = Optional.empty();
@@ -65,20 +75,37 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
 
     private long announcedRevision;
 
-    public ServiceMachine(Definition definition) {
+    /** Applies a command that is in the log itself, as before feature level 2. */
+    public interface Replay {
+        JsonMessage apply(
+                ServiceState state,
+                byte[] command,
+                Consumer<ServiceMessage> watchers,
+                FailureLog failures,
+                @Nullable HandlerInspector inspector);
+    }
+
+    public ServiceMachine(Definition definition, Replay replay) {
         this.definition = definition;
-        this.state = new ServiceState(definition);
+        this.replay = replay;
+        this.state = empty();
+        this.execution = new ServiceExecution(definition, this::state, failures);
+    }
+
+    private ServiceState empty() {
+        return new ServiceState(definition, ServiceState.Header.NEW, ServiceState.Place.HEAP);
     }
 
     /** For the test kit, before the first command. */
     public void inspectWith(HandlerInspector inspector) {
         this.inspector = inspector;
+        execution.inspectWith(inspector);
         failures.alsoTell(inspector::onFailure);
     }
 
     /** For the test kit: a transaction on the present state that is never committed. */
     public Transaction scratch() {
-        return new PendingTransaction(state, 0);
+        return new PendingTransaction(state, 0, true);
     }
 
     /** For the test kit: an object that is the same for all state machines of one {@code Service}. */
@@ -92,27 +119,10 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
         if (binding == null) {
             throw new RaftException.Unavailable(Outcomes.BUSY_TEXT);
         }
-        try {
-            byte[] bytes = JsonMessage.bytesOf(message);
-            String name = Json.tagOf(bytes);
-            Handler<Transaction> handler = ConsumerCommands.orUsers(name, definition);
-            if (handler == null) {
-                throw QueryRunner.unknown("command", name, definition.commands().keySet());
-            }
-            binding.scope().require(handler.element());
-            Object command = handler.signature().read(bytes, binding.scope());
-            definition.requireOwnShard(command);
-            definition.validators().forEach(check -> check.accept(command));
-        } catch (RuntimeException invalid) {
-            if (invalid instanceof InvalidValueException value
-                    && value.kind() == InvalidValueException.Kind.NOT_IN_FORCE) {
-                throw binding.isAhead()
-                        ? new RaftException.NewerVersion(invalid.getMessage() + Outcomes.NOT_YET_TEXT)
-                        : new RaftException.Rejected(invalid.getMessage() + ", because it has been retired", invalid);
-            }
-            throw new RaftException.Rejected(
-                    Objects.requireNonNullElse(invalid.getMessage(), invalid.toString()), invalid);
+        if (logsWrites && !execution.isSwitchedOn()) {
+            throw new RaftException.Rejected(HIDDEN_BY_WRAPPER, null);
         }
+        new CommandCheck(binding, execution.isSwitchedOn()).validate(JsonMessage.bytesOf(message));
     }
 
     @Override
@@ -122,17 +132,48 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
             clusterId = context.clusterId();
             history = clusterId.map(ClusterId::toString).orElse("");
         }
-        state.moveTo(new ServiceState.Position(
-                history, context.index(), context.timestamp().toEpochMilli()));
-        JsonMessage outcome =
-                new CommandRunner(state, context::emit, failures, inspector).apply(JsonMessage.bytesOf(command));
+        byte[] bytes = JsonMessage.bytesOf(command);
+        JsonMessage outcome;
+        if (Writes.isWrites(bytes)) {
+            outcome = Writes.install(bytes, state, history, context);
+        } else if (logsWrites) {
+            outcome = Outcomes.rejected(HIDDEN_BY_WRAPPER);
+        } else {
+            state.moveTo(new ServiceState.Position(
+                    history, context.index(), context.timestamp().toEpochMilli()));
+            outcome = replay.apply(state, bytes, context::emit, failures, inspector);
+        }
         publish();
         return outcome;
     }
 
+    @Override
+    public int commandVersion() {
+        return ServiceExecution.VERSION;
+    }
+
+    @Override
+    public int commandVersionAt(int featureLevel) {
+        return featureLevel >= ServiceExecution.VERSION && !definition.isHeld() ? ServiceExecution.VERSION : 1;
+    }
+
+    @Override
+    public Optional<LeaderExecution> leaderExecution() {
+        isExecutionKnown = true;
+        return Optional.of(execution);
+    }
+
+    ServiceExecution execution() {
+        return execution;
+    }
+
     private void publish() {
         Schema schema = state.binding().schema();
-        accepting = schema.revision() == 0 || state.isMigrating() ? null : state.binding();
+        logsWrites = state.log().isPresent();
+        execution.publish(state);
+        accepting = schema.revision() == 0 || (logsWrites ? state.isMigratingAll() : state.isMigrating())
+                ? null
+                : state.binding();
         if (accepting == null || schema.revision() == announcedRevision) {
             return;
         }
@@ -158,16 +199,33 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
     }
 
     ServiceMessage answer(ServiceState from, ServiceMessage query) {
-        return new QueryRunner(from, failures, inspector).answer(JsonMessage.bytesOf(query));
+        return new QueryRunner(from, failures, inspector, this::whyCommandsAreLogged)
+                .answer(JsonMessage.bytesOf(query));
+    }
+
+    private String whyCommandsAreLogged() {
+        return isExecutionKnown
+                ? "log writes instead of commands, when all members allow feature level " + ServiceExecution.VERSION
+                : "log writes instead of commands. " + HIDDEN_BY_WRAPPER;
     }
 
     @Override
     public Optional<Wakeup<ServiceMessage>> nextWakeup() {
+        if (!isExecutionKnown && !hasWarnedOfWrapper) {
+            hasWarnedOfWrapper = true;
+            LOG.warn(
+                    "service={} logs commands, so its handlers must be deterministic and must not change. {}",
+                    definition.name(),
+                    HIDDEN_BY_WRAPPER);
+        }
+        if (logsWrites && !execution.isSwitchedOn()) {
+            return Optional.empty();
+        }
         // The first schema cannot wait for all members, because a cluster may start with a majority.
         if (state.binding().schema().revision() == 0) {
             return nextSchema().map(first -> new Wakeup<>(Instant.EPOCH, first));
         }
-        if (state.isMigrating()) {
+        if (state.isMigrating() || execution.isSwitchedOn() != logsWrites) {
             return Optional.of(
                     new Wakeup<>(Instant.ofEpochMilli(state.position().time()), TICK));
         }
@@ -181,7 +239,10 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
 
     @Override
     public Optional<ServiceMessage> upgradeCommand() {
-        return accepting == null || definition.isHeld() ? Optional.empty() : nextSchema();
+        if (execution.compactionIndex() > 0) {
+            return Optional.of(Signature.message(new BuiltIn.Compacted(execution.compactionIndex())));
+        }
+        return accepting == null || state.isMigrating() || definition.isHeld() ? Optional.empty() : nextSchema();
     }
 
     private Optional<ServiceMessage> nextSchema() {
@@ -201,8 +262,8 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
     @Override
     public Mono<Void> restore(Flux<ByteBuffer> chunks) {
         // The old state goes first, because the heap may not hold two. A failed restore stops the node.
-        return chunks.doFirst(() -> become(new ServiceState(definition)))
-                .reduceWith(() -> new SnapshotReader(definition, onHeap -> onHeap), SnapshotReader::read)
+        return chunks.doFirst(() -> become(empty()))
+                .reduceWith(() -> new SnapshotReader(definition, ServiceState.Place.HEAP), SnapshotReader::read)
                 .doOnNext(reader -> become(reader.finish()))
                 .then();
     }

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.QueryView;
+import io.github.reactiveraft.api.spi.LeaderExecution;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
@@ -11,7 +12,7 @@ import io.github.reactiveraft.tables.internal.store.StoreHeader;
 import io.github.reactiveraft.tables.internal.store.StoredState;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
@@ -27,37 +28,31 @@ record ServiceOnDisk(ServiceMachine machine, Definition definition)
 
     @Override
     public void open(KeyValueStore store) {
-        machine.become(withTables(withoutRows(store), store));
+        machine.become(new ServiceState(definition, header(store), place(store)));
     }
 
-    private ServiceState withoutRows(KeyValues saved) {
-        return HEADER.read(saved)
-                .map(header -> new ServiceState(definition, ServiceState.Header.decode(header)))
-                .orElseGet(() -> new ServiceState(definition));
+    private static ServiceState.Header header(KeyValues saved) {
+        return HEADER.read(saved).map(ServiceState.Header::decode).orElse(ServiceState.Header.NEW);
     }
 
-    private ServiceState withTables(ServiceState state, KeyValueStore store) {
-        definition
-                .tables()
-                .forEach(table -> state.install(table.name(), indexed(table, DiskTable.open(store, table.name()))));
-        return state;
+    private ServiceState.Place place(KeyValueStore store) {
+        return (name, table, present) ->
+                indexed(name, table, present == null ? DiskTable.open(store, name) : (DiskTable) present);
     }
 
     /** The store may come from a release with other indexes. */
-    private DiskTable indexed(TableDefinition table, DiskTable saved) {
-        String indexes =
-                table.indexes().stream().map(index -> index.parts().toString()).collect(Collectors.joining());
+    private DiskTable indexed(String name, @Nullable TableDefinition table, DiskTable saved) {
         AtomicLong count = new AtomicLong();
-        return saved.indexed(indexes, row -> {
+        return saved.indexed(ServiceState.indexesOf(table), row -> {
             if (count.getAndIncrement() % PROGRESS_ROWS == 0) {
                 LOG.info(
                         "service={} builds the indexes of the table {}: row {} of {}",
                         definition.name(),
-                        table.name(),
+                        name,
                         count,
                         saved.size());
             }
-            return SnapshotReader.row(table, row.key(), row.value(), row.expiresAt());
+            return ServiceState.row(table, row.key(), row.value(), row.expiresAt());
         });
     }
 
@@ -78,16 +73,19 @@ record ServiceOnDisk(ServiceMachine machine, Definition definition)
     }
 
     @Override
+    public LeaderExecution.Batch begin(KeyValues rows) {
+        return machine.execution().begin(table -> ((DiskTable) table).on(rows));
+    }
+
+    @Override
     public Flux<ByteBuffer> toStream(KeyValues saved) {
-        ServiceState state = withoutRows(saved);
-        definition.tables().forEach(table -> state.install(table.name(), DiskTable.open(saved, table.name())));
-        return SnapshotWriter.chunks(state);
+        return SnapshotWriter.chunks(
+                new ServiceState(definition, header(saved), (name, table, present) -> DiskTable.open(saved, name)));
     }
 
     @Override
     public Mono<Void> toStore(Flux<ByteBuffer> chunks, KeyValueStore empty) {
-        return chunks.reduceWith(
-                        () -> new SnapshotReader(definition, state -> withTables(state, empty)), SnapshotReader::read)
+        return chunks.reduceWith(() -> new SnapshotReader(definition, place(empty)), SnapshotReader::read)
                 .doOnNext(reader -> save(reader.finish(), empty))
                 .then();
     }

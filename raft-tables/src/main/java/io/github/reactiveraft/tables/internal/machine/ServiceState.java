@@ -1,32 +1,44 @@
 package io.github.reactiveraft.tables.internal.machine;
 
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Scope;
 import io.github.reactiveraft.tables.internal.json.TypeMapper;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.protocol.Changes;
+import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.schema.Binding;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.Schema;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.HeapTable;
+import io.github.reactiveraft.tables.internal.store.KeyRange;
+import io.github.reactiveraft.tables.internal.store.StoredRow;
 import io.github.reactiveraft.tables.internal.store.TableData;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The replicated state of a service. On one thread at a time; a snapshot or a view takes only references to its tables.
  */
-final class ServiceState {
+public final class ServiceState {
 
     private Binding binding;
-    private Position position = new Position("", 0, 0);
-    private Migrating migrating = Migrating.of(List.of());
+    private Position position;
+    private Migrating migrating;
+    private @Nullable LogState log;
+    private final Place place;
+
+    /** Whether it is the leader's copy for a batch, whose writes must not reach the store. */
+    private final boolean isDraft;
     // Nothing may depend on the order of these two.
     private final Map<String, Topic> topics = new HashMap<>();
     private final Map<String, TableData> tables = new HashMap<>();
@@ -37,7 +49,7 @@ final class ServiceState {
      * @param history the id of the cluster, or empty
      * @param time in milliseconds
      */
-    record Position(String history, long index, long time) {}
+    public record Position(String history, long index, long time) {}
 
     /** The number of a topic's latest change, and the index of its command. */
     record Topic(long number, long changedAt) {
@@ -48,14 +60,47 @@ final class ServiceState {
      * The migrations that are still to do; the last key that the first of them has done, and how many it has failed.
      */
     @SuppressWarnings("ArrayRecordComponent") // It is only encoded and decoded.
-    record Migrating(List<String> names, Optional<byte[]> lastKey, long failedCount) {
-        static Migrating of(List<String> names) {
+    public record Migrating(List<String> names, Optional<byte[]> lastKey, long failedCount) {
+        public static Migrating of(List<String> names) {
             return new Migrating(names, Optional.empty(), 0);
         }
     }
 
+    /**
+     * Exists since the log holds writes.
+     *
+     * @param compactUpTo the entries up to here need code that a later release may lack
+     * @param isCompacted whether no member has those entries any more
+     * @param handlersMayChangeFrom the index at which that was first so for the logged commands
+     */
+    record LogState(long compactUpTo, boolean isCompacted, Optional<Long> handlersMayChangeFrom) {}
+
+    /** Where the rows are kept. */
+    interface Place {
+
+        Place HEAP = (name, table, present) -> {
+            HeapTable rows = HeapTable.empty(table == null ? 0 : table.indexes().size());
+            for (StoredRow row : present == null ? List.<StoredRow>of() : present.select(KeyRange.ALL)) {
+                rows = rows.replace(null, row(table, row.key(), row.value(), row.expiresAt()));
+            }
+            return rows;
+        };
+
+        /**
+         * A table with the indexes of its definition.
+         *
+         * @param table null if only another release knows it
+         * @param present the table with other indexes, or null if it is not open yet
+         */
+        TableData open(String name, @Nullable TableDefinition table, @Nullable TableData present);
+    }
+
     /** Everything but the rows. It is in snapshots, so fields can only be added. */
-    record Header(Schema schema, Position position, Migrating migrating, Map<String, Topic> topics) {
+    record Header(
+            Schema schema, Position position, Migrating migrating, Map<String, Topic> topics, Optional<LogState> log) {
+
+        static final Header NEW =
+                new Header(Schema.NONE, new Position("", 0, 0), Migrating.of(List.of()), Map.of(), Optional.empty());
 
         static Header decode(byte[] json) {
             return (Header) TypeMapper.of(Header.class).decode(json);
@@ -66,34 +111,67 @@ final class ServiceState {
         }
     }
 
-    ServiceState(Definition definition) {
-        binding = new Binding(definition, Schema.NONE);
-        definition
-                .tables()
-                .forEach(table ->
-                        install(table.name(), HeapTable.empty(table.indexes().size())));
-    }
-
-    /** A state without rows. */
-    ServiceState(Definition definition, Header header) {
-        this(definition);
+    /** A state with the rows that the place has. */
+    ServiceState(Definition definition, Header header, Place place) {
+        this.place = place;
+        this.isDraft = false;
         binding = new Binding(definition, header.schema());
         position = header.position();
         migrating = header.migrating();
+        log = header.log().orElse(null);
         topics.putAll(header.topics());
+        openTables(binding.definition());
     }
 
-    /** A copy that later commands do not change, with a copy of each table. */
+    /** A draft: later commands do not change it, and its own changes stay on the heap. */
     ServiceState(ServiceState other, UnaryOperator<TableData> copy) {
+        place = Place.HEAP;
+        isDraft = true;
         binding = other.binding;
         position = other.position;
         migrating = other.migrating;
+        log = other.log;
         topics.putAll(other.topics);
         other.tables.forEach((name, data) -> tables.put(name, copy.apply(data)));
     }
 
+    /** Also those of other releases, whose rows are kept as they are. */
+    private void openTables(Definition before) {
+        Set<String> names = new TreeSet<>();
+        definition().tables().forEach(table -> names.add(table.name()));
+        binding.schema()
+                .stored()
+                .keySet()
+                .forEach(element -> Schema.tableOf(element).ifPresent(names::add));
+        for (String name : names) {
+            TableDefinition table = definition().table(name);
+            TableData present = tables.get(name);
+            if (present == null || !indexesOf(table).equals(indexesOf(before.table(name)))) {
+                tables.put(name, place.open(name, table, present));
+            }
+        }
+    }
+
+    static String indexesOf(@Nullable TableDefinition table) {
+        return table == null ? "" : table.describeIndexes();
+    }
+
+    /** A row that any release has written, with the index keys of this one. */
+    static StoredRow row(@Nullable TableDefinition table, byte[] key, byte[] value, long expiresAt) {
+        if (table == null) {
+            return TableDefinition.opaqueRow(key, value, expiresAt);
+        }
+        try {
+            return table.row(key, value, expiresAt);
+        } catch (InvalidValueException unreadable) {
+            throw new IllegalStateException(
+                    "This release cannot read a row of the table " + table.name() + ": " + unreadable.getMessage(),
+                    unreadable);
+        }
+    }
+
     Header header() {
-        return new Header(binding.schema(), position, migrating, new TreeMap<>(topics));
+        return new Header(binding.schema(), position, migrating, new TreeMap<>(topics), Optional.ofNullable(log));
     }
 
     /** The tables as they are now, by name. */
@@ -101,15 +179,28 @@ final class ServiceState {
         return new TreeMap<>(tables);
     }
 
-    Binding binding() {
+    public Binding binding() {
         return binding;
     }
 
-    Definition definition() {
+    public Definition definition() {
         return binding.definition();
     }
 
-    Position position() {
+    /** For what handlers write and answer. While members replay commands, that is only what is in force. */
+    Scope scope() {
+        return log == null ? binding.scope() : binding.storing();
+    }
+
+    Optional<LogState> log() {
+        return Optional.ofNullable(log);
+    }
+
+    void log(LogState next) {
+        log = next;
+    }
+
+    public Position position() {
         return position;
     }
 
@@ -117,23 +208,41 @@ final class ServiceState {
         position = next;
     }
 
-    Migrating migrating() {
+    public Migrating migrating() {
         return migrating;
     }
 
-    void migrating(Migrating next) {
+    public void migrating(Migrating next) {
         migrating = next;
     }
 
-    boolean isMigrating() {
+    public boolean isMigrating() {
         return !migrating.names().isEmpty();
     }
 
-    TableData data(TableDefinition table) {
+    /** Whether a migration that is not over may write this table; for null, every table. */
+    boolean isMigrating(@Nullable String table) {
+        for (String name : migrating.names()) {
+            Definition.Migration migration = definition().migrations().get(name);
+            if (migration == null
+                    || migration.tables().isEmpty()
+                    || (table != null && migration.tables().contains(table))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether a migration that is not over has not named its tables, so that everything waits. */
+    boolean isMigratingAll() {
+        return isMigrating(null);
+    }
+
+    public TableData data(TableDefinition table) {
         return data(table.name());
     }
 
-    TableData data(String table) {
+    public TableData data(String table) {
         return Objects.requireNonNull(tables.get(table));
     }
 
@@ -141,8 +250,8 @@ final class ServiceState {
         return data(table).size() > 0;
     }
 
-    void install(String table, TableData data) {
-        tables.put(table, data.committed());
+    public void install(String table, TableData data) {
+        tables.put(table, isDraft ? data : data.committed());
     }
 
     Topic topic(String name) {
@@ -150,28 +259,53 @@ final class ServiceState {
     }
 
     /** Counts a change by the present command, and returns its number. */
-    long countChange(String topic) {
+    public long countChange(String topic) {
         long number = topic(topic).number() + 1;
         topics.put(topic, new Topic(number, position.index()));
         return number;
     }
 
-    /** Does nothing if another switch came first, or if a table that it would retire has got rows since. */
-    void switchTo(BuiltIn.SetSchema next) {
+    /** Counts a change of a row, and returns it for watchers. The value is null for a removal. */
+    public JsonMessage change(String topic, byte[] key, byte @Nullable [] value, boolean isExpired) {
+        long number = countChange(topic);
+        return value == null ? Changes.removal(topic, number, key, isExpired) : Changes.put(topic, number, key, value);
+    }
+
+    /**
+     * Does nothing if another switch came first, or if a table that it would retire has got rows since.
+     *
+     * @param allowsRollback whether earlier releases may still run if it only adds
+     * @return whether it has switched
+     */
+    public boolean switchTo(BuiltIn.SetSchema next, boolean allowsRollback) {
         Schema former = binding.schema();
-        List<TableDefinition> leaving = definition().tables().stream()
-                .filter(table -> !next.elements().containsKey(table.element()))
-                .toList();
-        if (next.revision() != former.revision() + 1
-                || isMigrating()
-                || leaving.stream().anyMatch(table -> table.topic() != null && hasRows(table))) {
-            return;
+        boolean losesRows = definition().tables().stream()
+                .anyMatch(table ->
+                        table.topic() != null && !next.elements().containsKey(table.element()) && hasRows(table));
+        if (next.revision() != former.revision() + 1 || isMigrating() || losesRows) {
+            return false;
         }
-        binding = new Binding(definition(), former.followedBy(next));
-        leaving.forEach(table -> install(table.name(), data(table).cleared()));
         migrating = Migrating.of(next.migrations().stream()
                 .filter(name -> !former.has("feature " + name))
                 .toList());
+        Schema schema = former.followedBy(next);
+        boolean onlyAdds = !isMigrating()
+                && next.elements().keySet().containsAll(former.elements().keySet());
+        bind(allowsRollback && onlyAdds && former.revision() > 0 ? schema.admitting(former) : schema);
+        return true;
+    }
+
+    /** The events that wait for a retired consumer go with it. */
+    void bind(Schema next) {
+        Binding before = binding;
+        binding = new Binding(before.definition(), next);
+        openTables(before.definition());
+        if (!isDraft) {
+            before.schema().elements().keySet().stream()
+                    .filter(element -> !next.has(element))
+                    .flatMap(element -> Schema.tableOf(element).stream())
+                    .forEach(table -> install(table, data(table).cleared()));
+        }
     }
 
     long byteCount() {
@@ -182,9 +316,11 @@ final class ServiceState {
         return sum;
     }
 
-    /** The table whose row expires first, among equals the first by name; null if no row expires by then. */
-    @Nullable
-    TableDefinition firstToExpire(long upTo) {
+    /**
+     * The table whose row expires first, among equals the first by name; null if no row expires by then. The rows of an
+     * unknown table stay until a release leads that can tell its followers their keys.
+     */
+    public @Nullable TableDefinition firstToExpire(long upTo) {
         TableDefinition first = null;
         long earliest = upTo + 1;
         for (TableDefinition table : definition().tables()) {

@@ -1,13 +1,10 @@
 package io.github.reactiveraft.tables.internal.machine;
 
-import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.schema.Definition;
-import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
 import java.nio.ByteBuffer;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a state from what {@link SnapshotWriter} wrote. It keeps only the bytes of one frame. */
@@ -16,7 +13,7 @@ final class SnapshotReader {
     private static final int MAX_FRAME_BYTES = 64 << 20;
 
     private final Definition definition;
-    private final UnaryOperator<ServiceState> place;
+    private final ServiceState.Place place;
 
     /** The magic number, and then the length of each frame. */
     private final ByteBuffer number = ByteBuffer.allocate(Integer.BYTES);
@@ -25,10 +22,10 @@ final class SnapshotReader {
     private boolean hasEnded;
     private @Nullable ByteBuffer frame;
     private @Nullable ServiceState state;
-    private @Nullable TableDefinition table;
+    private @Nullable String table;
 
-    /** @param place gives a state without rows the tables that are to take them */
-    SnapshotReader(Definition definition, UnaryOperator<ServiceState> place) {
+    /** @param place without rows */
+    SnapshotReader(Definition definition, ServiceState.Place place) {
         this.place = place;
         this.definition = definition;
     }
@@ -68,9 +65,11 @@ final class SnapshotReader {
         require((kind == SnapshotWriter.HEADER) == (state == null));
         switch (kind) {
             case SnapshotWriter.HEADER ->
-                state = place.apply(
-                        new ServiceState(definition, ServiceState.Header.decode(bytes(in, in.remaining()))));
-            case SnapshotWriter.TABLE -> table = definition.table(Json.text(bytes(in, in.remaining())));
+                state = new ServiceState(definition, ServiceState.Header.decode(bytes(in, in.remaining())), place);
+            case SnapshotWriter.TABLE -> {
+                table = Json.text(bytes(in, in.remaining()));
+                require(state != null && state.tables().containsKey(table));
+            }
             case SnapshotWriter.ROW -> onRow(in);
             case SnapshotWriter.END -> hasEnded = true;
             default -> throw malformed();
@@ -83,18 +82,8 @@ final class SnapshotReader {
         }
         long expiresAt = in.getLong();
         byte[] key = bytes(in, in.getInt());
-        state.install(table.name(), state.data(table).with(row(table, key, bytes(in, in.remaining()), expiresAt)));
-    }
-
-    /** A row that any release has written, with the index keys of this one. */
-    static StoredRow row(TableDefinition table, byte[] key, byte[] value, long expiresAt) {
-        try {
-            return table.row(key, value, expiresAt);
-        } catch (InvalidValueException unreadable) {
-            throw new IllegalStateException(
-                    "This release cannot read a row of the table " + table.name() + ": " + unreadable.getMessage(),
-                    unreadable);
-        }
+        StoredRow row = ServiceState.row(state.definition().table(table), key, bytes(in, in.remaining()), expiresAt);
+        state.install(table, state.data(table).with(row));
     }
 
     private static byte[] bytes(ByteBuffer in, int length) {

@@ -27,11 +27,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the state for a handler. */
-class StateView implements View {
+public class StateView implements View {
 
     static final int PAGE_BYTES = 1 << 20;
 
     final ServiceState state;
+    private final boolean seesMigrations;
+    private volatile boolean isHeldUp;
 
     /**
      * Most handlers read a row and then write it. It is one immutable object, because a handler may read in parallel.
@@ -42,12 +44,27 @@ class StateView implements View {
     private record Lookup(
             TableData data, byte[] key, @Nullable StoredRow row) {}
 
-    StateView(ServiceState state) {
+    /** @param seesMigrations whether it may use tables in the middle of a migration */
+    StateView(ServiceState state, boolean seesMigrations) {
         this.state = state;
+        this.seesMigrations = seesMigrations;
+    }
+
+    /** Whether the handler has met a migration, so that nothing of its run counts, even if it has caught that. */
+    final boolean isHeldUp() {
+        return isHeldUp;
+    }
+
+    private void requireNoMigration(boolean isMigrating) {
+        if (isMigrating && !seesMigrations) {
+            isHeldUp = true;
+            throw new IllegalStateException("A migration is not over. The handler will run again afterwards");
+        }
     }
 
     /** The rows as this handler sees them. */
     TableData data(TableDefinition table) {
+        requireNoMigration(state.isMigrating(table.name()));
         return state.data(table);
     }
 
@@ -175,6 +192,7 @@ class StateView implements View {
         if (!state.definition().all().containsKey("feature " + feature)) {
             throw Definition.undeclared("feature " + feature, "feature()");
         }
+        requireNoMigration(state.migrating().names().contains(feature));
         return state.binding().schema().has("feature " + feature);
     }
 }

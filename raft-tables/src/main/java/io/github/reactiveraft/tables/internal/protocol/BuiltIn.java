@@ -57,6 +57,57 @@ public final class BuiltIn {
     @StoredAs("raft-acknowledge")
     public record Acknowledge(String consumer, long lease, long upTo, boolean release) implements Command<Boolean> {}
 
+    /** Notes that no member's log has the entries up to an index any more. Only the leader submits it. */
+    @StoredAs("raft-compacted")
+    public record Compacted(long index) implements Command<Void> {}
+
+    /** Reports that the worker with the lease cannot process an event. */
+    @StoredAs("raft-report")
+    public record Report(String consumer, long lease, long number, String cause) implements Command<Void> {}
+
+    /** Runs failed work again. Answers false if there is none with this id, and is refused if it fails again. */
+    @StoredAs("raft-retry")
+    public record RetryFailed(String id) implements Command<Boolean> {}
+
+    /** Gives up failed work. Answers false if there is none with this id. */
+    @StoredAs("raft-discard")
+    public record DiscardFailed(String id) implements Command<Boolean> {}
+
+    /**
+     * Asks for failed work in the order of its ids, a page at a time. The page after the last one is empty.
+     *
+     * @param after the last id of the page before
+     */
+    @StoredAs("raft-failed")
+    public record GetFailed(@Default("") String after) implements Query<List<Failed>> {}
+
+    /**
+     * Work that has failed while no caller was waiting for it.
+     *
+     * @param id begins with {@code timer/}, {@code event/} or {@code migration/}, and the name of that
+     * @param time of the first failure, in milliseconds
+     * @param work the JSON of the timer's command, of the event, or of the row's key
+     * @param key the stored key of the timer, the event or the row
+     * @param hash of that row when it failed, which tells whether it is still the same
+     */
+    public record Failed(String id, long time, String cause, String work, byte[] key, long hash) {
+
+        private static final int CAUSE_LENGTH = 300;
+
+        /** As much of a cause as is kept. */
+        public static String shortened(String cause) {
+            return cause.length() <= CAUSE_LENGTH ? cause : cause.substring(0, CAUSE_LENGTH) + "...";
+        }
+    }
+
+    /**
+     * What is kept under an idempotency key.
+     *
+     * @param command a hash of the command
+     * @param json of its outcome
+     */
+    public record KeptOutcome(String command, String json) {}
+
     /** Asks where a topic stands. */
     @StoredAs("raft-head")
     public record GetHead(String topic) implements Query<Head> {}
@@ -100,6 +151,8 @@ public final class BuiltIn {
      * @param pending what the answering member's release adds to these or retires
      * @param tables the number of rows of each
      * @param consumers the number of events that wait for each
+     * @param failed how much {@link Failed} work there is
+     * @param handlersMayChangeFrom the index from which on no member runs a logged command again
      */
     public record Status(
             String service,
@@ -111,7 +164,9 @@ public final class BuiltIn {
             Map<String, Long> consumers,
             long timers,
             long usedBytes,
-            long quotaBytes) {}
+            long quotaBytes,
+            @Default("0") long failed,
+            Optional<Long> handlersMayChangeFrom) {}
 
     /** Asks whether a {@link Claim} would get events. */
     @StoredAs("raft-backlog")

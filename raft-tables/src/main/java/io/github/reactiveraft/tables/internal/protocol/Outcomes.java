@@ -15,7 +15,8 @@ public final class Outcomes {
     private static final byte[] RESULT = Json.utf8("{\"result\":");
     private static final byte[] END = Json.utf8("}");
 
-    public static final String BUSY_TEXT = "The service is starting or migrating its data: try again in a moment";
+    public static final String BUSY_TEXT =
+            "The service is starting, changing its leader or migrating its data: try again in a moment";
 
     /** Ends the message of a {@link RaftException.NewerVersion}, which crosses the network as a plain rejection. */
     public static final String NOT_YET_TEXT = " yet: send it again when all members are upgraded and run";
@@ -31,6 +32,10 @@ public final class Outcomes {
 
     public static JsonMessage refused(String type, byte[] json) {
         return new JsonMessage(Json.tagged("refused", Json.tagged(type, json)));
+    }
+
+    public static JsonMessage refused(Refusal refusal) {
+        return refused(refusal.type(), Json.utf8(refusal.json()));
     }
 
     public static boolean isRefusal(ServiceMessage outcome, String type) {

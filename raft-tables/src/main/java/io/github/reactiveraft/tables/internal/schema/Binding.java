@@ -10,13 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * One release under the schema in force. Until the cluster has switched to its schema, the release keeps nothing and
- * accepts nothing that the schema in force lacks, so it has the same state as a member with the former release.
+ * One release under the cluster's schema. The release may be ahead of the schema in force, during an upgrade, or behind
+ * it, after a rollback.
  */
 public final class Binding {
 
@@ -24,13 +25,16 @@ public final class Binding {
     private final Schema schema;
     private final Scope scope;
     private final Scope stored;
+    private final Scope storing;
+    private final Map<String, String> additions = new TreeMap<>();
+    private final boolean hasUnknown;
 
     /** The next schema, by what it retires. That depends on which retired tables are empty. On the loop only. */
     private final Map<Set<String>, Optional<BuiltIn.SetSchema>> next = new HashMap<>();
 
     /** Throws {@link IllegalStateException} if the release cannot work with the schema. */
     public Binding(Definition definition, Schema schema) {
-        this.definition = definition;
+        this.definition = definition.honouring(schema);
         this.schema = schema;
         Set<String> hidden = definition.all().keySet().stream()
                 .filter(name -> !schema.has(name) && (Definition.isDeclared(name) || schema.has(Elements.owner(name))))
@@ -38,6 +42,15 @@ public final class Binding {
         this.scope = new Scope(hidden, true);
         this.stored = new Scope(
                 hidden.stream().filter(schema.retired()::contains).collect(Collectors.toUnmodifiableSet()), false);
+        // Earlier releases cannot read a row without a field that they require, so that waits for the switch.
+        this.storing = new Scope(
+                hidden.stream()
+                        .filter(name -> schema.retired().contains(name) || makesOptional(name))
+                        .collect(Collectors.toUnmodifiableSet()),
+                true);
+        additions.putAll(definition.wanted());
+        additions.keySet().removeIf(name -> schema.isStored(name) || storing.hides(name));
+        this.hasUnknown = !definition.all().keySet().containsAll(schema.stored().keySet());
         List<String> conflicts = conflicts();
         if (!conflicts.isEmpty()) {
             throw new IllegalStateException(
@@ -46,6 +59,14 @@ public final class Binding {
                             + String.join("; ", conflicts)
                             + ". Run the release that the cluster has switched to, or a later one. 'Change a service' in the manual says how to rename, retype or remove something");
         }
+    }
+
+    private boolean makesOptional(String element) {
+        return element.endsWith(Elements.DEFAULT) && schema.has(fieldOf(element));
+    }
+
+    private static String fieldOf(String defaultElement) {
+        return defaultElement.substring(0, defaultElement.length() - Elements.DEFAULT.length());
     }
 
     private List<String> conflicts() {
@@ -59,25 +80,26 @@ public final class Binding {
             return List.of("it belongs to shard " + storedShard + ", but this is shard " + ownShard);
         }
         List<String> conflicts = new ArrayList<>();
-        schema.elements().forEach((name, theirs) -> {
+        boolean isEarlier = schema.admits(definition.wanted()) || schema.admits(definition.all());
+        schema.stored().forEach((name, theirs) -> {
             String own = definition.all().get(name);
-            String owner = name.endsWith(Elements.DEFAULT)
-                    ? name.substring(0, name.length() - Elements.DEFAULT.length())
-                    : Elements.owner(name);
-            if (own == null && (owner.isEmpty() || definition.all().containsKey(owner))) {
-                conflicts.add(
-                        name.endsWith(Elements.DEFAULT)
-                                ? owner
-                                        + " may be missing in stored data, so it must stay optional or keep its @Default"
-                                : name + " is missing here");
-            } else if (own != null && !own.equals(theirs)) {
+            boolean isDefault = name.endsWith(Elements.DEFAULT);
+            String owner = isDefault ? fieldOf(name) : Elements.owner(name);
+            if (own != null && !own.equals(theirs)) {
                 conflicts.add(name + " is " + theirs + " in the cluster, but " + own + " here");
+            } else if (own == null && isDefault && definition.all().containsKey(owner)) {
+                conflicts.add(owner + " may be missing in stored data, so it must stay optional or keep its @Default");
+            } else if (own == null
+                    && schema.has(name)
+                    && !isEarlier
+                    && (owner.isEmpty() || definition.all().containsKey(owner))) {
+                conflicts.add(name + " is missing here");
             }
         });
         definition.all().forEach((name, own) -> {
             if (schema.retired().contains(name) && definition.wanted().containsKey(name)) {
                 conflicts.add(name + " has been retired (run the newest release, or use another name)");
-            } else if (scope.hides(name)
+            } else if ((scope.hides(name) || (!schema.isStored(name) && schema.isStored(Elements.owner(name))))
                     && Elements.isField(name, own)
                     && !definition.all().containsKey(name + Elements.DEFAULT)) {
                 conflicts.add(name
@@ -99,7 +121,28 @@ public final class Binding {
         return schema;
     }
 
-    /** For writing what is replicated, and for reading new commands. */
+    /** For what a handler writes and returns. */
+    public Scope storing() {
+        return storing;
+    }
+
+    /** What this release has to add to the schema before it writes anything. */
+    public Map<String, String> additions() {
+        return additions;
+    }
+
+    /** Whether the data may have tables, fields or commands that this release does not know. */
+    public boolean hasUnknown() {
+        return hasUnknown;
+    }
+
+    /** Whether the schema in force is that of a later release. */
+    public boolean isRolledBack() {
+        return hasUnknown
+                && !definition.all().keySet().containsAll(schema.elements().keySet());
+    }
+
+    /** For reading new commands: what is in force. */
     public Scope scope() {
         return scope;
     }
@@ -107,11 +150,6 @@ public final class Binding {
     /** For reading rows and logged commands: a retired field is absent, as in the release that deletes it. */
     public Scope stored() {
         return stored;
-    }
-
-    /** Whether everything that this release has is in force. */
-    public boolean isComplete() {
-        return scope.hidden().isEmpty();
     }
 
     /** Whether this release adds something that is not in force yet, so that other members may run the former one. */
@@ -125,6 +163,10 @@ public final class Binding {
      * @param hasRows tells it of a table
      */
     public Optional<BuiltIn.SetSchema> next(Predicate<TableDefinition> hasRows) {
+        // Only retire() takes elements out, so a release that was rolled back leaves the schema as it is.
+        if (isRolledBack()) {
+            return Optional.empty();
+        }
         Set<String> retiring = definition.retired().isEmpty() ? Set.of() : new TreeSet<>(definition.retired());
         if (!retiring.isEmpty()) {
             definition.tables().stream()

@@ -14,6 +14,7 @@ import io.github.reactiveraft.tables.internal.json.TypeMapper;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.Changes;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Checks and collects what a {@code ServiceBuilder} is told. */
 public final class Declarations {
@@ -43,6 +45,8 @@ public final class Declarations {
     final Set<String> required = new TreeSet<>();
     final Set<String> retired = new TreeSet<>();
     long quota = DEFAULT_QUOTA;
+    Duration handlerTimeout = Duration.ofSeconds(5);
+    Duration keyRetention = Duration.ofDays(1);
     boolean isHeld;
     Sharding sharding = new Sharding();
 
@@ -52,6 +56,8 @@ public final class Declarations {
         this.name = Names.checked(name);
         own(Definition.TIMERS, Schema.SERVICE);
         own(Definition.LEASES, Schema.SERVICE);
+        own(Definition.FAILED, Schema.SERVICE);
+        own(Definition.OUTCOMES, Schema.SERVICE);
     }
 
     private void own(Table<?, ?> table, String element) {
@@ -128,10 +134,9 @@ public final class Declarations {
 
     public void consumer(DurableConsumer<?> consumer) {
         String name = Names.checked(consumer.name());
-        Table<Long, BuiltIn.Waiting> table = Table.of("raft-outbox-" + name, Long.class, BuiltIn.Waiting.class);
-        Definition.Outbox outbox = new Definition.Outbox(event(consumer.eventType()), table, "consumer " + name);
+        Definition.Outbox outbox = Definition.Outbox.of(name, event(consumer.eventType()));
         Names.putOnce(outboxes, name, outbox, "consumers");
-        own(table, outbox.element());
+        own(outbox.table(), outbox.element());
     }
 
     public void feature(String name) {
@@ -145,12 +150,16 @@ public final class Declarations {
         required.add(name);
     }
 
-    public <K, V> void migration(String name, Table<K, V> table, BiConsumer<Row<K, V>, Transaction> function) {
+    /** @param targets with the table itself; none if the function may write any */
+    public <K, V> void migration(
+            String name, Table<K, V> table, List<Table<?, ?>> targets, BiConsumer<Row<K, V>, Transaction> function) {
         source(table);
+        targets.forEach(this::source);
+        Set<String> written = targets.stream().map(Table::name).collect(Collectors.toUnmodifiableSet());
         @SuppressWarnings("unchecked") // It gets only rows of this table.
         BiConsumer<Row<?, ?>, Transaction> code = (row, tx) -> function.accept((Row<K, V>) row, tx);
         feature(name);
-        migrations.put(name, new Definition.Migration(table, function, code));
+        migrations.put(name, new Definition.Migration(table, written, function, code));
     }
 
     public void retire(List<String> elements) {
@@ -162,6 +171,21 @@ public final class Declarations {
             throw new IllegalArgumentException("The quota must be positive, but is " + bytes);
         }
         quota = bytes;
+    }
+
+    public void handlerTimeout(Duration timeout) {
+        handlerTimeout = positive(timeout, "timeout of handlers");
+    }
+
+    public void keyRetention(Duration retention) {
+        keyRetention = positive(retention, "retention of idempotency keys");
+    }
+
+    private static Duration positive(Duration duration, String what) {
+        if (duration.isNegative() || duration.isZero()) {
+            throw new IllegalArgumentException("The " + what + " must be positive, but is " + duration);
+        }
+        return duration;
     }
 
     public void holdUpgrade(boolean isHeld) {
@@ -204,6 +228,8 @@ public final class Declarations {
         copy.required.addAll(required);
         copy.retired.addAll(retired);
         copy.quota = quota;
+        copy.handlerTimeout = handlerTimeout;
+        copy.keyRetention = keyRetention;
         copy.isHeld = isHeld;
         copy.sharding = sharding.build(copy);
         return new Definition(copy, Definition.ALL_SHARDS);

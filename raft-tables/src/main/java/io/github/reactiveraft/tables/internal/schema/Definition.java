@@ -10,12 +10,14 @@ import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.JsonType;
 import io.github.reactiveraft.tables.internal.json.RecordType;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,14 @@ public final class Definition {
     /** For each durable consumer that somebody works for, the index of the command that took it. */
     public static final Table<String, Long> LEASES = Table.of("raft-leases", String.class, Long.class);
 
+    /** Work that has failed, by its id. */
+    public static final Table<String, BuiltIn.Failed> FAILED =
+            Table.of("raft-failed", String.class, BuiltIn.Failed.class);
+
+    /** The outcomes of commands by their idempotency keys. */
+    public static final Table<String, BuiltIn.KeptOutcome> OUTCOMES =
+            Table.of("raft-outcomes", String.class, BuiltIn.KeptOutcome.class);
+
     /** In place of a shard's number, for a group that takes all keys. */
     static final int ALL_SHARDS = -1;
 
@@ -37,6 +47,10 @@ public final class Definition {
     private final Map<Index<?, ?>, Integer> indexPositions = new HashMap<>();
     private final SortedMap<String, String> all;
     private final SortedMap<String, String> wanted;
+
+    // Those that are declared, with what the schema demands of them beyond that.
+    private final Map<String, TableDefinition> tables;
+    private final Map<String, Outbox> outboxes;
 
     /** A declared type of event. */
     public record EventType(JsonType type, String topic) {
@@ -47,20 +61,80 @@ public final class Definition {
     }
 
     /** The events that wait for a durable consumer, in a table by their numbers. */
-    public record Outbox(EventType event, Table<Long, BuiltIn.Waiting> table, String element) {}
+    public record Outbox(EventType event, Table<Long, BuiltIn.Waiting> table, String element) {
 
-    /** A migration. Its source is the user's function, for the test kit. */
-    public record Migration(Table<?, ?> table, Object source, BiConsumer<Row<?, ?>, Transaction> code) {}
+        static Outbox of(String consumer, EventType event) {
+            return new Outbox(
+                    event, Table.of(tableName(consumer), Long.class, BuiltIn.Waiting.class), "consumer " + consumer);
+        }
+
+        public static String tableName(String consumer) {
+            return "raft-outbox-" + consumer;
+        }
+    }
+
+    /**
+     * A migration.
+     *
+     * @param tables the names of those that it may write, with its own; empty if it may write any
+     * @param source the user's function, for the test kit
+     */
+    public record Migration(
+            Table<?, ?> table, Set<String> tables, Object source, BiConsumer<Row<?, ?>, Transaction> code) {}
 
     /** @param declared must not change any more */
     Definition(Declarations declared, int shard) {
         this.shard = shard;
         this.declared = declared;
-        declared.indexes.forEach(
-                index -> indexPositions.put(index, table(index.table()).positionOf(index)));
+        this.tables = declared.tables;
+        this.outboxes = declared.outboxes;
+        findIndexes();
         all = describe(Set.of());
         declared.retired.forEach(this::requireRetirable);
         wanted = describe(declared.retired);
+    }
+
+    private Definition(Definition release, Map<String, TableDefinition> tables, Map<String, Outbox> outboxes) {
+        this.shard = release.shard;
+        this.declared = release.declared;
+        this.all = release.all;
+        this.wanted = release.wanted;
+        this.tables = tables;
+        this.outboxes = outboxes;
+        findIndexes();
+    }
+
+    private void findIndexes() {
+        declared.indexes.forEach(
+                index -> indexPositions.put(index, table(index.table()).positionOf(index)));
+    }
+
+    /**
+     * This release with the unique indexes and the consumers of later ones, which its handlers must serve too. An index
+     * counts only once it is in force, because all members of the former release would build it at the same moment.
+     */
+    Definition honouring(Schema schema) {
+        Map<String, TableDefinition> moreTables = new TreeMap<>(declared.tables);
+        Map<String, Outbox> moreOutboxes = new TreeMap<>(declared.outboxes);
+        schema.stored().forEach((element, description) -> {
+            String name = element.substring(element.indexOf(' ') + 1);
+            if (all.containsKey(element)) {
+                return;
+            } else if (element.startsWith("unique ") && schema.has(element)) {
+                moreTables.computeIfPresent(
+                        name.substring(0, name.indexOf('(')),
+                        (any, table) -> table.withUnique(name, schema.elements()));
+            } else if (element.startsWith("consumer ")) {
+                events().values().stream()
+                        .filter(event -> event.type().name().equals(description))
+                        .forEach(event -> moreOutboxes.put(name, Outbox.of(name, event)));
+            }
+        });
+        moreOutboxes
+                .values()
+                .forEach(outbox -> moreTables.computeIfAbsent(
+                        outbox.table().name(), absent -> TableDefinition.of(outbox.table(), outbox.element(), null)));
+        return new Definition(this, moreTables, moreOutboxes);
     }
 
     /** Whether an element is declared by itself, such as {@code table seats}, and not as a type or a part of one. */
@@ -71,8 +145,7 @@ public final class Definition {
     /** For a handler that uses something which the service does not declare. */
     public static IllegalArgumentException undeclared(String what, String method) {
         return new IllegalArgumentException(
-                "The " + what + " is not declared: pass it to " + method
-                        + " when the service is built. That changes what the handler does, so if this cluster's data must be kept, see 'Change what a handler does' in the manual");
+                "The " + what + " is not declared: pass it to " + method + " when the service is built");
     }
 
     private void requireRetirable(String element) {
@@ -109,7 +182,7 @@ public final class Definition {
                     (shard == ALL_SHARDS ? "all" : String.valueOf(shard)) + " of "
                             + sharding().count());
         }
-        for (TableDefinition table : tables()) {
+        for (TableDefinition table : declared.tables.values()) {
             if (table.topic() != null
                     && add(
                             elements,
@@ -203,17 +276,25 @@ public final class Definition {
         return declared.quota;
     }
 
+    public Duration handlerTimeout() {
+        return declared.handlerTimeout;
+    }
+
+    public Duration keyRetention() {
+        return declared.keyRetention;
+    }
+
     public boolean isHeld() {
         return declared.isHeld;
     }
 
     /** In the order of their names, with the framework's own. */
     public Collection<TableDefinition> tables() {
-        return declared.tables.values();
+        return tables.values();
     }
 
     public @Nullable TableDefinition table(String name) {
-        return declared.tables.get(name);
+        return tables.get(name);
     }
 
     public TableDefinition table(Table<?, ?> table) {
@@ -257,7 +338,7 @@ public final class Definition {
 
     /** By the name of the consumer. */
     public Map<String, Outbox> outboxes() {
-        return declared.outboxes;
+        return outboxes;
     }
 
     /** In the order of their declarations. */

@@ -1,10 +1,14 @@
 package io.github.reactiveraft.tables.internal.schema;
 
 import io.github.reactiveraft.tables.internal.json.Elements;
+import io.github.reactiveraft.tables.internal.json.Hashes;
+import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -12,17 +16,34 @@ import java.util.TreeSet;
  *
  * @param elements names with descriptions; see {@link Elements}
  * @param retired the names of former elements, which must not be used again: old rows may still have such a field
+ * @param additions the elements that are not in force yet, but that a leader may have stored
+ * @param former hashes of the earlier schemas whose releases can still work with the data
  */
-public record Schema(long revision, Map<String, String> elements, Set<String> retired, long quota) {
+public record Schema(
+        long revision,
+        Map<String, String> elements,
+        Set<String> retired,
+        long quota,
+        Optional<Map<String, String>> additions,
+        Optional<Set<String>> former) {
 
     /** Of a new cluster. */
-    public static final Schema NONE = new Schema(0, Map.of(), Set.of(), 0);
+    public static final Schema NONE = new Schema(0, Map.of(), Set.of(), 0, Optional.empty(), Optional.empty());
 
     /** The element that every schema has. Its description is the name of the service. */
     public static final String SERVICE = "service";
 
     /** The element that says which keys the data has, such as {@code 2 of 4}. Only a sharded service has it. */
     static final String SHARD = "raft-shard";
+
+    /** The name of the table that holds the rows of an element, if it has any. */
+    public static Optional<String> tableOf(String element) {
+        String name = element.substring(element.indexOf(' ') + 1);
+        if (element.startsWith("consumer ")) {
+            return Optional.of(Definition.Outbox.tableName(name));
+        }
+        return element.startsWith("table ") ? Optional.of(name) : Optional.empty();
+    }
 
     public boolean has(String element) {
         return elements.containsKey(element);
@@ -33,6 +54,44 @@ public record Schema(long revision, Map<String, String> elements, Set<String> re
         return has(element) || retired.contains(element);
     }
 
+    /** The elements that are in force or added. */
+    public Map<String, String> stored() {
+        if (additions.isEmpty()) {
+            return elements;
+        }
+        Map<String, String> all = new TreeMap<>(additions.get());
+        all.putAll(elements);
+        return all;
+    }
+
+    public boolean isStored(String element) {
+        return has(element)
+                || additions.filter(added -> added.containsKey(element)).isPresent();
+    }
+
+    public Schema withAdditions(Map<String, String> more) {
+        Map<String, String> all = new TreeMap<>(additions.orElse(Map.of()));
+        all.putAll(more);
+        return new Schema(revision, elements, retired, quota, Optional.of(all), former);
+    }
+
+    /** This schema, which also admits the releases that the one before it has admitted. */
+    public Schema admitting(Schema before) {
+        Set<String> hashes = new TreeSet<>(before.former.orElse(Set.of()));
+        hashes.add(hash(before.elements));
+        return new Schema(revision, elements, retired, quota, additions, Optional.of(hashes));
+    }
+
+    /** Whether these elements were in force once, and later schemas have only added to them. */
+    boolean admits(Map<String, String> earlier) {
+        return former.filter(hashes -> hashes.contains(hash(earlier))).isPresent();
+    }
+
+    private static String hash(Map<String, String> described) {
+        return Hashes.of(Json.utf8(new TreeMap<>(described).toString()));
+    }
+
+    /** The next schema, from which there is no way back. */
     public Schema followedBy(BuiltIn.SetSchema next) {
         SortedSet<String> gone = new TreeSet<>(retired);
         for (String name : elements.keySet()) {
@@ -42,6 +101,9 @@ public record Schema(long revision, Map<String, String> elements, Set<String> re
                 gone.add(name);
             }
         }
-        return new Schema(next.revision(), next.elements(), gone, next.quota());
+        Map<String, String> added = new TreeMap<>(additions.orElse(Map.of()));
+        added.keySet().removeAll(next.elements().keySet());
+        Optional<Map<String, String>> rest = added.isEmpty() ? Optional.empty() : Optional.of(added);
+        return new Schema(next.revision(), next.elements(), gone, next.quota(), rest, Optional.empty());
     }
 }

@@ -7,6 +7,7 @@ import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.json.JsonType;
 import io.github.reactiveraft.tables.internal.json.KeyParts;
 import io.github.reactiveraft.tables.internal.json.KeyType;
+import io.github.reactiveraft.tables.internal.json.RawJson;
 import io.github.reactiveraft.tables.internal.json.Scope;
 import io.github.reactiveraft.tables.internal.json.TypeMapper;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +57,17 @@ public record TableDefinition(
     }
 
     TableDefinition with(Index<?, ?> index) {
-        IndexDefinition added = define(index);
+        return with(define(index));
+    }
+
+    /** With an index that only the schema describes, by its name. */
+    TableDefinition withUnique(String index, Map<String, String> schema) {
+        List<String> fields = List.of(
+                index.substring(index.indexOf('(') + 1, index.length() - 1).split(",", -1));
+        return with(new IndexDefinition(index, KeyParts.ofSchema(fields, keys.json(), values, schema), true));
+    }
+
+    private TableDefinition with(IndexDefinition added) {
         SortedMap<String, IndexDefinition> all = new TreeMap<>(Map.of(added.name(), added));
         indexes.forEach(each -> all.merge(each.name(), each, (one, other) -> one.isUnique() ? one : other));
         return new TableDefinition(table, element, topic, keys, values, List.copyOf(all.values()));
@@ -78,24 +90,27 @@ public record TableDefinition(
         return table.name();
     }
 
-    /** A row from its bytes, which are decoded only if the table has indexes. */
-    public StoredRow row(byte[] key, byte[] value, long expiresAt) {
-        return indexes.isEmpty()
-                ? new StoredRow(key, value, expiresAt, NO_INDEX_KEYS)
-                : checkedRow(key, value, expiresAt);
+    /** A row of a table that this release does not know. */
+    public static StoredRow opaqueRow(byte[] key, byte[] value, long expiresAt) {
+        return new StoredRow(key, value, expiresAt, NO_INDEX_KEYS);
     }
 
-    /**
-     * A row that is known to be readable. Its index keys are made from the bytes, as after a restore, because a value
-     * need not be read back as it was written.
-     */
+    /** A row that any release has written, with the index keys of this one. No code of the user runs. */
+    public StoredRow row(byte[] key, byte[] value, long expiresAt) {
+        return new StoredRow(key, value, expiresAt, indexes.isEmpty() ? NO_INDEX_KEYS : indexKeys(key, value));
+    }
+
+    /** A row that is known to be readable, which would be too late to learn later. */
     public StoredRow checkedRow(byte[] key, byte[] value, long expiresAt) {
-        if (indexes.isEmpty() && values.isAlwaysReadable()) {
-            return new StoredRow(key, value, expiresAt, NO_INDEX_KEYS);
+        if (!values.isAlwaysReadable()) {
+            values.decode(value);
         }
-        Object decoded = values.decode(value);
-        return new StoredRow(
-                key, value, expiresAt, indexes.isEmpty() ? NO_INDEX_KEYS : indexKeys(key, keys.decode(key), decoded));
+        return row(key, value, expiresAt);
+    }
+
+    /** Differs between two lists of indexes if their keys do. It is saved with a table on disk. */
+    public String describeIndexes() {
+        return indexes.stream().map(index -> index.parts().toString()).collect(Collectors.joining());
     }
 
     @SuppressWarnings("unchecked") // Callers have found this definition by a Table<K, V>.
@@ -103,10 +118,11 @@ public record TableDefinition(
         return new Row<>((K) keys.decode(row.key()), (V) values.decode(row.value(), scope));
     }
 
-    private byte[][] indexKeys(byte[] keyBytes, Object key, Object value) {
+    private byte[][] indexKeys(byte[] keyBytes, byte[] json) {
+        Map<String, byte[]> value = RawJson.fields(json);
         byte[][] indexKeys = new byte[indexes.size()][];
         for (int i = 0; i < indexKeys.length; i++) {
-            byte[] fields = indexes.get(i).parts().of(key, value);
+            byte[] fields = indexes.get(i).parts().of(() -> keys.toJson(keyBytes), value);
             indexKeys[i] = fields == null ? new byte[0] : Json.concat(fields, keyBytes);
         }
         return indexKeys;

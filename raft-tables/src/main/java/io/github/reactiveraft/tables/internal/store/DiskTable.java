@@ -143,8 +143,7 @@ public final class DiskTable implements TableData {
     private StoredRow referenced(Map.Entry<byte[], byte[]> entry) {
         StoredRow row = get(entry.getValue());
         if (row == null) {
-            // An Error, because a transaction must not take it for a failure of its handler.
-            throw new AssertionError("An index names a row that is missing");
+            throw new BrokenStoreError("An index names a row that is missing");
         }
         return row;
     }

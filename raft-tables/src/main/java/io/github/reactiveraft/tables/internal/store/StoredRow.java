@@ -20,7 +20,7 @@ public record StoredRow(byte[] key, byte[] value, long expiresAt, byte[][] index
     }
 
     /** The hash whose sum over all rows is the digest. */
-    long hash() {
+    public long hash() {
         CRC32C crc = new CRC32C();
         crc.update(key);
         long ofKey = crc.getValue();

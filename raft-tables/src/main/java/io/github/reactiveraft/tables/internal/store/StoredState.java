@@ -1,6 +1,7 @@
 package io.github.reactiveraft.tables.internal.store;
 
 import io.github.reactiveraft.api.QueryView;
+import io.github.reactiveraft.api.spi.LeaderExecution;
 import java.nio.ByteBuffer;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -28,6 +29,11 @@ public interface StoredState<Q, R> {
 
     /** Answers queries on another thread, from the present state, whose rows are these and do not change. */
     QueryView<Q, R> view(KeyValues rows);
+
+    /** Like {@link LeaderExecution#begin}, from the present state, whose rows are these and do not change. */
+    default LeaderExecution.Batch begin(KeyValues rows) {
+        throw new UnsupportedOperationException("This state machine has no leader execution");
+    }
 
     /** The snapshot that the state machine would write of a saved store. It does not use the present state. */
     Flux<ByteBuffer> toStream(KeyValues saved);

@@ -1,4 +1,4 @@
-package io.github.reactiveraft.tables.internal.machine;
+package io.github.reactiveraft.tables.internal.compat;
 
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import org.jspecify.annotations.Nullable;

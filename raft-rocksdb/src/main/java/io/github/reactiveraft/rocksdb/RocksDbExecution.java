@@ -1,0 +1,76 @@
+package io.github.reactiveraft.rocksdb;
+
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.spi.LeaderExecution;
+import io.github.reactiveraft.tables.internal.store.StoredState;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** A leader's execution whose handlers read a frozen database. A failure of that is never logged as an outcome. */
+record RocksDbExecution(LeaderExecution execution, StoredState<?, ?> state, Supplier<DatabaseReader> freeze)
+        implements LeaderExecution {
+
+    @Override
+    public int commandVersion() {
+        return execution.commandVersion();
+    }
+
+    @Override
+    public void switchedOn() {
+        execution.switchedOn();
+    }
+
+    @Override
+    public boolean isNew() {
+        return execution.isNew();
+    }
+
+    @Override
+    public long compactionIndex() {
+        return execution.compactionIndex();
+    }
+
+    @Override
+    public Optional<String> restartReason() {
+        return execution.restartReason();
+    }
+
+    @Override
+    public Batch begin() {
+        DatabaseReader rows = freeze.get();
+        return new FrozenBatch(state.begin(rows), rows);
+    }
+
+    private record FrozenBatch(Batch batch, DatabaseReader rows) implements Batch {
+
+        /** A leader that has lost its office may restore a snapshot, which closes the rows under its last batch. */
+        @Override
+        public Bytes execute(Bytes command, Context context) {
+            try {
+                return rows.ifSound(batch.execute(command, context));
+            } catch (IllegalStateException failure) {
+                if (rows.isClosed()) {
+                    return rows.ifSound(batch.skip());
+                }
+                throw failure;
+            }
+        }
+
+        @Override
+        public Bytes skip() {
+            return batch.skip();
+        }
+
+        @Override
+        public boolean isOverdueAfter(Duration step) {
+            return batch.isOverdueAfter(step);
+        }
+
+        @Override
+        public void close() {
+            batch.close();
+            rows.close();
+        }
+    }
+}

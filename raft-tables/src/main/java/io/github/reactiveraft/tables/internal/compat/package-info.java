@@ -1,0 +1,5 @@
+/** Replays the commands that release 0.3 has logged. Internal: may change in any release. */
+@NullMarked
+package io.github.reactiveraft.tables.internal.compat;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,117 @@
+package io.github.reactiveraft.tables.internal.machine;
+
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.spi.LeaderExecution;
+import io.github.reactiveraft.tables.Table;
+import io.github.reactiveraft.tables.internal.json.Scope;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
+import io.github.reactiveraft.tables.internal.schema.Schema;
+import io.github.reactiveraft.tables.internal.schema.TableDefinition;
+import io.github.reactiveraft.tables.internal.store.StoredRow;
+import java.util.Optional;
+
+/** The entry that the leader is making. Each change goes to the state of its batch, and into the entry's writes. */
+final class Draft {
+
+    /** The most expiries, timers or migrated rows in one entry, so that they do not keep commands waiting. */
+    private static final int PORTION = 1_000;
+
+    /** Likewise for what they write, which is on the heap even if the tables are not. */
+    private static final int PORTION_BYTES = 1 << 20;
+
+    final ServiceState state;
+    private final LeaderExecution.Context context;
+    private final Writes writes;
+
+    Draft(ServiceState state, LeaderExecution.Context context) {
+        this.state = state;
+        this.context = context;
+        ServiceState.Position before = state.position();
+        long time = Math.max(before.time(), context.timestamp().toEpochMilli());
+        this.writes = new Writes(context.term(), before.index(), time);
+        state.moveTo(new ServiceState.Position(before.history(), context.index(), time));
+    }
+
+    long time() {
+        return state.position().time();
+    }
+
+    long index() {
+        return state.position().index();
+    }
+
+    /** Whether the entry takes more work of which it has so much already. The first always fits. */
+    boolean hasRoom(int count) {
+        return count == 0 || (count < PORTION && writes.byteCount() < PORTION_BYTES && !context.isTimeUp());
+    }
+
+    void commit(Commit commit) {
+        commit.tables().forEach(state::install);
+        for (PendingTransaction.Effect effect : commit.effects()) {
+            if (effect instanceof PendingTransaction.Write write) {
+                writes.write(write.table(), write.keyBytes(), write.keyJson(), write.row());
+            } else if (effect instanceof PendingTransaction.Emission event) {
+                state.countChange(event.type().topic());
+                writes.event(event.type().topic(), event.json());
+            }
+        }
+    }
+
+    void expire(TableDefinition table, StoredRow row) {
+        state.install(table.name(), state.data(table).replace(row, null));
+        writes.expire(table, row.key());
+    }
+
+    /** Reads a row of one of the framework's tables. */
+    <K, V> Optional<V> get(Table<K, V> table, K key) {
+        return new StateView(state, true).get(table, key);
+    }
+
+    /** Writes a row of one of the framework's tables, whatever its size and the quota. */
+    <K, V> void put(Table<K, V> table, K key, V value, long expiresAt) {
+        TableDefinition types = state.definition().table(table);
+        StoredRow row = types.row(types.keys().encode(key), types.values().encode(value, Scope.LENIENT), expiresAt);
+        state.install(types.name(), state.data(types).with(row));
+        writes.write(types, row.key(), row.key(), row);
+    }
+
+    <K> void remove(Table<K, ?> table, K key) {
+        TableDefinition types = state.definition().table(table);
+        StoredRow row = state.data(types).get(types.keys().encode(key));
+        if (row != null) {
+            expire(types, row);
+        }
+    }
+
+    void bind(Schema schema) {
+        state.bind(schema);
+        writes.schema(schema);
+    }
+
+    /** See {@link ServiceState#switchTo}. */
+    boolean switchTo(BuiltIn.SetSchema next) {
+        boolean hasSwitched = state.switchTo(next, true);
+        if (hasSwitched) {
+            writes.schema(state.binding().schema());
+            writes.migrating(state.migrating());
+        }
+        return hasSwitched;
+    }
+
+    /** Logs how far the migrations are now. */
+    void saveMigrating() {
+        writes.migrating(state.migrating());
+    }
+
+    void log(ServiceState.LogState log) {
+        state.log(log);
+        writes.log(log);
+    }
+
+    Bytes finish(JsonMessage outcome) {
+        Bytes entry = writes.finish(outcome, context::applyIndex);
+        state.moveTo(new ServiceState.Position(state.position().history(), context.applyIndex(entry.length()), time()));
+        return entry;
+    }
+}

@@ -1,0 +1,88 @@
+package io.github.reactiveraft.tables.internal.machine;
+
+import io.github.reactiveraft.tables.Refusal;
+import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.json.KeyType;
+import io.github.reactiveraft.tables.internal.json.TypeMapper;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
+import io.github.reactiveraft.tables.internal.protocol.Outcomes;
+import io.github.reactiveraft.tables.internal.schema.Definition;
+import org.jspecify.annotations.Nullable;
+
+/** What an operator can do with a timer, an event or a row of a migration that is listed as failed. */
+record FailedWork(Draft draft, Timers timers, Migrations migrations) {
+
+    // The beginnings of the ids.
+    static final String TIMER = "timer/";
+    static final String EVENT = "event/";
+    static final String MIGRATION = "migration/";
+
+    static final KeyType EVENT_KEYS = new KeyType(TypeMapper.of(Long.class));
+
+    private static final JsonMessage FOUND = Outcomes.result(Json.utf8("true"));
+    private static final JsonMessage NOT_FOUND = Outcomes.result(Json.utf8("false"));
+
+    static long eventNumber(BuiltIn.Failed event) {
+        return (Long) EVENT_KEYS.decode(event.key());
+    }
+
+    /** An event, and a timer that waits for another release, are listed again if their next attempt fails. */
+    JsonMessage retry(String id) {
+        BuiltIn.Failed failed = draft.get(Definition.FAILED, id).orElse(null);
+        if (failed == null) {
+            return NOT_FOUND;
+        }
+        try {
+            if (id.startsWith(MIGRATION)) {
+                requireDone(migrations.retry(failed));
+            } else if (id.startsWith(EVENT)) {
+                stopWorker(id.substring(EVENT.length()));
+            } else if (timers.isWaiting(failed)) {
+                timers.endWait(failed, true);
+            } else {
+                requireDone(timers.run(failed.work()));
+            }
+        } catch (Refusal refusal) {
+            return Outcomes.refused(refusal);
+        }
+        draft.remove(Definition.FAILED, id);
+        return FOUND;
+    }
+
+    private static void requireDone(HandlerRunner.@Nullable Ended ended) {
+        if (ended == null) {
+            throw new Refusal("The leader's release does not know this command");
+        } else if (ended.kind() == HandlerRunner.Kind.HELD_UP) {
+            throw new Refusal("A migration is running: try again when it is over");
+        } else if (ended.kind() != HandlerRunner.Kind.DONE) {
+            throw new Refusal("It has failed again, and stays listed: " + ended.describeCause());
+        }
+    }
+
+    JsonMessage discard(String id) {
+        BuiltIn.Failed failed = draft.get(Definition.FAILED, id).orElse(null);
+        if (failed == null) {
+            return NOT_FOUND;
+        }
+        if (id.startsWith(EVENT)) {
+            String consumer = id.substring(EVENT.length());
+            Definition.Outbox outbox = draft.state.definition().outboxes().get(consumer);
+            if (outbox != null) {
+                draft.remove(outbox.table(), eventNumber(failed));
+            }
+            stopWorker(consumer);
+        } else if (id.startsWith(TIMER) && timers.isWaiting(failed)) {
+            timers.endWait(failed, false);
+        }
+        draft.remove(Definition.FAILED, id);
+        return FOUND;
+    }
+
+    /** The lease passes to nobody, so that the worker has given up its effect before another one begins. */
+    private void stopWorker(String consumer) {
+        if (draft.get(Definition.LEASES, consumer).isPresent()) {
+            draft.put(Definition.LEASES, consumer, draft.index(), draft.time() + BuiltIn.LEASE.toMillis());
+        }
+    }
+}

@@ -1,0 +1,212 @@
+package io.github.reactiveraft.tables.internal.machine;
+
+import io.github.reactiveraft.api.RaftLimits;
+import io.github.reactiveraft.tables.HandlerException;
+import io.github.reactiveraft.tables.Refusal;
+import io.github.reactiveraft.tables.Transaction;
+import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.json.RecordType;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
+import io.github.reactiveraft.tables.internal.protocol.Outcomes;
+import io.github.reactiveraft.tables.internal.schema.Definition;
+import io.github.reactiveraft.tables.internal.schema.Handler;
+import io.github.reactiveraft.tables.internal.schema.Schema;
+import io.github.reactiveraft.tables.internal.store.BrokenStoreError;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs handlers as transactions on a draft. Whatever one throws ends only its own transaction. */
+final class HandlerRunner {
+
+    static final JsonMessage NO_RESULT = Outcomes.result(Json.utf8("null"));
+
+    private final Draft draft;
+    private final ServiceState state;
+    private final long term;
+    private final HandlerWatch.OfBatch watch;
+    private final FailureLog failures;
+    private final @Nullable HandlerInspector inspector;
+    private long transactionCount;
+    private @Nullable PendingTransaction latest;
+
+    /** What the test kit has found, which is not the handler's to fail with. */
+    private @Nullable Error mistake;
+
+    enum Kind {
+        DONE,
+        REFUSED,
+        /** It would exceed the quota. */
+        FULL,
+        /** It has to wait for a migration. */
+        HELD_UP,
+        FAILED
+    }
+
+    /**
+     * How a handler has ended.
+     *
+     * @param commit what is to be stored, if anything
+     * @param cause what it has thrown, unless it is done
+     */
+    record Ended(
+            Kind kind,
+            JsonMessage outcome,
+            @Nullable Commit commit,
+            @Nullable RuntimeException cause) {
+
+        static Ended done(JsonMessage outcome, @Nullable Commit commit) {
+            return new Ended(Kind.DONE, outcome, commit, null);
+        }
+
+        /** For the list of failed work. */
+        String describeCause() {
+            return BuiltIn.Failed.shortened(
+                    cause instanceof HandlerException ? String.valueOf(cause.getMessage()) : String.valueOf(cause));
+        }
+    }
+
+    HandlerRunner(
+            Draft draft,
+            long term,
+            HandlerWatch.OfBatch watch,
+            FailureLog failures,
+            @Nullable HandlerInspector inspector) {
+        this.draft = draft;
+        this.state = draft.state;
+        this.term = term;
+        this.watch = watch;
+        this.failures = failures;
+        this.inspector = inspector;
+    }
+
+    /**
+     * Runs all code of the user for one command, timer or row, and then stores what it has done.
+     *
+     * @param input tells this work from other work of the same handler
+     */
+    Ended attempt(String name, byte[] input, Supplier<Ended> work) {
+        latest = null;
+        Ended ended;
+        try {
+            ended = watch.run(name, input, term, work);
+        } catch (BrokenStoreError broken) {
+            throw broken;
+        } catch (Throwable thrown) {
+            if (mistake != null) {
+                throw mistake;
+            }
+            ended = failed(name, thrown);
+        }
+        if (latest != null && latest.isHeldUp()) {
+            return new Ended(Kind.HELD_UP, Outcomes.BUSY, null, null);
+        }
+        if (ended.commit() != null) {
+            draft.commit(ended.commit());
+        }
+        return ended;
+    }
+
+    /** The exception's message stays in the leader's log, because it may tell what the caller must not know. */
+    private Ended failed(String name, Throwable thrown) {
+        String text = thrown instanceof HandlerWatch.OverdueException
+                ? String.valueOf(thrown.getMessage())
+                : "The " + name + " has failed with " + thrown.getClass().getName() + " at index " + draft.index()
+                        + ", and has changed nothing. The leader has logged the cause";
+        return new Ended(Kind.FAILED, Outcomes.failed(text), null, FailureLog.unchecked(thrown));
+    }
+
+    /** Logs the cause, unless the batch is abandoned. */
+    void log(String name, Ended ended) {
+        if (ended.cause() != null && !watch.isClosed()) {
+            failures.failed(name, state, ended.cause());
+        }
+    }
+
+    void logRow(String migration, String key, Ended ended) {
+        if (ended.cause() != null && !watch.isClosed()) {
+            failures.failedRow(migration, key, state, ended.cause());
+        }
+    }
+
+    /**
+     * Within {@link #attempt}: runs the handler of a command.
+     *
+     * @param keep adds to the transaction of a result or a refusal; null for nothing
+     */
+    Ended command(Handler<Transaction> handler, Object command, @Nullable BiConsumer<JsonMessage, Transaction> keep) {
+        String name = "command " + handler.name();
+        // A full cluster must still deliver its events, which frees space.
+        boolean hasQuota = !handler.element().equals(Schema.SERVICE);
+        JsonMessage refused;
+        Refusal cause;
+        PendingTransaction transaction =
+                begin(name, handler.source(), tx -> handler.code().run(command, tx), false);
+        try {
+            JsonMessage outcome = Outcomes.result(
+                    handler.signature().encodeResult(handler.code().run(command, transaction), state.scope()));
+            if (JsonMessage.bytesOf(outcome).length > RaftLimits.MOST_ENTRY_BYTES) {
+                throw new IllegalArgumentException(
+                        "The result takes more than " + RaftLimits.MOST_ENTRY_BYTES + " bytes");
+            }
+            return withinQuota(Ended.done(outcome, end(transaction, outcome, keep)), hasQuota);
+        } catch (Refusal refusal) {
+            refused = refused(refusal);
+            cause = refusal;
+        } finally {
+            transaction.end();
+        }
+        Commit kept = keep == null ? null : end(new PendingTransaction(state, 0, true), refused, keep);
+        return withinQuota(new Ended(Kind.REFUSED, refused, kept, cause), hasQuota);
+    }
+
+    /** Within {@link #attempt}: a transaction for a handler, which the test kit tries first. */
+    PendingTransaction begin(String name, Object source, HandlerInspector.Call call, boolean isMigration) {
+        long seed = transactionCount++;
+        if (inspector != null && !name.contains(" " + BuiltIn.PREFIX)) {
+            try {
+                inspector.inspect(name, source, call, () -> new PendingTransaction(state, seed, isMigration));
+            } catch (AssertionError found) {
+                mistake = found;
+                throw found;
+            }
+        }
+        PendingTransaction transaction = new PendingTransaction(state, seed, isMigration);
+        latest = transaction;
+        return transaction;
+    }
+
+    private static Commit end(
+            PendingTransaction transaction, JsonMessage outcome, @Nullable BiConsumer<JsonMessage, Transaction> keep) {
+        if (keep != null) {
+            keep.accept(outcome, transaction);
+        }
+        return new Commit(transaction);
+    }
+
+    private Ended withinQuota(Ended ended, boolean hasQuota) {
+        try {
+            if (hasQuota && ended.commit() != null) {
+                ended.commit().requireWithinQuota();
+            }
+            return ended;
+        } catch (Refusal full) {
+            return new Ended(Kind.FULL, refused(full), null, full);
+        }
+    }
+
+    private JsonMessage refused(Refusal refusal) {
+        byte[] json = Json.utf8(refusal.json());
+        if (refusal.type().startsWith(BuiltIn.PREFIX)) {
+            return Outcomes.refused(refusal.type(), json);
+        }
+        RecordType type = state.definition().refusal(refusal.type());
+        if (type == null || state.scope().hides("refusal " + type.name())) {
+            RuntimeException undeclared = Definition.undeclared("refusal " + refusal.type(), "refusal()");
+            undeclared.initCause(refusal);
+            throw undeclared;
+        }
+        return Outcomes.refused(type.name(), type.encode(type.decode(json), state.scope()));
+    }
+}

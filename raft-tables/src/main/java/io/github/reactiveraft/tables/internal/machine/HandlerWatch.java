@@ -1,0 +1,154 @@
+package io.github.reactiveraft.tables.internal.machine;
+
+import io.github.reactiveraft.tables.internal.schema.Definition;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Knows which handlers of a member have been overdue. Java cannot end a thread, so one that ignores its interruption
+ * stays until the process ends. For any thread.
+ */
+final class HandlerWatch {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HandlerWatch.class);
+
+    /** With so many threads that never returned, a handler does not run any more, so that the others still can. */
+    private static final int MAX_STUCK = 2;
+
+    private final Definition definition;
+
+    /** Overdue, and not failed in the log yet. */
+    private final List<Run> unlogged = new CopyOnWriteArrayList<>();
+
+    /** Overdue, and still running. */
+    private final List<Run> stuck = new CopyOnWriteArrayList<>();
+
+    /** Why a handler was not run to its end. The message is for its caller. */
+    static final class OverdueException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        OverdueException(String message) {
+            super(message, null, false, false);
+        }
+    }
+
+    private static final class Run {
+        final String name;
+        final byte[] input;
+        final long term;
+        final Thread thread = Thread.currentThread();
+        volatile boolean hasEnded;
+
+        /** On the node's loop only. */
+        @Nullable
+        Duration watched;
+
+        Run(String name, byte[] input, long term) {
+            this.name = name;
+            this.input = input;
+            this.term = term;
+        }
+
+        boolean isLike(Run other) {
+            return name.equals(other.name) && Arrays.equals(input, other.input);
+        }
+    }
+
+    HandlerWatch(Definition definition) {
+        this.definition = definition;
+    }
+
+    Optional<String> restartReason() {
+        return stuck.stream().filter(run -> isDisabled(run.name)).findFirst().map(run -> disabled(run.name));
+    }
+
+    private boolean isDisabled(String name) {
+        return stuck.stream()
+                        .filter(run -> !run.hasEnded && run.name.equals(name))
+                        .count()
+                >= MAX_STUCK;
+    }
+
+    private static String disabled(String name) {
+        return "The " + name + " is not run any more by this leader, because " + MAX_STUCK
+                + " earlier runs have never returned: fix its handler, and restart the member";
+    }
+
+    /** The handlers of one batch, which run one after the other. */
+    final class OfBatch {
+
+        private volatile @Nullable Run running;
+        private volatile boolean isClosed;
+
+        /**
+         * Runs code of the user, unless the same was overdue before.
+         *
+         * @param input tells this run from others of the handler
+         */
+        <T> T run(String name, byte[] input, long term, Supplier<T> code) {
+            Run run = new Run(name, input, term);
+            if (isClosed) {
+                throw overdue(name);
+            }
+            if (!unlogged.isEmpty() || !stuck.isEmpty()) {
+                requireHope(run);
+            }
+            running = run;
+            try {
+                return code.get();
+            } finally {
+                running = null;
+                run.hasEnded = true;
+            }
+        }
+
+        private void requireHope(Run run) {
+            stuck.removeIf(other -> other.hasEnded);
+            unlogged.removeIf(other -> other.term != run.term);
+            if (unlogged.removeIf(run::isLike) || stuck.stream().anyMatch(run::isLike)) {
+                throw overdue(run.name);
+            }
+            if (isDisabled(run.name)) {
+                throw new OverdueException(disabled(run.name));
+            }
+        }
+
+        private OverdueException overdue(String name) {
+            return new OverdueException("The " + name + " has not ended within its handlerTimeout of "
+                    + definition.handlerTimeout().toMillis() + " ms, and has changed nothing");
+        }
+
+        /** It adds up steps, and reads no clock, so a pause of the whole process does not count. */
+        boolean isOverdueAfter(Duration step) {
+            Run run = running;
+            if (run == null) {
+                return false;
+            }
+            run.watched = run.watched == null ? Duration.ZERO : run.watched.plus(step);
+            if (run.watched.compareTo(definition.handlerTimeout()) < 0) {
+                return false;
+            }
+            unlogged.add(run);
+            stuck.add(run);
+            Throwable place = new IllegalStateException("This is where it is");
+            place.setStackTrace(run.thread.getStackTrace());
+            LOG.warn("service={} the {} is overdue, and its thread is abandoned", definition.name(), run.name, place);
+            return true;
+        }
+
+        void close() {
+            isClosed = true;
+        }
+
+        boolean isClosed() {
+            return isClosed;
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.github.reactiveraft.tables.internal.machine;
+
+import io.github.reactiveraft.tables.Refusal;
+import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.schema.Definition;
+import io.github.reactiveraft.tables.internal.schema.TableDefinition;
+import io.github.reactiveraft.tables.internal.store.KeyRange;
+import io.github.reactiveraft.tables.internal.store.SortedRows;
+import io.github.reactiveraft.tables.internal.store.StoredRow;
+import java.util.Iterator;
+import java.util.Optional;
+
+/** Runs the migrations on the leader, a portion of rows in each entry. */
+final class Migrations {
+
+    /** So many failed rows of a migration are always listed; more only while they leave half of the quota free. */
+    private static final int LISTED_ROWS = 10_000;
+
+    private final Draft draft;
+    private final ServiceState state;
+    private final HandlerRunner handlers;
+    private final FailureLog failures;
+
+    Migrations(Draft draft, HandlerRunner handlers, FailureLog failures) {
+        this.draft = draft;
+        this.state = draft.state;
+        this.handlers = handlers;
+        this.failures = failures;
+    }
+
+    void runPortion() {
+        if (!state.isMigrating()) {
+            return;
+        }
+        for (int count = 0; state.isMigrating() && draft.hasRoom(count); count++) {
+            runNextRow();
+        }
+        draft.saveMigrating();
+    }
+
+    private void runNextRow() {
+        ServiceState.Migrating before = state.migrating();
+        String name = before.names().get(0);
+        Definition.Migration migration = state.definition().migrations().get(name);
+        if (migration == null) {
+            throw new IllegalStateException("The migration " + name + " is not over: run a release that still has it");
+        }
+        KeyRange rest = before.lastKey().map(KeyRange.ALL::after).orElse(KeyRange.ALL);
+        Iterator<StoredRow> rows =
+                state.data(migration.table().name()).select(rest).iterator();
+        if (!rows.hasNext()) {
+            failures.migrated(name, state);
+            state.migrating(ServiceState.Migrating.of(
+                    before.names().subList(1, before.names().size())));
+            return;
+        }
+        StoredRow row = rows.next();
+        HandlerRunner.Ended ended = run(name, migration, row);
+        boolean hasFailed = ended.kind() != HandlerRunner.Kind.DONE;
+        if (hasFailed) {
+            list(name, state.definition().table(migration.table()), row, ended);
+        }
+        state.migrating(new ServiceState.Migrating(
+                before.names(), Optional.of(row.key()), before.failedCount() + (hasFailed ? 1 : 0)));
+    }
+
+    /** The quota does not apply, because it would fail rows that nothing is wrong with. */
+    private HandlerRunner.Ended run(String name, Definition.Migration migration, StoredRow row) {
+        if (row.expiresAt() <= draft.time()) {
+            return HandlerRunner.Ended.done(HandlerRunner.NO_RESULT, null);
+        }
+        TableDefinition table = state.definition().table(migration.table());
+        HandlerInspector.Call call = tx -> {
+            migration.code().accept(table.decode(row, state.binding().stored()), tx);
+            return null;
+        };
+        return handlers.attempt("migration " + name, row.key(), () -> {
+            PendingTransaction transaction = handlers.begin("migration " + name, migration.source(), call, true);
+            try {
+                call.run(transaction);
+                Commit commit = new Commit(transaction);
+                commit.requireOnly(migration.table(), row.key(), migration.tables());
+                return HandlerRunner.Ended.done(HandlerRunner.NO_RESULT, commit);
+            } finally {
+                transaction.end();
+            }
+        });
+    }
+
+    private void list(String name, TableDefinition table, StoredRow row, HandlerRunner.Ended ended) {
+        String key = Json.text(table.keys().toJson(row.key()));
+        handlers.logRow("migration " + name, key, ended);
+        String id = FailedWork.MIGRATION + name + "/";
+        BuiltIn.Failed failed = state.migrating().failedCount() < LISTED_ROWS
+                        || state.byteCount() < state.binding().schema().quota() / 2
+                ? new BuiltIn.Failed(id + key, draft.time(), ended.describeCause(), key, row.key(), row.hash())
+                : new BuiltIn.Failed(
+                        id,
+                        draft.time(),
+                        "More rows have failed than can be listed. The last is this one",
+                        key,
+                        new byte[0],
+                        0);
+        draft.put(Definition.FAILED, failed.id(), failed, SortedRows.NEVER);
+    }
+
+    /** Throws a {@link Refusal} if the row cannot be migrated any more. */
+    HandlerRunner.Ended retry(BuiltIn.Failed failed) {
+        String name = failed.id().split("/", -1)[1];
+        Definition.Migration migration = state.definition().migrations().get(name);
+        if (migration == null || failed.key().length == 0) {
+            throw new Refusal(
+                    "The migration " + name
+                            + " cannot run for this any more: repair the rows with a command or a new migration, and then discard it");
+        }
+        if (state.isMigrating()) {
+            throw new Refusal("A migration is running: try again when it is over");
+        }
+        StoredRow row = state.data(migration.table().name()).get(failed.key());
+        if (row == null || row.hash() != failed.hash()) {
+            throw new Refusal(
+                    "The row has been written or removed since, so it may be migrated already: check it, and then discard this");
+        }
+        return run(name, migration, row);
+    }
+}

@@ -1,0 +1,150 @@
+package io.github.reactiveraft.tables.internal.machine;
+
+import io.github.reactiveraft.tables.Transaction;
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
+import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.json.KeyType;
+import io.github.reactiveraft.tables.internal.json.Scope;
+import io.github.reactiveraft.tables.internal.json.TypeMapper;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.protocol.Outcomes;
+import io.github.reactiveraft.tables.internal.schema.Definition;
+import io.github.reactiveraft.tables.internal.schema.Handler;
+import io.github.reactiveraft.tables.internal.schema.TableDefinition;
+import io.github.reactiveraft.tables.internal.store.SortedRows;
+import io.github.reactiveraft.tables.internal.store.StoredRow;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Removes the rows that have expired, and runs the timers that are due, on the leader. */
+final class Timers {
+
+    /** After which a timer is tried again that the quota or a migration has held up. */
+    private static final long PAUSE_MILLIS = 1_000;
+
+    /** The longest pause of a timer that waits for another release. */
+    private static final long LONGEST_PAUSE_MILLIS = 600_000;
+
+    private static final KeyType NAMES = new KeyType(TypeMapper.of(String.class));
+
+    private final Draft draft;
+    private final ServiceState state;
+    private final HandlerRunner handlers;
+
+    Timers(Draft draft, HandlerRunner handlers) {
+        this.draft = draft;
+        this.state = draft.state;
+        this.handlers = handlers;
+    }
+
+    /** One portion, in the order of their times. */
+    void runDue() {
+        for (int count = 0; draft.hasRoom(count); count++) {
+            TableDefinition table = state.firstToExpire(draft.time());
+            if (table == null) {
+                return;
+            }
+            StoredRow row = state.data(table).byExpiry().iterator().next();
+            draft.expire(table, row);
+            if (table.table().equals(Definition.TIMERS)) {
+                fire((String) NAMES.decode(row.key()), (String) table.values().decode(row.value()));
+            }
+        }
+    }
+
+    /** The entry that removes a timer also has its effects, sets it again, or lists it as failed. */
+    private void fire(String timer, String command) {
+        String name = Json.tagOf(Json.utf8(command));
+        if (state.binding().schema().retired().contains("command " + name)) {
+            return;
+        }
+        HandlerRunner.Ended ended = run(command);
+        if (ended == null) {
+            awaitRelease(timer, command);
+            return;
+        }
+        draft.remove(Definition.FAILED, FailedWork.TIMER + timer);
+        handlers.log("timer with the command " + name, ended);
+        if (ended.kind() == HandlerRunner.Kind.FULL || ended.kind() == HandlerRunner.Kind.HELD_UP) {
+            draft.put(Definition.TIMERS, timer, command, draft.time() + PAUSE_MILLIS);
+        } else if (ended.kind() != HandlerRunner.Kind.DONE) {
+            // The name is free again, and its next timer may fail too.
+            list(
+                    FailedWork.TIMER + timer + "@" + draft.index(),
+                    timer,
+                    command,
+                    draft.time(),
+                    ended.describeCause(),
+                    SortedRows.NEVER);
+        }
+    }
+
+    /** Null if only a later release can run the command. */
+    HandlerRunner.@Nullable Ended run(String json) {
+        byte[] command = Json.utf8(json);
+        String name = Json.tagOf(command);
+        Handler<Transaction> handler = state.definition().commands().get(name);
+        if (handler == null) {
+            return null;
+        }
+        HandlerRunner.Ended ended = handlers.attempt(
+                "command " + name,
+                command,
+                () -> isOfLaterRelease(handler, command)
+                        ? HandlerRunner.Ended.done(Outcomes.BUSY, null)
+                        : handlers.command(
+                                handler,
+                                handler.signature()
+                                        .read(command, state.binding().stored()),
+                                null));
+        return ended.kind() == HandlerRunner.Kind.DONE && ended.outcome().equals(Outcomes.BUSY) ? null : ended;
+    }
+
+    /** Whether it has a field or a constant that this release does not know. */
+    private boolean isOfLaterRelease(Handler<Transaction> handler, byte[] command) {
+        try {
+            if (state.binding().hasUnknown()) {
+                handler.signature().read(command, Scope.STRICT);
+            }
+            return false;
+        } catch (InvalidValueException unreadable) {
+            return unreadable.kind() == InvalidValueException.Kind.MALFORMED;
+        }
+    }
+
+    /** It stays a timer, so that a handler can still cancel it. It is listed until just after its next attempt. */
+    private void awaitRelease(String timer, String command) {
+        String id = FailedWork.TIMER + timer;
+        StoredRow listed = state.data(Definition.FAILED.name()).get(NAMES.encode(id));
+        long since = listed == null
+                ? draft.time()
+                : ((BuiltIn.Failed) TypeMapper.of(BuiltIn.Failed.class).decode(listed.value())).time();
+        long due = draft.time() + Math.min(LONGEST_PAUSE_MILLIS, Math.max(PAUSE_MILLIS, (draft.time() - since) / 2));
+        draft.put(Definition.TIMERS, timer, command, due);
+        list(id, timer, command, since, "It waits for a leader whose release knows its command", due + PAUSE_MILLIS);
+    }
+
+    private void list(String id, String timer, String command, long since, String cause, long expiresAt) {
+        draft.put(
+                Definition.FAILED,
+                id,
+                new BuiltIn.Failed(id, since, cause, command, NAMES.encode(timer), 0),
+                expiresAt);
+    }
+
+    /** Whether the failed work is a timer that is still set. */
+    boolean isWaiting(BuiltIn.Failed failed) {
+        return failed.id().equals(FailedWork.TIMER + NAMES.decode(failed.key()));
+    }
+
+    /** Makes a waiting timer due at once, or cancels it. It does nothing if a handler has replaced the timer. */
+    void endWait(BuiltIn.Failed failed, boolean runs) {
+        String timer = (String) NAMES.decode(failed.key());
+        if (draft.get(Definition.TIMERS, timer).equals(Optional.of(failed.work()))) {
+            draft.remove(Definition.TIMERS, timer);
+            if (runs) {
+                draft.put(Definition.TIMERS, timer, failed.work(), draft.time() + 1);
+            }
+        }
+    }
+}

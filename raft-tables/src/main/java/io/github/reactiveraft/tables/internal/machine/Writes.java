@@ -1,0 +1,192 @@
+package io.github.reactiveraft.tables.internal.machine;
+
+import io.github.reactiveraft.api.ApplyContext;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.json.Scope;
+import io.github.reactiveraft.tables.internal.json.TypeMapper;
+import io.github.reactiveraft.tables.internal.protocol.Changes;
+import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
+import io.github.reactiveraft.tables.internal.protocol.Outcomes;
+import io.github.reactiveraft.tables.internal.schema.Schema;
+import io.github.reactiveraft.tables.internal.schema.TableDefinition;
+import io.github.reactiveraft.tables.internal.store.StoredRow;
+import io.github.reactiveraft.tables.internal.store.TableData;
+import java.nio.ByteBuffer;
+import java.util.function.IntToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the log holds in place of a command. {@code docs/internals/storage.md} has the format. Installing it runs no
+ * code of the user, and needs no definition of its tables.
+ */
+final class Writes {
+
+    /** The first byte, with which no JSON begins. So no client can submit writes. */
+    private static final byte FORMAT = 1;
+
+    private static final int APPLY_INDEX_AT = 1;
+
+    private static final byte PUT = 'P';
+    private static final byte REMOVE = 'R';
+    private static final byte EXPIRE = 'X';
+    private static final byte EVENT = 'E';
+    private static final byte SCHEMA = 'S';
+    private static final byte MIGRATING = 'M';
+    private static final byte LOG_STATE = 'L';
+    private static final byte OUTCOME = 'O';
+
+    private static final byte[] NO_TOPIC = {};
+
+    /** It names the index 0, so it is never installed. */
+    static final Bytes NONE = new Writes(0, 0, 0).finish(Outcomes.BUSY, byteCount -> 0);
+
+    private ByteBuffer out = ByteBuffer.allocate(256);
+
+    /** @param base the index of the last command that the state had */
+    Writes(long term, long base, long time) {
+        out.put(FORMAT).putLong(0).putLong(term).putLong(base).putLong(time);
+    }
+
+    static boolean isWrites(byte[] command) {
+        return command.length > 0 && command[0] == FORMAT;
+    }
+
+    int byteCount() {
+        return out.position();
+    }
+
+    void write(TableDefinition table, byte[] key, byte[] keyJson, @Nullable StoredRow row) {
+        start(row == null ? REMOVE : PUT, table, key, keyJson);
+        if (row != null) {
+            put(row.value());
+            room(Long.BYTES).putLong(row.expiresAt());
+        }
+    }
+
+    void expire(TableDefinition table, byte[] key) {
+        start(EXPIRE, table, key, table.topic() == null ? key : table.keys().toJson(key));
+    }
+
+    private void start(byte kind, TableDefinition table, byte[] key, byte[] keyJson) {
+        put(kind, Json.utf8(table.name()));
+        put(key);
+        put(table.topic() == null ? NO_TOPIC : keyJson);
+    }
+
+    void event(String topic, byte[] json) {
+        put(EVENT, Json.utf8(topic));
+        put(json);
+    }
+
+    void schema(Schema schema) {
+        put(SCHEMA, schema);
+    }
+
+    void migrating(ServiceState.Migrating migrating) {
+        put(MIGRATING, migrating);
+    }
+
+    void log(ServiceState.LogState log) {
+        put(LOG_STATE, log);
+    }
+
+    /** @param applyIndex gives the index at which so many bytes will be applied */
+    Bytes finish(JsonMessage outcome, IntToLongFunction applyIndex) {
+        put(OUTCOME, JsonMessage.bytesOf(outcome));
+        out.putLong(APPLY_INDEX_AT, applyIndex.applyAsLong(out.position()));
+        return Bytes.copyOf(out.flip());
+    }
+
+    private void put(byte kind, Record value) {
+        put(kind, TypeMapper.of(value.getClass()).encode(value, Scope.LENIENT));
+    }
+
+    private void put(byte kind, byte[] first) {
+        room(1).put(kind);
+        put(first);
+    }
+
+    private void put(byte[] bytes) {
+        room(Integer.BYTES + bytes.length).putInt(bytes.length).put(bytes);
+    }
+
+    private ByteBuffer room(int byteCount) {
+        if (out.remaining() < byteCount) {
+            out = ByteBuffer.allocate(out.capacity() + out.capacity() / 2 + byteCount)
+                    .put(out.flip());
+        }
+        return out;
+    }
+
+    /**
+     * Installs writes whole, if they are where the leader expected them and follow the writes that it computed them
+     * upon. A leader appends a batch in one piece, so the index of those tells them from any others.
+     *
+     * @param history the id of the cluster
+     * @return their outcome, or {@link Outcomes#BUSY} if nothing was installed
+     */
+    static JsonMessage install(
+            byte[] writes, ServiceState state, String history, ApplyContext<ServiceMessage> context) {
+        ByteBuffer in = ByteBuffer.wrap(writes).position(APPLY_INDEX_AT);
+        long index = in.getLong();
+        long term = in.getLong();
+        long base = in.getLong();
+        ServiceState.Position before = state.position();
+        long time = Math.max(before.time(), in.getLong());
+        if (index != context.index() || term != context.term() || base != before.index()) {
+            // Reads wait for the first tick of a leader, because it moves the time. So that counts in any case.
+            state.moveTo(new ServiceState.Position(history, before.index(), time));
+            return Outcomes.BUSY;
+        }
+        state.moveTo(new ServiceState.Position(history, context.index(), time));
+        for (byte kind = in.get(); kind != OUTCOME; kind = in.get()) {
+            install(kind, in, state, context);
+        }
+        return new JsonMessage(bytes(in));
+    }
+
+    private static void install(byte kind, ByteBuffer in, ServiceState state, ApplyContext<ServiceMessage> context) {
+        switch (kind) {
+            case PUT, REMOVE, EXPIRE -> installRow(kind, in, state, context);
+            case EVENT -> {
+                String topic = Json.text(bytes(in));
+                context.emit(Changes.event(topic, state.countChange(topic), bytes(in)));
+            }
+            case SCHEMA -> state.bind(read(Schema.class, in));
+            case MIGRATING -> state.migrating(read(ServiceState.Migrating.class, in));
+            case LOG_STATE -> state.log(read(ServiceState.LogState.class, in));
+            default ->
+                throw new IllegalStateException(
+                        "The log has a write of the unknown kind " + kind + ": upgrade this member's library");
+        }
+    }
+
+    private static void installRow(byte kind, ByteBuffer in, ServiceState state, ApplyContext<ServiceMessage> context) {
+        String table = Json.text(bytes(in));
+        byte[] key = bytes(in);
+        byte[] keyJson = bytes(in);
+        byte[] value = kind == PUT ? bytes(in) : null;
+        TableData data = state.data(table);
+        StoredRow old = data.get(key);
+        // With the old key, the garbage collector has one array less to copy.
+        StoredRow row = value == null
+                ? null
+                : ServiceState.row(state.definition().table(table), old == null ? key : old.key(), value, in.getLong());
+        state.install(table, data.replace(old, row));
+        if (keyJson.length > 0) {
+            context.emit(state.change(Changes.tableTopic(table), keyJson, value, kind == EXPIRE));
+        }
+    }
+
+    private static <T extends Record> T read(Class<T> type, ByteBuffer in) {
+        return type.cast(TypeMapper.of(type).decode(bytes(in)));
+    }
+
+    private static byte[] bytes(ByteBuffer in) {
+        byte[] bytes = new byte[in.getInt()];
+        in.get(bytes);
+        return bytes;
+    }
+}

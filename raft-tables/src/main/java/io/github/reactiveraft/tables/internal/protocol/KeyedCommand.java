@@ -1,0 +1,64 @@
+package io.github.reactiveraft.tables.internal.protocol;
+
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
+import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.json.JsonType;
+import io.github.reactiveraft.tables.internal.json.RawJson;
+import io.github.reactiveraft.tables.internal.json.Scope;
+import io.github.reactiveraft.tables.internal.json.TypeMapper;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command and its idempotency key, if it has one: <code>{"raft-once":{"key":"k","command":{"Pay":{...}}}}</code>.
+ *
+ * @param command the JSON of the command itself
+ */
+@SuppressWarnings("ArrayRecordComponent") // It is never compared.
+public record KeyedCommand(@Nullable String key, byte[] command) {
+
+    public static final int MAX_KEY_LENGTH = 255;
+
+    private static final String NAME = "raft-once";
+    private static final JsonType TEXT = TypeMapper.of(String.class);
+
+    /** Throws {@link InvalidValueException} for a key that is empty or too long. */
+    public KeyedCommand {
+        if (key != null && (key.isEmpty() || key.length() > MAX_KEY_LENGTH)) {
+            throw new InvalidValueException(
+                    "An idempotency key takes 1 to " + MAX_KEY_LENGTH + " characters, but has " + key.length());
+        }
+    }
+
+    /** Reads a command with or without a key. Throws {@link InvalidValueException}. */
+    public static KeyedCommand read(byte[] message) {
+        if (!Json.tagOf(message).equals(NAME)) {
+            return new KeyedCommand(null, message);
+        }
+        Json.read(message, in -> {
+            Json.openTagged(in);
+            in.skipChildren();
+            Json.closeTagged(in);
+            return true;
+        });
+        Map<String, byte[]> fields = RawJson.fields(RawJson.fields(message).getOrDefault(NAME, new byte[0]));
+        byte[] key = fields.get("key");
+        byte[] command = fields.get("command");
+        if (key == null || command == null || fields.size() > 2) {
+            throw new InvalidValueException(NAME + " takes the fields 'key' and 'command', and no others");
+        }
+        return new KeyedCommand((String) TEXT.decode(key), command);
+    }
+
+    public JsonMessage message() {
+        return new JsonMessage(
+                key == null
+                        ? command
+                        : Json.concat(
+                                Json.utf8("{\"" + NAME + "\":{\"key\":"),
+                                TEXT.encode(key, Scope.LENIENT),
+                                Json.utf8(",\"command\":"),
+                                command,
+                                Json.utf8("}}")));
+    }
+}
