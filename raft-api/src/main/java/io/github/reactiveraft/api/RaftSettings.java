@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * @param sessions how commands are kept from being executed twice
  * @param forwarding whether a follower forwards commands and reads to the leader (default) or answers
  *     {@link RaftException.NotLeader}; turn it off if clients find the leader themselves
- * @param digestEntryCount replicas compare {@link StateMachine#digest} each time after this many entries, and one that
- *     differs from the majority stops; 0 for never, or 1 to 1,000,000,000, default 10,000. It must be the same on every
- *     node, because only digests of the same index are compared. Lower it if commands are rare
+ * @param digestEntryCount replicas compare {@link StateMachine#digest} each time after this many entries, and also
+ *     within a minute of each command. One that differs from the majority stops; 0 for never, or 1 to 1,000,000,000,
+ *     default 10,000. It should be the same on every node, because only digests of the same index are compared
  * @param isJoining whether the node, at its first start, waits until a running cluster adds it, see
  *     {@link RaftAdmin#changeMembers}
  * @param readmitsEmptyMembers whether a member that comes back without its data is replaced as itself, see

@@ -81,21 +81,22 @@ class EvolutionTest {
     }
 
     private final Member old = Member.of(first().build());
+    private final Member replaying = Member.replaying(first().build());
 
     @Test
-    void newReleaseHasTheSameBytesUntilTheSwitch() {
-        old.submit(new Add("1", "ann"));
-        Member next = old.replayedBy(Second.builder().build());
+    void replayingReleaseHasTheSameBytesUntilTheSwitch() {
+        replaying.submit(new Add("1", "ann"));
+        Member next = replaying.replayedBy(Second.builder().build());
 
         for (Second.Add command : List.of(add("2", "bob"), add("3", "bob"))) {
             String json = Signature.message(command).json();
-            assertThat(next.send(json)).isEqualTo(old.send(json));
+            assertThat(next.send(json)).isEqualTo(replaying.send(json));
         }
 
-        assertThat(next.changes).isEqualTo(old.changes);
-        assertThat(next.snapshot()).isEqualTo(old.snapshot());
-        assertThat(next.machine.digest()).isEqualTo(old.machine.digest());
-        assertThat(next.restartedAs(first().build()).rows(USERS)).isEqualTo(old.rows(USERS));
+        assertThat(next.changes).isEqualTo(replaying.changes);
+        assertThat(next.snapshot()).isEqualTo(replaying.snapshot());
+        assertThat(next.machine.digest()).isEqualTo(replaying.machine.digest());
+        assertThat(next.restartedAs(first().build()).rows(USERS)).isEqualTo(replaying.rows(USERS));
     }
 
     @Test
@@ -126,8 +127,8 @@ class EvolutionTest {
     }
 
     @Test
-    void memberStopsRatherThanStoreAConstantThatIsNotInForce() {
-        Member next = old.restartedAs(Second.builder().build());
+    void replayingMemberStopsRatherThanStoreAConstantThatIsNotInForce() {
+        Member next = replaying.restartedAs(Second.builder().build());
 
         assertThatThrownBy(() -> next.submit(add("1", "unguarded")))
                 .isInstanceOf(IllegalStateException.class)
@@ -146,11 +147,13 @@ class EvolutionTest {
 
     @Test
     void repeatedSwitchChangesNothing() {
-        Member next = old.restartedAs(Second.builder().build()).upgrade();
+        Member next = old.restartedAs(Second.builder().build());
+        ServiceMessage switched = next.machine.upgradeCommand().orElseThrow();
+        next.upgrade();
         long digest = next.machine.digest();
 
-        next.apply(old.log.get(0));
-        next.apply(next.log.get(0));
+        next.apply(first().build().machine().nextWakeup().orElseThrow().command());
+        next.apply(switched);
 
         assertThat(next.machine.digest()).isEqualTo(digest);
     }
@@ -207,20 +210,22 @@ class EvolutionTest {
     }
 
     @Test
-    void formerReleaseStopsAfterTheSwitch() {
+    void formerReleaseStopsAfterASwitchThatWasReplayed() {
         assertRefused(
-                old.replayedBy(Second.builder().build()).upgrade(), first().build(), "User.email is missing here");
+                replaying.replayedBy(Second.builder().build()).upgrade(),
+                first().build(),
+                "User.email is missing here");
     }
 
     @Test
-    void stricterConstructorDoesNotDropAcknowledgedCommands() {
-        old.submit(new Add("1", "ann"));
+    void stricterConstructorDoesNotDropReplayedCommands() {
+        replaying.submit(new Add("1", "ann"));
         Service stricter = Service.named("users")
                 .table(USERS)
                 .command(Stricter.Add.class, (add, tx) -> new User("", Level.BASIC))
                 .build();
 
-        assertThatThrownBy(() -> old.replayedBy(stricter))
+        assertThatThrownBy(() -> replaying.replayedBy(stricter))
                 .hasMessageContaining("refuses a command that the cluster has accepted: Add: The name is too short");
     }
 

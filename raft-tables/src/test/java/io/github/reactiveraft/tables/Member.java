@@ -11,6 +11,9 @@ import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.spi.LeaderExecution;
 import io.github.reactiveraft.tables.internal.machine.ServiceMachine;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
+import io.github.reactiveraft.tables.internal.protocol.KeyedCommand;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
 import java.nio.ByteBuffer;
@@ -40,6 +43,7 @@ final class Member {
     private final ServiceMachine twin;
     private MemoryStore store = new MemoryStore();
     private final boolean logsWrites;
+    long term = 1;
     private long index;
     private Instant now = Instant.parse("2030-01-01T00:00:00Z");
 
@@ -152,6 +156,14 @@ final class Member {
     }
 
     /** Returns the outcome. */
+    <R> R submit(Command<R> command, String key) {
+        return open(
+                send(new KeyedCommand(key, JsonMessage.bytesOf(Signature.message(command)))
+                        .message()
+                        .json()),
+                command);
+    }
+
     ServiceMessage send(String json) {
         machine.validate(ServiceMessage.of(json));
         return apply(ServiceMessage.of(json));
@@ -194,7 +206,7 @@ final class Member {
         Codec<ServiceMessage> codec = machine.commandCodec();
         List<ServiceMessage> entries = new ArrayList<>();
         for (ServiceMessage command : commands) {
-            Place place = new Place(1, now, index + 1 + entries.size());
+            Place place = new Place(term, now, index + 1 + entries.size());
             entries.add(codec.decode(
                     batch.execute(Bytes.of(codec.encode(command)), place).buffer()));
         }
@@ -212,6 +224,14 @@ final class Member {
         public boolean isTimeUp() {
             return false;
         }
+    }
+
+    BuiltIn.Status status() {
+        return read(new BuiltIn.GetStatus());
+    }
+
+    List<BuiltIn.Failed> failed() {
+        return read(new BuiltIn.GetFailed(""));
     }
 
     /** An entry that the state machine does not see. */
@@ -242,7 +262,7 @@ final class Member {
 
             @Override
             public long term() {
-                return 1;
+                return term;
             }
 
             @Override

@@ -41,7 +41,7 @@ class TransactionTest extends TransactionFixture {
                 }))
                 .isInstanceOf(HandlerException.class)
                 .hasMessage(
-                        "The command Run has failed with java.lang.IllegalStateException at index 3, and has changed nothing. The members have logged the cause");
+                        "The command Run has failed with java.lang.IllegalStateException at index 3, and has changed nothing. The leader has logged the cause");
 
         assertThat(member.machine.digest()).isEqualTo(digest);
         assertThat(member.changes).isEmpty();
@@ -103,11 +103,28 @@ class TransactionTest extends TransactionFixture {
     }
 
     @Test
-    void errorStopsTheMember() {
-        assertThatThrownBy(() -> run(tx -> {
-                    throw new OutOfMemoryError();
-                }))
-                .isInstanceOf(OutOfMemoryError.class);
+    void errorFailsOnlyItsCommand() {
+        for (Error error : List.of(new OutOfMemoryError(), new StackOverflowError(), new NoClassDefFoundError())) {
+            assertThatThrownBy(() -> run(tx -> {
+                        tx.put(SEATS, A1, new Seat("ann"));
+                        throw error;
+                    }))
+                    .isInstanceOf(HandlerException.class)
+                    .hasMessageContaining(error.getClass().getName());
+        }
+
+        assertThat(keys(SEATS, Range.all())).isEmpty();
+    }
+
+    @Test
+    void errorFailsOnlyItsQuery() {
+        record Deep() implements Query<Long> {}
+        member = Member.of(builder.query(Deep.class, (deep, view) -> {
+                    throw new StackOverflowError();
+                })
+                .build());
+
+        assertThatThrownBy(() -> member.read(new Deep())).isInstanceOf(HandlerException.class);
     }
 
     @Test

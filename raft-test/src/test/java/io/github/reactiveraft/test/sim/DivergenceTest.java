@@ -112,6 +112,24 @@ class DivergenceTest {
         assertThat(leader(cluster)).isEqualTo(leader);
     }
 
+    /** The pause is that between the commands that follow, which are too few to bring a digest by their number. */
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1, 7, 14, 16, 50})
+    void differenceIsFoundWithinAMinuteOfItsCommand(long pauseSeconds) {
+        SimCluster<Long, String, Long> cluster =
+                started(pauseSeconds, spec -> spec.settings(settings -> settings.digests(10_000)), 0L, 1L, 0L);
+        submit(cluster, DriftingSum.SPOIL);
+
+        for (long left = 50; left > 0; left -= pauseSeconds == 0 ? left : pauseSeconds) {
+            cluster.advance(Duration.ofSeconds(pauseSeconds == 0 ? left : Math.min(left, pauseSeconds)));
+            if (pauseSeconds > 0) {
+                submit(cluster, 1);
+            }
+        }
+
+        assertThat(stopped.values()).singleElement().satisfies(DivergenceTest::saysSo);
+    }
+
     private static void saysSo(Throwable end) {
         assertThat(end)
                 .isInstanceOf(RaftException.Fatal.class)

@@ -25,6 +25,8 @@ final class Timers {
     /** The longest pause of a timer that waits for another release. */
     private static final long LONGEST_PAUSE_MILLIS = 600_000;
 
+    private static final String WAITING = "@waiting";
+
     private static final KeyType NAMES = new KeyType(TypeMapper.of(String.class));
 
     private final Draft draft;
@@ -63,7 +65,7 @@ final class Timers {
             awaitRelease(timer, command);
             return;
         }
-        draft.remove(Definition.FAILED, FailedWork.TIMER + timer);
+        draft.remove(Definition.FAILED, FailedWork.TIMER + timer + WAITING);
         handlers.log("timer with the command " + name, ended);
         if (ended.kind() == HandlerRunner.Kind.FULL || ended.kind() == HandlerRunner.Kind.HELD_UP) {
             draft.put(Definition.TIMERS, timer, command, draft.time() + PAUSE_MILLIS);
@@ -114,7 +116,7 @@ final class Timers {
 
     /** It stays a timer, so that a handler can still cancel it. It is listed until just after its next attempt. */
     private void awaitRelease(String timer, String command) {
-        String id = FailedWork.TIMER + timer;
+        String id = FailedWork.TIMER + timer + WAITING;
         StoredRow listed = state.data(Definition.FAILED.name()).get(NAMES.encode(id));
         long since = listed == null
                 ? draft.time()
@@ -134,7 +136,7 @@ final class Timers {
 
     /** Whether the failed work is a timer that is still set. */
     boolean isWaiting(BuiltIn.Failed failed) {
-        return failed.id().equals(FailedWork.TIMER + NAMES.decode(failed.key()));
+        return failed.id().endsWith(WAITING);
     }
 
     /** Makes a waiting timer due at once, or cancels it. It does nothing if a handler has replaced the timer. */

@@ -31,7 +31,6 @@ class StateDigestsTest extends ApplierFixture {
         apply(new Told(), 10);
 
         assertThat(knownUpTo(10)).containsExactly(4L, 8L);
-        assertThat(digests.next()).isEqualTo(12);
     }
 
     @Test
@@ -51,7 +50,6 @@ class StateDigestsTest extends ApplierFixture {
 
         assertThat(knownUpTo(10)).isEmpty();
         assertThat(machine.digestCount).isZero();
-        assertThat(digests.next()).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test

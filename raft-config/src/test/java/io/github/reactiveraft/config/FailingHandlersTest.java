@@ -1,0 +1,185 @@
+package io.github.reactiveraft.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.processes.FreePorts;
+import io.github.reactiveraft.tables.Command;
+import io.github.reactiveraft.tables.DurableConsumer;
+import io.github.reactiveraft.tables.HandlerException;
+import io.github.reactiveraft.tables.Service;
+import io.github.reactiveraft.tables.ServiceClient;
+import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.tables.Table;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
+import reactor.test.StepVerifier;
+
+/** Handlers and effects that never return, on a real node with its real threads. */
+class FailingHandlersTest {
+
+    record Add(long amount) implements Command<Long> {}
+
+    /** @param id tells commands apart */
+    record Loop(int id) implements Command<Void> {}
+
+    record Wait() implements Command<Void> {}
+
+    record Plan() implements Command<Void> {}
+
+    record Added(long amount) {}
+
+    private static final Duration WAIT = Duration.ofSeconds(30);
+    private static final Table<String, Long> TOTALS = Table.of("totals", String.class, Long.class);
+    private static final DurableConsumer<Added> MAILER = DurableConsumer.of("mailer", Added.class);
+
+    private final Semaphore release = new Semaphore(0);
+    private final AtomicInteger loopCount = new AtomicInteger();
+    private final CountDownLatch interrupted = new CountDownLatch(1);
+
+    private final Service service = Service.named("totals")
+            .table(TOTALS)
+            .consumer(MAILER)
+            .handlerTimeout(Duration.ofSeconds(1))
+            .command(Add.class, (add, tx) -> {
+                tx.emit(new Added(add.amount()));
+                return tx.put(TOTALS, "t", tx.get(TOTALS, "t").orElse(0L) + add.amount());
+            })
+            .voidCommand(Loop.class, (loop, tx) -> {
+                loopCount.incrementAndGet();
+                tx.put(TOTALS, "t", -1L);
+                release.acquireUninterruptibly();
+                tx.put(TOTALS, "t", tx.get(TOTALS, "other").orElse(-2L));
+            })
+            .voidCommand(Wait.class, (wait, tx) -> awaitInterruption())
+            .voidCommand(Plan.class, (plan, tx) -> tx.schedule("t", Duration.ZERO, new Wait()))
+            .build();
+
+    @TempDir
+    private Path directory;
+
+    private @Nullable RaftNode<ServiceMessage, ServiceMessage, ServiceMessage> node;
+
+    private void awaitInterruption() {
+        try {
+            release.acquire();
+        } catch (InterruptedException expected) {
+            interrupted.countDown();
+        }
+    }
+
+    private ServiceClient start(String store) {
+        NodeConfig config = NodeConfig.of(Map.of(
+                "cluster",
+                "totals",
+                "node",
+                "n1",
+                "members",
+                "n1=127.0.0.1:" + FreePorts.find(1).get(0),
+                "directory",
+                directory.toString(),
+                "store",
+                store,
+                "timeout",
+                "1m",
+                "warm-up",
+                "off"));
+        node = Objects.requireNonNull(config.server(service.machine()).start().block(WAIT));
+        return ServiceClient.of(node);
+    }
+
+    @AfterEach
+    void stop() {
+        Objects.requireNonNull(node).close().block(WAIT);
+        release.release(Integer.MAX_VALUE);
+    }
+
+    private static void assertFails(Mono<?> call, String why) {
+        StepVerifier.create(call)
+                .expectErrorSatisfies(failure ->
+                        assertThat(failure).isInstanceOf(HandlerException.class).hasMessageContaining(why))
+                .verify(WAIT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"heap", "rocksdb"})
+    void endlessHandlerFailsAlone(String store) {
+        ServiceClient client = start(store);
+        client.submit(new Add(1)).block(WAIT);
+
+        StepVerifier.create(Flux.mergeSequential(
+                        client.submit(new Add(1)),
+                        client.submit(new Loop(1)).cast(Long.class).onErrorReturn(HandlerException.class, 0L),
+                        client.submit(new Add(1))))
+                .expectNext(2L, 0L, 3L)
+                .expectComplete()
+                .verify(WAIT);
+        assertFails(client.submit(new Loop(1)), "has not ended within its handlerTimeout of 1000 ms");
+        assertThat(loopCount).as("a repetition takes no second thread").hasValue(1);
+        assertThat(Objects.requireNonNull(node).health().isLive()).isTrue();
+
+        assertFails(client.submit(new Loop(2)), "has not ended");
+        assertFails(client.submit(new Loop(3)), "is not run any more");
+        assertThat(loopCount).hasValue(2);
+        assertThat(node.health().isLive()).isFalse();
+        assertThat(client.submit(new Add(1)).block(WAIT)).isEqualTo(4);
+    }
+
+    @Test
+    void overdueTimerIsInterruptedAndListed() throws InterruptedException {
+        ServiceClient client = start("heap");
+
+        client.submit(new Plan()).block(WAIT);
+
+        assertThat(interrupted.await(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        assertThat(client.submit(new Add(1)).block(WAIT)).isEqualTo(1);
+        assertThat(client.read(new BuiltIn.GetFailed("")).block(WAIT))
+                .singleElement()
+                .extracting(BuiltIn.Failed::cause)
+                .asString()
+                .contains("handlerTimeout");
+    }
+
+    @Test
+    void effectIsTriedAgainAfterAnErrorThatReactorDoesNotSignal() {
+        ServiceClient client = start("heap");
+        client.submit(new Add(7)).block(WAIT);
+        AtomicBoolean hasThrown = new AtomicBoolean();
+        Sinks.One<Added> sent = Sinks.one();
+        Scheduler mail = Schedulers.newSingle("mail");
+
+        Mono<Void> worker = client.consume(
+                MAILER,
+                delivery -> Mono.fromRunnable(() -> {
+                            if (!hasThrown.getAndSet(true)) {
+                                throw new NoClassDefFoundError("a class of the mail library");
+                            }
+                            sent.tryEmitValue(delivery.event()).orThrow();
+                        })
+                        .subscribeOn(mail));
+
+        StepVerifier.create(Flux.<Object>merge(worker, sent.asMono()).next().doFinally(signal -> mail.dispose()))
+                .expectNext(new Added(7))
+                .expectComplete()
+                .verify(WAIT);
+    }
+}

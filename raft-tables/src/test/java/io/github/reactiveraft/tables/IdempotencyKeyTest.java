@@ -1,0 +1,118 @@
+package io.github.reactiveraft.tables;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.reactiveraft.api.RaftException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class IdempotencyKeyTest {
+
+    record Pay(long amount, @Default("0") double rate) implements Command<Long> {}
+
+    record Echo(int length) implements Command<String> {}
+
+    static final Table<String, Long> PAID = Table.of("paid", String.class, Long.class);
+
+    private long limit = 100;
+
+    private final ServiceBuilder builder = Service.named("payments")
+            .table(PAID)
+            .idempotencyKeyRetention(Duration.ofHours(1))
+            .command(
+                    Echo.class,
+                    (echo, tx) -> "x"
+                            .repeat(tx.put(PAID, "echo", (long) echo.length()).intValue()))
+            .command(Pay.class, (pay, tx) -> {
+                if (pay.amount() / limit > 0) {
+                    throw new Refusal("Too much");
+                }
+                return tx.put(PAID, "a", tx.get(PAID, "a").orElse(0L) + pay.amount());
+            });
+
+    private final Member member = Member.of(builder.build());
+
+    private static ServiceMessage once(String command) {
+        return ServiceMessage.of("{\"raft-once\": {\"command\": " + command + " , \"key\": \"\\u006b\"}}");
+    }
+
+    @Test
+    void repetitionGetsTheFirstResultUntilTheKeyExpires() {
+        assertThat(member.submit(new Pay(5, 0), "k")).isEqualTo(5);
+        Member restarted = member.restartedAs(builder.build());
+
+        assertThat(restarted.submit(new Pay(5, 0), "other")).isEqualTo(10);
+        assertThat(restarted.submit(new Pay(5, 0), "k")).isEqualTo(5);
+        restarted.advance(Duration.ofHours(1));
+        assertThat(restarted.submit(new Pay(5, 0), "k")).isEqualTo(15);
+    }
+
+    @Test
+    void repetitionInTheSameBatchAndInOtherJsonIsRecognised() {
+        List<ServiceMessage> batch = member.execute(
+                once("{\"Pay\":{\"amount\":5,\"rate\":4.9E-324}}"),
+                once("{ \"Pay\": { \"rate\": 5.0e-324, \"amount\": \"5\" } }"));
+
+        assertThat(batch.stream().map(member::install).map(ServiceMessage::json))
+                .containsOnly("{\"result\":5}");
+    }
+
+    @Test
+    void anotherCommandIsRefused() {
+        member.submit(new Pay(5, 0), "k");
+
+        assertThatExceptionOfType(Refusal.class)
+                .isThrownBy(() -> member.submit(new Pay(5, 0.5), "k"))
+                .satisfies(refusal ->
+                        assertThat(refusal.reason(Refusal.KeyReused.class)).isPresent());
+    }
+
+    @Test
+    void refusalIsKeptButAFailureIsNot() {
+        assertThatThrownBy(() -> member.submit(new Pay(500, 0), "refused")).hasMessage("Too much");
+        limit = 0;
+        assertThatThrownBy(() -> member.submit(new Pay(500, 0), "failed")).isInstanceOf(HandlerException.class);
+
+        limit = 1_000;
+
+        assertThatThrownBy(() -> member.submit(new Pay(500, 0), "refused")).hasMessage("Too much");
+        assertThat(member.submit(new Pay(500, 0), "failed")).isEqualTo(500);
+    }
+
+    @Test
+    void commandWhoseOutcomeCannotBeKeptChangesNothing() {
+        assertThatThrownBy(() -> member.submit(new Echo(300_000), "k")).isInstanceOf(HandlerException.class);
+        assertThat(member.rows(PAID)).isEqualTo("[]");
+
+        Member full = Member.of(builder.quota(200).build());
+        assertThatThrownBy(() -> full.submit(new Pay(1, 0), "k")).hasMessageContaining("QuotaExceeded");
+        assertThat(full.submit(new Pay(1, 0))).isEqualTo(1);
+    }
+
+    @Test
+    void malformedKeysAreRejected() {
+        String pay = "\"command\":{\"Pay\":{\"amount\":1}}";
+        for (String fields : List.of(
+                pay,
+                "\"key\":\"\"," + pay,
+                "\"key\":1," + pay,
+                "\"key\":\"" + "k".repeat(256) + "\"," + pay,
+                "\"key\":\"k\",\"more\":[]," + pay,
+                "\"key\":\"k\",\"command\":1",
+                "\"key\":\"k\",\"command\":{\"raft-tick\":{}}",
+                "\"key\":\"k")) {
+            assertThatThrownBy(() -> member.send("{\"raft-once\":{" + fields + "}}"))
+                    .as(fields)
+                    .isInstanceOf(RaftException.Rejected.class);
+        }
+    }
+
+    @Test
+    void clusterThatLogsCommandsTakesNoKey() {
+        assertThatThrownBy(() -> Member.replaying(builder.build()).submit(new Pay(1, 0), "k"))
+                .isInstanceOf(RaftException.NewerVersion.class);
+    }
+}
