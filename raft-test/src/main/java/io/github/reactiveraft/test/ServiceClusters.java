@@ -37,7 +37,7 @@ public final class ServiceClusters {
 
     /**
      * Restarts a node with another release of the service, which it keeps from then on. The cluster goes on comparing
-     * the results, changes and states of all nodes. It compares the answers to queries only within a release.
+     * the results, changes and states of all nodes.
      */
     public static void deploy(ClusterNode<ServiceMessage, ServiceMessage, ServiceMessage> node, Service release) {
         node.restartWith(release::machine);

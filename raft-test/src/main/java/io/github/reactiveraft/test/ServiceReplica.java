@@ -1,17 +1,17 @@
 package io.github.reactiveraft.test;
 
 import io.github.reactiveraft.api.ApplyContext;
+import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.spi.LeaderExecution;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.machine.HandlerInspector;
 import io.github.reactiveraft.tables.internal.machine.ServiceMachine;
-import io.github.reactiveraft.test.replicas.Mistake;
-import io.github.reactiveraft.test.replicas.Shown;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.random.RandomGenerator;
@@ -20,21 +20,31 @@ import reactor.core.Exceptions;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** One release of a service without a node: a snapshot, and the commands since. */
+/** One release of a service without a node. It executes each command as a leader does, and installs its writes. */
 final class ServiceReplica {
 
     final Service release;
     final ServiceMachine machine;
-    private final byte @Nullable [] base;
-    private final List<Entry> log = new ArrayList<>();
+
+    private final LeaderExecution execution;
 
     /** @param outputs the changes, and then the outcome */
-    record Entry(ServiceMessage command, long index, Instant timestamp, List<ServiceMessage> outputs)
-            implements ApplyContext<ServiceMessage> {
+    private record Entry(long index, Instant timestamp, List<ServiceMessage> outputs)
+            implements ApplyContext<ServiceMessage>, LeaderExecution.Context {
 
         @Override
         public long term() {
             return 1;
+        }
+
+        @Override
+        public long applyIndex(int byteCount) {
+            return index;
+        }
+
+        @Override
+        public boolean isTimeUp() {
+            return false;
         }
 
         @Override
@@ -52,7 +62,8 @@ final class ServiceReplica {
     ServiceReplica(Service release, byte @Nullable [] base, HandlerInspector inspector) {
         this.release = release;
         this.machine = (ServiceMachine) release.machine();
-        this.base = base;
+        this.execution = machine.leaderExecution().orElseThrow();
+        execution.switchedOn();
         machine.inspectWith(inspector);
         if (base != null) {
             await(machine.restore(Flux.just(ByteBuffer.wrap(base))));
@@ -61,10 +72,17 @@ final class ServiceReplica {
 
     /** Returns the changes, and then the outcome. */
     List<ServiceMessage> apply(ServiceMessage command, Instant time) {
-        Entry entry = new Entry(command, machine.scratch().index() + 1, time, new ArrayList<>());
-        ServiceMessage outcome = machine.apply(command, entry);
+        Entry entry = new Entry(machine.scratch().index() + 1, time, new ArrayList<>());
+        Codec<ServiceMessage> codec = machine.commandCodec();
+        LeaderExecution.Batch batch = execution.begin();
+        Bytes writes;
+        try {
+            writes = batch.execute(Bytes.of(codec.encode(command)), entry);
+        } finally {
+            batch.close();
+        }
+        ServiceMessage outcome = machine.apply(codec.decode(writes.buffer()), entry);
         entry.outputs().add(outcome);
-        log.add(entry);
         return entry.outputs();
     }
 
@@ -78,23 +96,6 @@ final class ServiceReplica {
                 })
                 .then());
         return bytes.toByteArray();
-    }
-
-    /** Executes the log with another release, as a member does that restarts with it. Throws if it differs. */
-    void requireSameWith(Service next, HandlerInspector inspector) {
-        ServiceReplica other = new ServiceReplica(next, base, inspector);
-        for (Entry entry : log) {
-            List<ServiceMessage> outputs = other.apply(entry.command(), entry.timestamp());
-            if (!outputs.equals(entry.outputs())) {
-                throw new AssertionError("Releases differ: the command " + Shown.text(entry.command()) + " gives "
-                        + Shown.text(entry.outputs()) + " in the former release, and " + Shown.text(outputs)
-                        + " in the new one. " + Mistake.changedByRelease());
-            }
-        }
-        if (!Arrays.equals(snapshot(), other.snapshot())) {
-            throw new AssertionError("Releases differ: the same commands leave different timers or times of expiry. "
-                    + Mistake.changedByRelease());
-        }
     }
 
     /** A service takes and restores snapshots on the calling thread. */

@@ -10,6 +10,7 @@ import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.RowSource;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceBuilder;
+import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.View;
 import io.github.reactiveraft.tables.internal.json.Json;
@@ -19,6 +20,7 @@ import io.github.reactiveraft.tables.internal.json.TypeMapper;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.Changes;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
+import io.github.reactiveraft.tables.internal.protocol.KeyedCommand;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
 import io.github.reactiveraft.test.logs.NodeLogs;
@@ -29,6 +31,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +46,8 @@ import org.jspecify.annotations.Nullable;
  * assertThat(seats.rows(SEATS)).isEmpty();
  * }</pre>
  *
- * <p>A method throws {@link AssertionError} if a handler reads a clock or a random number, keeps state in a field, or
- * modifies a stored value. To find that out, the tester runs handlers more than once.
+ * <p>A method throws {@link AssertionError} if a handler keeps state in a field, or modifies a stored value. To find
+ * that out, the tester runs handlers more than once.
  */
 public final class ServiceTester {
 
@@ -58,7 +61,7 @@ public final class ServiceTester {
             mistake -> {
                 throw mistake;
             },
-            (name, thrown) -> failures.add(new HandlerException("The " + name + " has failed with " + thrown, thrown)));
+            this::onFailure);
 
     private ServiceReplica replica;
 
@@ -108,14 +111,23 @@ public final class ServiceTester {
      * @throws RaftException.NewerVersion if the command needs a schema that is {@link ServiceBuilder#holdUpgrade held}
      */
     public <R> R submit(Command<R> command) {
-        ServiceMessage message = message(command);
+        return execute(command, null);
+    }
+
+    /** Like {@link #submit(Command)}, with an {@link ServiceClient#submit(Command, String) idempotency key}. */
+    public <R> R submit(Command<R> command, String idempotencyKey) {
+        return execute(command, Objects.requireNonNull(idempotencyKey, "idempotencyKey"));
+    }
+
+    private <R> R execute(Command<R> command, @Nullable String key) {
+        ServiceMessage message = message(command, key);
         replica.machine.validate(message);
         return open(command, apply(message, now()));
     }
 
     /** Answers a query. It throws what {@link #submit} throws. */
     public <R> R read(Query<R> query) {
-        return open(query, logs.quietly(() -> replica.machine.query(message(query))));
+        return open(query, logs.quietly(() -> replica.machine.query(message(query, null))));
     }
 
     /**
@@ -174,7 +186,7 @@ public final class ServiceTester {
 
     /**
      * What has failed so far without a caller to tell: the commands of timers, and migrations of single rows. A cluster
-     * only logs these. The cause of each is the original exception.
+     * lists these as failed work. The cause of each is the original exception.
      */
     public List<HandlerException> failures() {
         return List.copyOf(failures);
@@ -191,26 +203,14 @@ public final class ServiceTester {
     }
 
     /**
-     * Goes on with another release on the same data. It first executes the commands since the last upgrade or
-     * {@link #restart} again, as a member does, and must get the same results. Then the schema is switched and the
-     * migrations run, unless the release {@link ServiceBuilder#holdUpgrade holds the upgrade}.
+     * Goes on with a later or an earlier release on the same data. The schema is switched and the migrations run,
+     * unless the release {@link ServiceBuilder#holdUpgrade holds the upgrade}.
      *
      * @throws IllegalStateException if the release cannot work with the data; the tester then keeps the former one
-     * @throws AssertionError if it executes a command differently, so that replicas would differ during the upgrade
      */
     public void upgrade(Service release) {
-        replica = logs.quietly(() -> {
-            ServiceReplica next = new ServiceReplica(release, snapshot(), check);
-            int failureCount = failures.size();
-            try {
-                replica.requireSameWith(release, check);
-            } finally {
-                failures.subList(failureCount, failures.size()).clear();
-            }
-            return next;
-        });
+        replica = logs.quietly(() -> new ServiceReplica(release, snapshot(), check));
         settle();
-        restart();
     }
 
     /** Runs the migrations, and switches the schema until it is that of the release. */
@@ -242,9 +242,16 @@ public final class ServiceTester {
         return outputs.get(outputs.size() - 1);
     }
 
-    private static ServiceMessage message(Object request) {
+    /** An {@link Error} comes wrapped. */
+    private void onFailure(String name, RuntimeException thrown) {
+        Throwable cause =
+                thrown instanceof HandlerException && thrown.getCause() instanceof Error error ? error : thrown;
+        failures.add(new HandlerException("The " + name + " has failed with " + cause, cause));
+    }
+
+    private static ServiceMessage message(Object request, @Nullable String key) {
         try {
-            return Signature.message(request);
+            return new KeyedCommand(key, JsonMessage.bytesOf(Signature.message(request))).message();
         } catch (IllegalArgumentException invalid) {
             throw new RaftException.Rejected(String.valueOf(invalid.getMessage()), invalid);
         }

@@ -13,6 +13,7 @@ import io.github.reactiveraft.test.RaftClusters;
 import io.github.reactiveraft.test.Seeds;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -31,6 +32,20 @@ class UpgradesTest {
                 .table(USERS)
                 .voidCommand(Register.class, (register, tx) -> tx.put(USERS, register.id(), new User(register.name())))
                 .build();
+    }
+
+    interface Changed {
+        Table<Long, First.User> USERS = First.USERS;
+
+        // snippet: handler
+        Service SERVICE = Service.named("users")
+                .table(USERS)
+                .voidCommand(First.Register.class, (register, tx) -> {
+                    String name = register.name().strip(); // The former release kept the spaces.
+                    tx.put(USERS, register.id(), new First.User(name));
+                })
+                .build();
+        // end
     }
 
     interface Second {
@@ -64,7 +79,7 @@ class UpgradesTest {
 
         Service SERVICE = Service.named("users")
                 .table(USERS, ACCOUNTS)
-                .migration("text-ids", USERS, (row, tx) -> {
+                .migration("text-ids", USERS, List.of(ACCOUNTS), (row, tx) -> {
                     tx.put(ACCOUNTS, "u" + row.key(), row.value());
                     tx.remove(USERS, row.key());
                 })
@@ -98,6 +113,12 @@ class UpgradesTest {
                 .doOnNext(update -> update.applyTo(rows))
                 .blockLast();
         return rows;
+    }
+
+    @Seeds(1)
+    void changedHandlerChangesOnlyLaterCommands(RaftClusters clusters) {
+        assertThat(rowsAfterUpgrade(clusters, Changed.SERVICE, Changed.USERS))
+                .containsOnly(Map.entry(1L, new First.User("ann ")), Map.entry(2L, new First.User("bob")));
     }
 
     @Seeds(1)

@@ -6,7 +6,6 @@ import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.FileStateMachine;
 import io.github.reactiveraft.api.QueryView;
 import io.github.reactiveraft.api.StateMachine;
-import io.github.reactiveraft.tables.internal.machine.ServiceMachine;
 import io.github.reactiveraft.test.replicas.ComparisonPoint.Source;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -50,7 +49,7 @@ public final class ComparedMachine<C, Q, R> extends ForwardingMachine<C, Q, R>
         super(machine);
         this.comparison = comparison;
         this.machine = machine;
-        this.source = new Source(name, 0, machine instanceof ServiceMachine service ? service.release() : "");
+        this.source = new Source(name, 0);
         this.point = start;
         this.blocking = machine instanceof BlockingStateMachine<C, Q, R> store ? store : null;
         this.isHidden = blocking != null;
@@ -78,7 +77,7 @@ public final class ComparedMachine<C, Q, R> extends ForwardingMachine<C, Q, R>
 
     /** The state has become that of a snapshot up to an index. */
     public void onRestored(long index) {
-        source = new Source(source.name(), index, source.release());
+        source = new Source(source.name(), index);
         point = comparison.pointUpTo(index);
         comparison.onArrived(this);
     }

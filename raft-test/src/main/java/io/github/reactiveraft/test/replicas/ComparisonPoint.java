@@ -40,11 +40,10 @@ final class ComparisonPoint {
      * Who put something out.
      *
      * @param restoredUpTo up to which index its state came from a snapshot, 0 for none
-     * @param release tells the releases of a service apart; the same for all other state machines
      */
-    record Source(String name, long restoredUpTo, Object release) {
+    record Source(String name, long restoredUpTo) {
 
-        static final Source NOBODY = new Source("", 0, "");
+        static final Source NOBODY = new Source("", 0);
     }
 
     /** Something that was put out, and by whom. */
@@ -73,6 +72,11 @@ final class ComparisonPoint {
 
     long index() {
         return index;
+    }
+
+    /** The command version that was in force. */
+    int version() {
+        return version;
     }
 
     /** Applies the command, with the version and the cluster id that were in force. */

@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Finds handlers of a service that read a clock or a random number, keep state in a field, or modify a stored value. It
- * runs a handler twice before the real run, and reads its code. For one thread.
+ * Finds handlers of a service that keep state in a field, or modify a stored value. It tries a handler before the real
+ * run, and reads its code. For one thread.
  */
 public final class HandlerCheck implements HandlerInspector {
 
@@ -46,26 +46,21 @@ public final class HandlerCheck implements HandlerInspector {
         }
         HandlerCode code = codes.computeIfAbsent(key, absent -> new HandlerCode(source.getClass()));
         HandlerFields before = new HandlerFields(source, code);
-        HandlerTrial first = new HandlerTrial(call, transactions.get());
-        int knownCount = code.calls().size();
-        code.add(first.running());
+        HandlerTrial trial = new HandlerTrial(call, transactions.get());
+        code.add(trial.running());
         code.addIfUnknown(name.substring(name.indexOf(' ') + 1));
-        HandlerFields between = new HandlerFields(source, code);
-        if (count == 1) {
-            RealClock.moveOn();
+        HandlerFields after = new HandlerFields(source, code);
+        Optional<String> changed = before.changedIn(after);
+        if (changed.isEmpty() && count == 1) {
+            // Only the first run has shown which fields of other classes the handler uses.
+            new HandlerTrial(call, transactions.get());
+            changed = after.changedIn(new HandlerFields(source, code));
         }
-        HandlerTrial second = new HandlerTrial(call, transactions.get());
-
-        Mistake.inHandler(code.calls().subList(knownCount, code.calls().size()))
-                .or(() -> between.generator().map(Mistake::generatorIn))
-                .or(() -> before.changedIn(between)
-                        .or(() -> count == 1 ? between.changedIn(new HandlerFields(source, code)) : Optional.empty())
-                        .map(Mistake::stateIn))
-                .or(() -> first.modification().map(Mistake::modifiedCollection))
-                .or(() -> first.lostChange()
+        changed.map(Mistake::stateIn)
+                .or(() -> trial.modification().map(Mistake::modifiedCollection))
+                .or(() -> trial.lostChange()
                         .filter(table -> !name.startsWith("query "))
                         .map(Mistake::modifiedArray))
-                .or(() -> first.differenceFrom(second).map(what -> Mistake.unrepeatable(what, code.calls())))
                 .ifPresent(
                         mistake -> mistakes.accept(new ReplicasDiffer("The handler of the " + name + " " + mistake)));
     }

@@ -2,9 +2,7 @@ package io.github.reactiveraft.test.replicas;
 
 import io.github.reactiveraft.tables.StoredAs;
 import io.github.reactiveraft.test.replicas.ClassFile.Member;
-import io.github.reactiveraft.test.replicas.MethodCallScanner.Call;
 import java.lang.reflect.Field;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -32,7 +30,7 @@ final class HandlerCode {
     private final String home;
     private final Map<String, Optional<ClassFile>> files = new HashMap<>();
     private final Set<Member> scanned = new HashSet<>();
-    private final List<Call> calls = new ArrayList<>();
+
     private final Set<Field> fields = new LinkedHashSet<>();
 
     /** @param source the class of the user's function */
@@ -55,10 +53,6 @@ final class HandlerCode {
 
     boolean isUnknown() {
         return scanned.isEmpty();
-    }
-
-    List<Call> calls() {
-        return calls;
     }
 
     /** The application's fields that the methods read or write. */
@@ -109,7 +103,7 @@ final class HandlerCode {
         }
         for (Member used : file.get().usedBy(method)) {
             if (used.isMethod()) {
-                calls.add(new Call(caller(method), used.type(), used.name(), used.descriptor()));
+
                 scan(used);
             } else if (file(used.type()).isPresent()) {
                 load(used.type())
@@ -117,14 +111,6 @@ final class HandlerCode {
                         .ifPresent(fields::add);
             }
         }
-    }
-
-    private static String caller(Member method) {
-        String type = MethodCallScanner.simple(method.type());
-        if (method.name().startsWith("lambda$")) {
-            return "a lambda in " + type;
-        }
-        return method.name().equals("<init>") ? "the constructor of " + type : type + "." + method.name() + "()";
     }
 
     private Optional<ClassFile> file(String name) {

@@ -13,8 +13,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiPredicate;
-import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -86,19 +84,10 @@ final class HandlerFields {
 
     /** The name of a field that the handler uses, and that holds something else at a later moment. */
     Optional<String> changedIn(HandlerFields later) {
-        return find((path, content) -> later.contents.containsKey(path) && !content.equals(later.contents.get(path)));
-    }
-
-    /** The name of a field that the handler uses, and that holds a generator of random numbers. */
-    Optional<String> generator() {
-        return find((path, content) -> content.stream().anyMatch(RandomGenerator.class::isInstance));
-    }
-
-    private Optional<String> find(BiPredicate<List<Field>, List<@Nullable Object>> isWanted) {
         return contents.entrySet().stream()
                 .filter(each ->
                         !each.getKey().isEmpty() && each.getKey().stream().allMatch(this::isUsed))
-                .filter(each -> isWanted.test(each.getKey(), each.getValue()))
+                .filter(each -> !each.getValue().equals(later.contents.getOrDefault(each.getKey(), each.getValue())))
                 .findFirst()
                 .map(each -> name(each.getKey().get(each.getKey().size() - 1)));
     }

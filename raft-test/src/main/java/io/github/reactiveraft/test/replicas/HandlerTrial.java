@@ -1,6 +1,5 @@
 package io.github.reactiveraft.test.replicas;
 
-import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.RowSource;
 import io.github.reactiveraft.tables.Transaction;
 import io.github.reactiveraft.tables.internal.machine.HandlerInspector;
@@ -12,9 +11,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,32 +19,21 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One run of a handler on a transaction that is never committed, and all that the handler did in it. */
+/** One run of a handler on a transaction that is never committed, and what it did to stored values. */
 final class HandlerTrial {
 
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
     private final Transaction transaction;
-    private final List<Step> steps = new ArrayList<>();
+
     private final List<ReadArray> readArrays = new ArrayList<>();
     private final Set<ByteBuffer> writtenArrays = new HashSet<>();
     private List<Member> running = List.of();
     private boolean hasReadCollection;
-    private @Nullable RuntimeException thrown;
-
-    /** A call of the transaction, or the end of the handler. */
-    private record Step(String what, List<@Nullable Object> values) {
-
-        @Override
-        public String toString() {
-            return what + " " + values.stream().map(Shown::text).collect(Collectors.joining(", "));
-        }
-    }
+    private @Nullable Throwable thrown;
 
     /** @param now wraps the array that the handler has got */
     private record ReadArray(Object source, ByteBuffer now, ByteBuffer then) {}
@@ -57,12 +43,10 @@ final class HandlerTrial {
         Transaction recorded = (Transaction) Proxy.newProxyInstance(
                 Transaction.class.getClassLoader(), new Class<?>[] {Transaction.class}, this::invoke);
         try {
-            steps.add(new Step("returns", Collections.singletonList(handler.run(recorded))));
-        } catch (RuntimeException failure) {
-            // The real run throws it again. Only the message of a refusal is the same on every JVM.
+            handler.run(recorded);
+        } catch (RuntimeException | Error failure) {
+            // What the real run throws fails the command.
             thrown = failure;
-            steps.add(
-                    new Step("throws", List.of(failure instanceof Refusal ? failure.toString() : failure.getClass())));
         }
     }
 
@@ -76,8 +60,6 @@ final class HandlerTrial {
                     .map(frame -> new Member(frame.getClassName(), frame.getMethodName(), frame.getDescriptor()))
                     .toList());
         }
-        List<@Nullable Object> arguments = given == null ? List.of() : Arrays.asList(given);
-        steps.add(new Step("calls " + method.getName() + " with", arguments));
         Object result;
         try {
             result = method.invoke(transaction, given);
@@ -149,15 +131,6 @@ final class HandlerTrial {
                 .filter(array -> thrown == null && !array.now().equals(array.then()))
                 .filter(array -> !writtenArrays.contains(array.now()))
                 .map(ReadArray::source)
-                .findFirst();
-    }
-
-    /** The first thing that another run did differently, in words. */
-    Optional<String> differenceFrom(HandlerTrial other) {
-        return IntStream.range(0, Math.min(steps.size(), other.steps.size()))
-                .filter(i ->
-                        Difference.between(steps.get(i), other.steps.get(i)).isPresent())
-                .mapToObj(i -> "one run " + steps.get(i) + ", and the next one " + other.steps.get(i))
                 .findFirst();
     }
 }

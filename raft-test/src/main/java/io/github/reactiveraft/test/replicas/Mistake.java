@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Sentences for the author of a state machine: what is most likely wrong with it, and what to do instead. */
 public final class Mistake {
@@ -28,15 +27,6 @@ public final class Mistake {
             + "|java\\.util\\.random\\.RandomGenerator\\.(of|getDefault)\\(.*"
             + "|java\\.util\\.UUID\\.randomUUID\\(.*"
             + "|java\\.util\\.Collections\\.shuffle\\(Ljava/util/List;\\).*");
-
-    /** Clocks that a service may have been given. */
-    private static final Pattern GIVEN_CLOCKS =
-            Pattern.compile("java\\.time\\.(Clock|InstantSource)\\.(instant|millis)\\(.*");
-
-    private static final String USE_NOW =
-            ". Take the time from now() of the Transaction or View, which is the same on every replica.";
-    private static final String USE_RANDOM =
-            ". Draw them from Transaction.random(), or let the client put them into the command.";
 
     private Mistake() {}
 
@@ -168,26 +158,6 @@ public final class Mistake {
                 .orElse("a part of the state");
     }
 
-    /**
-     * A clock or a random number among the calls of a handler. {@code nanoTime} mostly measures a duration for a log or
-     * a meter, so it counts only if two runs {@link #unrepeatable differ}.
-     */
-    static Optional<String> inHandler(List<Call> calls) {
-        List<Call> suspects =
-                calls.stream().filter(call -> !call.method().equals("nanoTime")).toList();
-        return Stream.of(CLOCKS, GIVEN_CLOCKS)
-                .flatMap(pattern -> Sources.matching(suspects, pattern).stream())
-                .findFirst()
-                .map(call -> "reads a clock: " + call + USE_NOW)
-                .or(() -> Sources.matching(suspects, CHANCE).stream()
-                        .findFirst()
-                        .map(call -> "draws random numbers of its own: " + call + USE_RANDOM));
-    }
-
-    static String generatorIn(String field) {
-        return "draws random numbers of its own, from " + field + USE_RANDOM;
-    }
-
     static String stateIn(String field) {
         return "keeps state in " + field
                 + ", which is not replicated, not in snapshots, and not rolled back. Keep it in a Table.";
@@ -203,20 +173,11 @@ public final class Mistake {
                 + " and does not put it back. Values are copies, so the change is lost. Call put() after the change.";
     }
 
-    /** Two runs of a handler with the same request and the same tables differ. */
-    static String unrepeatable(String difference, List<Call> calls) {
-        return Sources.matching(calls, CLOCKS).stream()
-                .findFirst()
-                .map(call -> "reads a clock: " + call + USE_NOW)
-                .orElse(
-                        "depends on more than its request and its tables: " + difference
-                                + ". Look for a clock, a random number, a field or an identity hashCode(), and use now(), random() or a Table instead.");
-    }
-
-    /** Two releases of a service do different things for the same command. */
+    /** Members of a service that still logs commands do different things for the same command. */
     public static String changedByRelease() {
-        return LIKELY + "the new release changes what a command does while the former one may still run. Declare a"
-                + " feature(), and make the change only if isEnabled() is true for it.";
+        return LIKELY + "a handler is not deterministic, or a release has changed it, while the cluster still logs"
+                + " commands. Allow feature level 2, do not hold the upgrade, and wait until the status has"
+                + " handlersMayChangeFrom.";
     }
 
     /** Two nodes were given one object. */

@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.FileStateMachine;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.spi.LeaderExecution;
 import io.github.reactiveraft.tables.internal.machine.ServiceMachine;
 import io.github.reactiveraft.test.replicas.ComparisonPoint.Said;
 import io.github.reactiveraft.test.replicas.ComparisonPoint.Source;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the replicas of one simulated cluster. After each command, they must have the same outputs, the same state
@@ -26,6 +28,9 @@ import java.util.function.Supplier;
  * <p>States are compared by their snapshots. To limit the cost, small states are compared after every command, large
  * ones now and then, and all of them {@link #compareAll at the end}. A {@link FileStateMachine} is compared by its
  * digest instead, because equal states can have different files and fields.
+ *
+ * <p>The code of a state machine with a {@link LeaderExecution} need not be deterministic. So its answers are not
+ * compared, and its commands are not executed again.
  *
  * @param <C> commands
  * @param <Q> queries
@@ -53,7 +58,10 @@ public final class ReplicaComparison<C, Q, R> {
     private final ComparisonBudget states = new ComparisonBudget();
     private final ComparisonBudget answers = new ComparisonBudget();
     private final HandlerCheck handlers;
-    private final Set<Object> releases = new LinkedHashSet<>();
+
+    /** Of any replica; null unless the leader executes the commands. */
+    private @Nullable LeaderExecution execution;
+
     private long openBytes;
     private boolean isOver;
 
@@ -84,7 +92,7 @@ public final class ReplicaComparison<C, Q, R> {
     public ComparedMachine<C, Q, R> join(String name, StateMachine<C, Q, R> machine) {
         ComparedMachine<C, Q, R> joining = new ComparedMachine<>(this, name, machine, points.get(0));
         standing.add(joining);
-        releases.add(joining.source().release());
+        execution = machine.leaderExecution().orElse(execution);
         if (machine instanceof ServiceMachine service) {
             service.inspectWith(handlers);
         }
@@ -203,9 +211,9 @@ public final class ReplicaComparison<C, Q, R> {
      * here.
      */
     void onAnswered(ComparedMachine<C, Q, R> replica, Bytes query, Output answer) {
-        StateProbe question = new StateProbe.Answer(query, replica.source().release());
+        StateProbe question = new StateProbe.Answer(query);
         ComparisonPoint point = replica.point();
-        if (point == null || isOver) {
+        if (point == null || isOver || execution != null) {
             return;
         }
         if (questions.size() < MOST_QUESTIONS) {
@@ -225,10 +233,8 @@ public final class ReplicaComparison<C, Q, R> {
     /** Answers how many bytes that took. */
     private long compare(ComparedMachine<C, Q, R> replica, StateProbe probe) {
         ComparisonPoint point = replica.point();
-        boolean isOfOtherRelease = probe instanceof StateProbe.Answer answer
-                && !answer.release().equals(replica.source().release());
         boolean isOfFiles = probe instanceof StateProbe.State && replica.machine() instanceof FileStateMachine;
-        if (isOver || point == null || !point.isOpen() || isOfOtherRelease || isOfFiles || replica.isHidden()) {
+        if (isOver || point == null || !point.isOpen() || isOfFiles || replica.isHidden()) {
             return 0;
         }
         Output output = probe.ask(replica.machine(), point, machines);
@@ -272,10 +278,9 @@ public final class ReplicaComparison<C, Q, R> {
             ComparedReplica right,
             Function<CommandReplay.Fed<C, Q, R>, List<Output>> again) {
         Divergence divergence = left.divergence(right);
-        if (releases.size() > 1) {
-            boolean isSameRelease =
-                    left.source().release().equals(right.source().release());
-            end("Replicas differ: " + divergence.told() + ". " + (isSameRelease ? "" : Mistake.changedByRelease()));
+        if (execution != null) {
+            boolean logsCommands = point.version() < execution.commandVersion();
+            end("Replicas differ: " + divergence.told() + ". " + (logsCommands ? Mistake.changedByRelease() : ""));
             return;
         }
         end("Replicas differ: " + divergence.told() + ". "
@@ -302,8 +307,7 @@ public final class ReplicaComparison<C, Q, R> {
             return;
         }
         List.copyOf(standing).forEach(this::compareAll);
-        // Perhaps no single release of a service can execute all commands.
-        if (releases.size() > 1) {
+        if (execution != null) {
             return;
         }
         RealClock.moveOn();

@@ -49,9 +49,8 @@ sealed interface StateProbe {
      * The answer to a query.
      *
      * @param query encoded, so that every machine gets one of its own
-     * @param release only its replicas are asked, because answers are not replicated, and a release may change them
      */
-    record Answer(Bytes query, Object release) implements StateProbe {
+    record Answer(Bytes query) implements StateProbe {
         @Override
         public <C, Q, R> Output ask(
                 StateMachine<C, Q, R> machine, ComparisonPoint at, Supplier<? extends StateMachine<C, Q, R>> machines) {

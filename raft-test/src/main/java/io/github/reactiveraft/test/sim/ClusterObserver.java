@@ -15,6 +15,7 @@ import io.github.reactiveraft.test.sim.check.CommitAtOnce;
 import io.github.reactiveraft.test.sim.check.Fingerprint;
 import io.github.reactiveraft.test.sim.check.SafetyChecks;
 import io.github.reactiveraft.test.sim.check.Violation;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -113,7 +114,7 @@ final class ClusterObserver implements NetworkObserver {
     }
 
     /** Answers the application index, or 0 if the run is over, or the node proves nothing any more. */
-    long onApplied(NodeId node, EntryId id, long payload) {
+    long onApplied(NodeId node, EntryId id, ByteBuffer payload) {
         if (checks.isLost(node)) {
             return 0;
         }

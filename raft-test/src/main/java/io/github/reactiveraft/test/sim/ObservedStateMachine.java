@@ -4,7 +4,6 @@ import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.test.replicas.ForwardingMachine;
-import io.github.reactiveraft.test.sim.check.Fingerprint;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import org.reactivestreams.Publisher;
@@ -26,7 +25,7 @@ class ObservedStateMachine<C, Q, R> extends ForwardingMachine<C, Q, R> {
 
     /** Hears of every command before it is applied. */
     interface Listener<C> {
-        void onApply(EntryId id, C command, long payload);
+        void onApply(EntryId id, C command, ByteBuffer payload);
     }
 
     /** @param failures hears what the machine throws before its node does, which is about to stop */
@@ -39,7 +38,7 @@ class ObservedStateMachine<C, Q, R> extends ForwardingMachine<C, Q, R> {
 
     @Override
     public R apply(C command, ApplyContext<R> context) {
-        long payload = Fingerprint.of(ByteBuffer.wrap(machine.commandCodec().encode(command)));
+        ByteBuffer payload = ByteBuffer.wrap(machine.commandCodec().encode(command));
         listener.onApply(new EntryId(context.term(), context.index()), command, payload);
         try {
             return machine.apply(command, context);

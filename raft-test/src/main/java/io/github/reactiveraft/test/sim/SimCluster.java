@@ -72,7 +72,7 @@ public final class SimCluster<C, Q, R> implements AutoCloseable {
                 checks,
                 (node, isStart, cause) -> failures.onFailure(node, isStart, cause),
                 spec.hasElectionOrder(),
-                spec.maxFeatureLevel(),
+                spec::maxFeatureLevel,
                 spec.temporaryDirectory());
         List<C> everything = new ArrayList<>();
         for (String name : names) {
@@ -282,6 +282,11 @@ public final class SimCluster<C, Q, R> implements AutoCloseable {
     /** Lets a member use another release of the state machine from its next start on. */
     public void install(int node, Supplier<StateMachine<C, Q, R>> release) {
         nodes.get(node).install(release);
+    }
+
+    /** Changes {@link ClusterSpec#maxFeatureLevel} for each member from its next start on. */
+    public void maxFeatureLevel(int level) {
+        spec.maxFeatureLevel(level);
     }
 
     /** Sets who is told when a member cannot start or stops by itself. By default, this fails the run. */

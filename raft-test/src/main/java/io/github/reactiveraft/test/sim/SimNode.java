@@ -20,6 +20,7 @@ import io.github.reactiveraft.test.replicas.ComparedMachine;
 import io.github.reactiveraft.test.replicas.ReplicaComparison;
 import io.github.reactiveraft.test.replicas.TemporaryStores;
 import io.github.reactiveraft.test.sim.check.SafetyChecks;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +67,7 @@ final class SimNode<C, Q, R> {
             SafetyChecks checks,
             NodeFailures failures,
             boolean hasElectionOrder,
-            int maxFeatureLevel,
+            IntSupplier maxFeatureLevel,
             @Nullable Path temporaryDirectory) {}
 
     SimNode(
@@ -116,7 +118,7 @@ final class SimNode<C, Q, R> {
                 .transport(surroundings.network().transport(fresh, id()))
                 .storage(new SimStorage(disk.storage(), id(), surroundings.watch()))
                 .time(fresh.time())
-                .maxFeatureLevel(surroundings.maxFeatureLevel())
+                .maxFeatureLevel(surroundings.maxFeatureLevel().getAsInt())
                 .random(random(fresh))
                 .observe(new Observer())
                 .start()
@@ -243,7 +245,7 @@ final class SimNode<C, Q, R> {
         return submission;
     }
 
-    private void onApply(EntryId id, C command, long payload) {
+    private void onApply(EntryId id, C command, ByteBuffer payload) {
         long index = surroundings.watch().onApplied(id(), id, payload);
         if (index == everything.size() + 1) {
             everything.add(command);

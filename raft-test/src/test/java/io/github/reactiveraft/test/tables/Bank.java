@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -95,17 +96,17 @@ final class Bank<V> {
     private static final Account EMPTY = new Account(0, 0, Optional.empty(), Optional.empty());
 
     static final Service FIRST =
-            new Bank<>(ACCOUNTS, same -> same, same -> same).service().build();
+            new Bank<>(ACCOUNTS, (same, view) -> same, same -> same).service().build();
     static final Service SECOND = second().build();
     static final Service SECOND_HELD = second().holdUpgrade(true).build();
 
     private final Table<Integer, V> accounts;
     private final Index<Integer, V> byOwner;
     private final Index<Integer, V> byBadge;
-    private final Function<Account, V> stored;
+    private final BiFunction<Account, View, V> stored;
     private final Function<V, Account> plain;
 
-    private Bank(Table<Integer, V> accounts, Function<Account, V> stored, Function<V, Account> plain) {
+    private Bank(Table<Integer, V> accounts, BiFunction<Account, View, V> stored, Function<V, Account> plain) {
         this.accounts = accounts;
         this.byOwner = accounts.index("owner");
         this.byBadge = accounts.uniqueIndex("badge");
@@ -114,7 +115,8 @@ final class Bank<V> {
     }
 
     private static ServiceBuilder second() {
-        return new Bank<>(LEVELED, account -> leveled(account, 1), Leveled::plain)
+        return new Bank<>(
+                        LEVELED, (account, view) -> leveled(account, view.isEnabled("levels") ? 1 : 0), Leveled::plain)
                 .service()
                 .migration(
                         "levels",
@@ -136,7 +138,8 @@ final class Bank<V> {
                 .table(byOwner, byBadge, JOURNAL)
                 .refusal(Declined.class)
                 .consumer(MAILER)
-                .voidCommand(Fill.class, (fill, tx) -> FILLERS.forEach(id -> tx.put(accounts, id, stored.apply(EMPTY))))
+                .voidCommand(
+                        Fill.class, (fill, tx) -> FILLERS.forEach(id -> tx.put(accounts, id, stored.apply(EMPTY, tx))))
                 .command(Add.class, (add, tx) -> add(add.id(), add.amount(), tx.now(), tx))
                 .voidCommand(Fail.class, this::fail)
                 .voidCommand(Rent.class, this::rent)
@@ -167,7 +170,7 @@ final class Bank<V> {
     private long add(int id, long amount, Instant time, Transaction tx) {
         long balance = balance(id, tx) + amount;
         long stamp = record(new Entry(id, false, time, Optional.empty()), tx);
-        tx.put(accounts, id, stored.apply(new Account(stamp, balance, Optional.of("bank"), Optional.empty())));
+        tx.put(accounts, id, stored.apply(new Account(stamp, balance, Optional.of("bank"), Optional.empty()), tx));
         return balance;
     }
 
@@ -181,7 +184,7 @@ final class Bank<V> {
         Instant expiry = tx.now().plusMillis(rent.millis());
         long stamp = record(new Entry(rent.id(), false, tx.now(), Optional.of(expiry)), tx);
         Account account = new Account(stamp, 0, Optional.of(rent.owner()), Optional.of(rent.badge()));
-        tx.put(accounts, rent.id(), stored.apply(account), expiry);
+        tx.put(accounts, rent.id(), stored.apply(account, tx), expiry);
     }
 
     private static long record(Entry entry, Transaction tx) {

@@ -16,10 +16,7 @@ import io.github.reactiveraft.tables.Transaction;
 import io.github.reactiveraft.test.RaftCluster;
 import io.github.reactiveraft.test.ServiceClusters;
 import io.github.reactiveraft.test.ServiceTester;
-import java.time.Clock;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,6 +46,8 @@ class HandlerMistakesTest {
     record Act(String key) implements Command<Void> {}
 
     record Today() implements Query<String> {}
+
+    record Next() implements Query<Long> {}
 
     private static final Logger LOG = LoggerFactory.getLogger(HandlerMistakesTest.class);
     private static final Table<String, Doc> DOCS = Table.of("docs", String.class, Doc.class);
@@ -105,41 +104,25 @@ class HandlerMistakesTest {
         return arguments(text, handler);
     }
 
-    /** The clock is behind both kinds of switch, whose instructions vary in length. */
-    private static boolean isLate(String key) {
-        int days = switch (key) {
+    /** The field is behind both kinds of switch, whose instructions vary in length. */
+    private static long count(String key) {
+        int step = switch (key) {
             case "a", "b", "c" -> 1;
             case "many" -> 2;
             default -> 3;
         };
-        return LocalDate.now(ZoneOffset.UTC).plusDays(days).getYear() > 3000;
+        Elsewhere.total += step;
+        return Elsewhere.total;
     }
 
     static Stream<Arguments> clocksAndRandomNumbers() {
-        Clock clock = Clock.systemUTC();
-        Random random = new Random(1);
+        Random random = new Random();
         return Stream.of(
+                row("a clock", (act, tx) -> tx.put(NUMBERS, "a", System.nanoTime())),
                 row(
-                        "reads a clock: a lambda in HandlerMistakesTest calls System.currentTimeMillis(). Take the time from now()",
-                        (act, tx) -> tx.put(NUMBERS, "a", System.currentTimeMillis())),
-                row(
-                        "reads a clock: HandlerMistakesTest.isLate() calls LocalDate.now()",
-                        (act, tx) -> tx.update(NUMBERS, "absent", old -> isLate(act.key()) ? 0 : old)),
-                row(
-                        "reads a clock: a lambda in HandlerMistakesTest calls Clock.millis()",
-                        (act, tx) -> tx.put(NUMBERS, "a", clock.millis() > 0 ? 1L : 0L)),
-                row(
-                        "reads a clock: a lambda in HandlerMistakesTest calls System.nanoTime()",
-                        (act, tx) -> tx.put(NUMBERS, "a", System.nanoTime())),
-                row(
-                        "draws random numbers of its own: a lambda in HandlerMistakesTest calls UUID.randomUUID(). Draw them from Transaction.random()",
+                        "a random key",
                         (act, tx) -> tx.put(NUMBERS, UUID.randomUUID().toString(), 1L)),
-                row(
-                        "draws random numbers of its own, from a captured variable of type Random",
-                        (act, tx) -> tx.put(NUMBERS, "a", random.nextInt(1_000_000) == 0 ? 1L : 0L)),
-                row(
-                        "depends on more than its request and its tables: one run calls put with numbers",
-                        (act, tx) -> tx.put(NUMBERS, "a", (long) new Object().hashCode())));
+                row("a generator in a field", (act, tx) -> tx.put(NUMBERS, "a", random.nextLong())));
     }
 
     static Stream<Arguments> state() {
@@ -152,7 +135,7 @@ class HandlerMistakesTest {
                         (act, tx) -> CACHE.put("a", tx.index())),
                 row(
                         "keeps state in the static field HandlerMistakesTest.Elsewhere.total",
-                        (act, tx) -> Elsewhere.total += tx.index()),
+                        (act, tx) -> tx.put(NUMBERS, "a", count(act.key()))),
                 row(
                         "modifies a stored value: the lists, sets and maps of a row are unmodifiable (HandlerMistakesTest.java:",
                         (act, tx) -> tx.get(DOCS, "a").orElseThrow().tags().add("y")),
@@ -166,7 +149,7 @@ class HandlerMistakesTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource({"clocksAndRandomNumbers", "state"})
+    @MethodSource("state")
     void mistakeIsNamedWithAndWithoutACluster(String mistake, BiConsumer<Act, Transaction> handler) {
         Service service = service(handler).build();
         ServiceTester tester = ServiceTester.of(service);
@@ -185,14 +168,12 @@ class HandlerMistakesTest {
     @Test
     void queryThatNeverUsesItsViewIsFound() {
         Service service = service((act, tx) -> {})
-                .query(
-                        Today.class,
-                        (today, view) -> LocalDate.now(ZoneOffset.UTC).toString())
+                .query(Next.class, (next, view) -> count("a"))
                 .build();
         ServiceClient client = ServiceClusters.client(RaftCluster.simulated(service::machine), "c1");
 
-        assertThatThrownBy(() -> client.read(new Today()).block())
-                .hasMessageContaining("The handler of the query Today reads a clock");
+        assertThatThrownBy(() -> client.read(new Next()).block())
+                .hasMessageContaining("The handler of the query Next keeps state in the static field");
     }
 
     @Test
@@ -200,14 +181,11 @@ class HandlerMistakesTest {
         ServiceTester tester = ServiceTester.of(service((act, tx) -> {}).build());
         tester.submit(new Create());
         Service next = service((act, tx) -> {})
-                .migration(
-                        "stamp",
-                        DOCS,
-                        (row, tx) -> tx.put(NUMBERS, row.key(), Instant.now().getEpochSecond()))
+                .migration("stamp", DOCS, (row, tx) -> tx.put(NUMBERS, row.key(), count(row.key())))
                 .build();
 
         assertThatThrownBy(() -> tester.upgrade(next))
-                .hasMessageContaining("The handler of the migration stamp reads a clock");
+                .hasMessageContaining("The handler of the migration stamp keeps state in the static field");
     }
 
     static Stream<Arguments> harmless() {
@@ -227,17 +205,49 @@ class HandlerMistakesTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("harmless")
+    @MethodSource({"harmless", "clocksAndRandomNumbers"})
     void harmlessHandlerPasses(String what, BiConsumer<Act, Transaction> handler) {
-        ServiceTester tester = ServiceTester.of(service(handler)
-                .validate(Act.class, act -> assertThat(isLate(act.key())).isFalse())
-                .build());
+        Service service = service(handler)
+                .validate(Act.class, act -> count(act.key()))
+                .query(Today.class, (today, view) -> "at " + System.nanoTime())
+                .build();
+        ServiceTester tester = ServiceTester.of(service);
+        var cluster = RaftCluster.simulated(service::machine);
+        ServiceClient client = ServiceClusters.client(cluster, "c1");
         tester.submit(new Create());
         byte[] before = tester.snapshot();
 
         tester.submit(new Controller().request());
+        client.submit(new Create())
+                .then(client.submit(new Act("a")))
+                .then(client.read(new Today()))
+                .block();
+        cluster.awaitConverged().block();
+        cluster.check();
 
         assertThat(tester.snapshot()).as(what).isNotEqualTo(before);
+    }
+
+    @Test
+    void errorFailsOnlyItsCommandWithAndWithoutACluster() {
+        Service service = service((act, tx) -> {
+                    tx.put(NUMBERS, "a", 1L);
+                    throw new AssertionError("a bug");
+                })
+                .build();
+        ServiceTester tester = ServiceTester.of(service);
+        var cluster = RaftCluster.simulated(service::machine);
+        ServiceClient client = ServiceClusters.client(cluster, "c1");
+
+        assertThatThrownBy(() -> tester.submit(new Act("a")))
+                .isInstanceOf(HandlerException.class)
+                .hasCauseInstanceOf(AssertionError.class);
+        assertThatThrownBy(() -> client.submit(new Act("a")).block()).isInstanceOf(HandlerException.class);
+
+        tester.submit(new Create());
+        client.submit(new Create()).block();
+        assertThat(tester.rows(NUMBERS)).isEmpty();
+        cluster.check();
     }
 
     @Test

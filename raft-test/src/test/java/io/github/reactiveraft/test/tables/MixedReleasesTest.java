@@ -55,16 +55,30 @@ class MixedReleasesTest {
         assertThat(shop.read(new Count()).block()).isEqualTo(1);
     }
 
+    @Seeds(2)
+    void changedHandlerLeavesThePastAsItIs(RaftClusters clusters) {
+        var cluster = clusters.simulated(Shop.FIRST::machine);
+        ServiceClient shop = ServiceClusters.client(cluster, "c1");
+        shop.submit(new Stock("pen", 10)).block();
+
+        cluster.nodes()
+                .forEach(node -> ServiceClusters.deploy(node, Shop.first(2).build()));
+        shop.submit(new Stock("ink", 10)).block();
+
+        assertThat(shop.read(new Get("pen")).block()).isEqualTo(new Item(10));
+        assertThat(shop.read(new Get("ink")).block()).isEqualTo(new Item(20));
+    }
+
     @Test
-    void releaseThatChangesACommandWithoutAFeatureIsFound() {
-        var cluster = RaftCluster.simulated(Shop.FIRST::machine);
-        ServiceClusters.deploy(cluster.node(2), Shop.first(2).build());
+    void changedHandlerIsFoundWhileTheClusterLogsCommands() {
+        var cluster = RaftCluster.simulated(Shop.first(1).holdUpgrade(true).build()::machine);
+        ServiceClusters.deploy(cluster.node(2), Shop.first(2).holdUpgrade(true).build());
 
         assertThatThrownBy(() -> ServiceClusters.client(cluster, "c1")
                         .submit(new Stock("pen", 10))
                         .then(cluster.awaitConverged())
                         .block())
-                .hasMessageContainingAll("Replicas differ", "Stock", "on n2", "isEnabled()");
+                .hasMessageContainingAll("Replicas differ", "Stock", "on n2", "still logs commands");
     }
 
     @Test

@@ -115,7 +115,7 @@ class ServiceTesterTest {
     }
 
     @Test
-    void releaseCanBeRolledBackOnlyBeforeTheSwitch() {
+    void migrationCanBeRolledBackOnlyBeforeTheSwitch() {
         shop.upgrade(Shop.second().holdUpgrade(true).build());
         shop.submit(new Stock("ink", 2));
         shop.upgrade(Shop.FIRST);
@@ -123,15 +123,45 @@ class ServiceTesterTest {
 
         assertThatThrownBy(() -> shop.upgrade(Shop.FIRST))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("Item.price");
+                .hasMessageContaining("prices");
         assertThat(shop.read(new GetPriced("ink"))).isEqualTo(new PricedItem(2, 50));
     }
 
     @Test
-    void releaseThatChangesACommandWithoutAFeatureIsFound() {
-        assertThatThrownBy(() -> shop.upgrade(Shop.first(2).build()))
-                .isInstanceOf(AssertionError.class)
-                .hasMessageContainingAll("Releases differ", "Stock", "isEnabled()");
+    void changedHandlerAffectsOnlyLaterCommands() {
+        shop.upgrade(Shop.first(2).build());
+        shop.submit(new Stock("ink", 10));
+
+        assertThat(shop.rows(Shop.ITEMS)).isEqualTo(Map.of("pen", new Item(10), "ink", new Item(20)));
+    }
+
+    @Test
+    void earlierReleaseKeepsAnAddedField() {
+        shop.upgrade(Shop.priced().build());
+        shop.submit(new Stock("pen", 1));
+
+        shop.upgrade(Shop.FIRST);
+        shop.submit(new Stock("pen", 2));
+        shop.upgrade(Shop.priced().build());
+
+        assertThat(shop.read(new GetPriced("pen"))).isEqualTo(new PricedItem(2, 5));
+    }
+
+    @Test
+    void keyGivesTheFirstOutcomeUntilItExpires() {
+        shop.submit(new Share("pen", 2), "k");
+        shop.submit(new Stock("pen", 20));
+        shop.restart();
+
+        assertThat(shop.submit(new Share("pen", 2), "k")).isEqualTo(5);
+        assertThatThrownBy(() -> shop.submit(new Share("pen", 1), "k"))
+                .isInstanceOfSatisfying(
+                        Refusal.class,
+                        refusal -> assertThat(refusal.reason(Refusal.KeyReused.class))
+                                .isPresent());
+        assertThatThrownBy(() -> shop.submit(new Share("pen", 1), "")).isInstanceOf(RaftException.Rejected.class);
+        shop.advance(Duration.ofDays(1));
+        assertThat(shop.submit(new Share("pen", 2), "k")).isEqualTo(10);
     }
 
     @Test

@@ -54,15 +54,19 @@ final class Shop {
                 .query(Get.class, (get, view) -> view.get(ITEMS, get.name()).orElseThrow());
     }
 
-    /** Adds a field, a query, and a migration that fails for a count of 0. */
-    static ServiceBuilder second() {
+    /** Adds a field and a query. */
+    static ServiceBuilder priced() {
         return common(PRICED, PricedItem::count)
                 .voidCommand(Stock.class, (stock, tx) -> tx.put(PRICED, stock.name(), new PricedItem(stock.count(), 5)))
                 .query(
                         GetPriced.class,
                         (get, view) -> view.get(PRICED, get.name()).orElseThrow())
-                .query(Count.class, (count, view) -> view.count(PRICED, Range.all()))
-                .migration(
+                .query(Count.class, (count, view) -> view.count(PRICED, Range.all()));
+    }
+
+    /** Also adds a migration, which fails for a count of 0. */
+    static ServiceBuilder second() {
+        return priced().migration(
                         "prices",
                         PRICED,
                         (row, tx) -> tx.put(

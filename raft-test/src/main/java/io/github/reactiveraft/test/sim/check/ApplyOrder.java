@@ -1,8 +1,10 @@
 package io.github.reactiveraft.test.sim.check;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.EntryType;
+import java.nio.ByteBuffer;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -78,5 +80,34 @@ public final class ApplyOrder {
                 () -> node + " applies command " + count + " behind command " + before);
         applied.put(node, count);
         return count;
+    }
+
+    /** What is left of a command after the parts in the no-ops before its entry, with which it must begin. */
+    ByteBuffer lastPart(NodeId node, EntryId id, ByteBuffer command) {
+        long first = id.index();
+        while (first > 1 && first <= committed.lastIndex() && isPart(first - 1)) {
+            first--;
+        }
+        ByteBuffer rest = command.duplicate();
+        for (long index = first; index < id.index(); index++) {
+            int length = Math.min(payloadBytes(index), rest.remaining());
+            Violation.unless(
+                    Fingerprint.of(rest.slice(rest.position(), length))
+                            == committed.at(index).payload(),
+                    RULE,
+                    () -> node + " applies the command at " + id + " without all of its parts");
+            rest.position(rest.position() + length);
+        }
+        return rest;
+    }
+
+    /** Any other no-op is empty, or carries a command version. */
+    private boolean isPart(long index) {
+        return committed.at(index).type() == EntryType.NOOP && payloadBytes(index) > Integer.BYTES;
+    }
+
+    private int payloadBytes(long index) {
+        return (int) (committed.at(index).byteCount() - committed.at(index - 1).byteCount())
+                - EntryBatch.ENTRY_OVERHEAD;
     }
 }

@@ -13,6 +13,7 @@ import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.spi.LogWrite;
 import io.github.reactiveraft.core.protocol.Effect;
 import io.github.reactiveraft.core.protocol.RaftView;
+import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -308,6 +309,11 @@ public final class SafetyChecks {
      */
     public long onApplied(NodeId node, EntryId id, long payload) {
         return applyOrder.onApplied(node, id, payload);
+    }
+
+    /** The same for an encoded command, which may have been logged in parts. */
+    public long onApplied(NodeId node, EntryId id, ByteBuffer command) {
+        return onApplied(node, id, Fingerprint.of(applyOrder.lastPart(node, id, command)));
     }
 
     /** A node's state becomes that of a snapshot; answers how many commands that stands for. */
