@@ -1,11 +1,13 @@
 package io.github.reactiveraft.test.chaos;
 
+import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.core.storage.StorageSettings;
 import io.github.reactiveraft.test.chaos.store.LsmMachine;
 import io.github.reactiveraft.test.chaos.store.MachineKind;
 import io.github.reactiveraft.test.chaos.store.MemoryDirectory;
 import io.github.reactiveraft.test.history.Verdict;
+import io.github.reactiveraft.test.sim.ClusterSpec;
 import io.github.reactiveraft.test.sim.Fault;
 import io.github.reactiveraft.test.sim.SimCluster;
 import io.github.reactiveraft.test.wire.RSocketCodec;
@@ -15,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
@@ -23,7 +26,7 @@ import reactor.core.Disposables;
 public final class ChaosRun {
 
     /** More than any client thinks and tries. */
-    private static final Duration LAST_ANSWERS = Duration.ofMinutes(5);
+    static final Duration LAST_ANSWERS = Duration.ofMinutes(5);
 
     private static final Duration LAST_CHANGES = Duration.ofSeconds(30);
 
@@ -52,27 +55,11 @@ public final class ChaosRun {
         this.reproduction = reproduction;
         Supplier<StateMachine<RegisterWrite, Integer, RegisterAnswer>> newest =
                 plan.mixesReleases() ? () -> RollingUpgrade.release(2) : this::machine;
-        this.cluster = SimCluster.of(
+        this.cluster = cluster(
+                plan,
+                plan.limits(),
                 newest,
-                spec -> spec.nodes(plan.nodeCount())
-                        .newcomers(plan.newcomerCount())
-                        .seed(plan.seed())
-                        .reproduction(reproduction)
-                        .network(plan.network())
-                        .temporaryDirectory(stores.path())
-                        .disks(StorageSettings.defaults().withSegmentBytes(plan.segmentBytes()))
-                        .snapshots(plan.snapshots())
-                        .settings(settings -> {
-                            settings.limits(plan.limits())
-                                    .sessions(plan.sessions())
-                                    .digests(DIGEST_ENTRY_COUNT);
-                            if (plan.has(Fault.READMIT_MEMBER)) {
-                                settings.readmitEmptyMembers();
-                            }
-                        }));
-        if (plan.has(Fault.CORRUPT_FRAME)) {
-            cluster.network().codec(new RSocketCodec());
-        }
+                spec -> spec.reproduction(reproduction).temporaryDirectory(stores.path()));
         this.machines = new Machines(plan, cluster);
         this.adversary = adversaries.of(plan, cluster, machines);
         this.clientChecks = ClientChecks.of(cluster);
@@ -98,21 +85,56 @@ public final class ChaosRun {
         return new ChaosRun(plan, reproduction, adversaries).run();
     }
 
+    /** The cluster of a plan, with further settings. */
+    static <C, Q, R> SimCluster<C, Q, R> cluster(
+            ChaosPlan plan, RaftLimits limits, Supplier<StateMachine<C, Q, R>> machines, Consumer<ClusterSpec> more) {
+        SimCluster<C, Q, R> cluster = SimCluster.of(
+                machines,
+                spec -> more.accept(spec.nodes(plan.nodeCount())
+                        .newcomers(plan.newcomerCount())
+                        .seed(plan.seed())
+                        .network(plan.network())
+                        .disks(StorageSettings.defaults().withSegmentBytes(plan.segmentBytes()))
+                        .snapshots(plan.snapshots())
+                        .settings(settings -> {
+                            settings.limits(limits).sessions(plan.sessions()).digests(DIGEST_ENTRY_COUNT);
+                            if (plan.has(Fault.READMIT_MEMBER)) {
+                                settings.readmitEmptyMembers();
+                            }
+                        })));
+        if (plan.has(Fault.CORRUPT_FRAME)) {
+            cluster.network().codec(new RSocketCodec());
+        }
+        return cluster;
+    }
+
     private ChaosReport run() {
+        try (stores) {
+            return report(plan, reproduction, cluster, this::judge, clientChecks::operationCount);
+        }
+    }
+
+    private Optional<String> judge() {
+        Verdict verdict = act();
+        Finding.unless(!(verdict instanceof Verdict.Violated), () -> "Not linearizable: " + verdict);
+        return verdict.isLinearizable() ? Optional.empty() : Optional.of(verdict.toString());
+    }
+
+    /** @param run throws what is violated, and returns why it has come to no verdict */
+    static ChaosReport report(
+            ChaosPlan plan,
+            String reproduction,
+            SimCluster<?, ?, ?> cluster,
+            Supplier<Optional<String>> run,
+            IntSupplier operationCount) {
         Optional<String> violation = Optional.empty();
         Optional<String> doubt = Optional.empty();
-        try (stores) {
-            Verdict verdict = act();
-            if (verdict instanceof Verdict.Violated) {
-                cluster.simulation().fail(new AssertionError("Not linearizable: " + verdict));
-                cluster.advance(Duration.ZERO);
-            } else if (!verdict.isLinearizable()) {
-                doubt = Optional.of(verdict.toString());
-            }
+        try {
+            doubt = run.get();
         } catch (RuntimeException | AssertionError failure) {
-            violation = Optional.of(told(failure));
+            violation = Optional.of(told(cluster, failure));
         }
-        countCuts();
+        countCuts(cluster);
         return new ChaosReport(
                 plan.seed(),
                 reproduction,
@@ -120,7 +142,7 @@ public final class ChaosRun {
                 plan.faults(),
                 cluster.faults().counts(),
                 Collections.emptySortedMap(),
-                clientChecks.operationCount(),
+                operationCount.getAsInt(),
                 cluster.checks().takenOverCount(),
                 cluster.simulation().traceHash(),
                 violation,
@@ -128,7 +150,7 @@ public final class ChaosRun {
     }
 
     /** A failure of the run as its simulation tells it: with seed, instant and what happened last. */
-    private String told(Throwable failure) {
+    private static String told(SimCluster<?, ?, ?> cluster, Throwable failure) {
         cluster.simulation().fail(failure);
         try {
             cluster.advance(Duration.ZERO);
@@ -153,7 +175,7 @@ public final class ChaosRun {
         Finding.unless(
                 cluster.runUntil(() -> runningClientCount == 0, LAST_ANSWERS),
                 () -> "A client got no answer and did not give up, " + LAST_ANSWERS + " after all faults");
-        Convergence convergence = new Convergence(cluster, machines, client(plan.clientCount() + 1));
+        Convergence convergence = new Convergence(cluster, machines, client(plan.clientCount() + 1)::mustSucceed);
         convergence.check();
         if (plan.machineKind() == MachineKind.FILES) {
             new ContentChecks(cluster).check(plan, machines.members(), convergence::operate);
@@ -212,7 +234,7 @@ public final class ChaosRun {
         watching.dispose();
     }
 
-    private void countCuts() {
+    private static void countCuts(SimCluster<?, ?, ?> cluster) {
         for (int node = 0; node < cluster.size(); node++) {
             cluster.faults().counts().add(Fault.TORN_WRITE, cluster.disk(node).tornCount());
             cluster.faults().counts().add(Fault.LOST_WRITE, cluster.disk(node).lostCount());

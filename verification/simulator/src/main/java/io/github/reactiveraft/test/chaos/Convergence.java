@@ -9,6 +9,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import reactor.core.publisher.Mono;
 
 /**
  * The second phase: everything is healed, and a cluster with a majority of sound members has to come back; first
@@ -23,14 +26,15 @@ final class Convergence {
     private static final Duration QUIET = Duration.ofSeconds(10);
     private static final int OPERATION_COUNT = 10;
 
-    private final SimCluster<RegisterWrite, Integer, RegisterAnswer> cluster;
+    private final SimCluster<?, ?, ?> cluster;
     private final Machines machines;
-    private final ChaosClient client;
+    private final Function<IntPredicate, Mono<Void>> operation;
 
-    Convergence(SimCluster<RegisterWrite, Integer, RegisterAnswer> cluster, Machines machines, ChaosClient client) {
+    /** @param operation writes and reads through the given members until both have succeeded */
+    Convergence(SimCluster<?, ?, ?> cluster, Machines machines, Function<IntPredicate, Mono<Void>> operation) {
         this.cluster = cluster;
         this.machines = machines;
-        this.client = client;
+        this.operation = operation;
     }
 
     void check() {
@@ -93,7 +97,8 @@ final class Convergence {
     /** Runs one operation, which must succeed. */
     void operate() {
         boolean[] isOver = new boolean[1];
-        client.mustSucceed(machines.trusted()::contains)
+        operation
+                .apply(machines.trusted()::contains)
                 .subscribe(none -> {}, cluster.simulation()::fail, () -> isOver[0] = true);
         await(OPERATION_LIMIT, "the end of an operation", () -> isOver[0]);
     }
@@ -149,7 +154,7 @@ final class Convergence {
     private String states() {
         StringBuilder lines = new StringBuilder();
         for (int node = 0; node < cluster.size(); node++) {
-            Optional<RaftNode<RegisterWrite, Integer, RegisterAnswer>> running = cluster.node(node);
+            Optional<? extends RaftNode<?, ?, ?>> running = cluster.node(node);
             lines.append("\n  ")
                     .append(cluster.id(node))
                     .append(machines.trusted().contains(node) ? " " : " (given up) ")

@@ -27,7 +27,7 @@ import reactor.core.scheduler.Scheduler;
  */
 final class Machines {
 
-    private final SimCluster<RegisterWrite, Integer, RegisterAnswer> cluster;
+    private final SimCluster<?, ?, ?> cluster;
     private final int initialMemberCount;
     private final Recognition recognition;
     private final RandomGenerator random;
@@ -49,7 +49,7 @@ final class Machines {
     /** What was done to a member's disk that may stop it. */
     private final InjectedDiskFaults diskFaults = new InjectedDiskFaults();
 
-    Machines(ChaosPlan plan, SimCluster<RegisterWrite, Integer, RegisterAnswer> cluster) {
+    Machines(ChaosPlan plan, SimCluster<?, ?, ?> cluster) {
         this.cluster = cluster;
         this.initialMemberCount = plan.nodeCount();
         this.recognition = new Recognition(cluster, this, plan);
@@ -91,7 +91,7 @@ final class Machines {
         return cluster.isUp(node);
     }
 
-    Optional<RaftNode<RegisterWrite, Integer, RegisterAnswer>> node(int node) {
+    Optional<? extends RaftNode<?, ?, ?>> node(int node) {
         return cluster.node(node);
     }
 
@@ -140,7 +140,7 @@ final class Machines {
 
     /** Asks a member to stop by itself, and starts it again some time after it has; answers whether it ran. */
     boolean stop(int node) {
-        Optional<RaftNode<RegisterWrite, Integer, RegisterAnswer>> running = node(node);
+        Optional<? extends RaftNode<?, ?, ?>> running = node(node);
         running.ifPresent(stopping -> leaving.add(node));
         running.ifPresent(stopping -> stopping.close()
                 .subscribe(

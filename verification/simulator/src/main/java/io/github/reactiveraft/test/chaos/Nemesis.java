@@ -32,7 +32,7 @@ final class Nemesis implements Adversary {
     private final List<Fault> choices;
     private boolean isOver;
 
-    Nemesis(ChaosPlan plan, SimCluster<RegisterWrite, Integer, RegisterAnswer> cluster, Machines machines) {
+    Nemesis(ChaosPlan plan, SimCluster<?, ?, ?> cluster, Machines machines) {
         this.plan = plan;
         this.cluster = cluster;
         this.machines = machines;

@@ -32,7 +32,7 @@ final class Operators {
     private static final int MOST_VOTERS = 7;
     private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
 
-    private final SimCluster<RegisterWrite, Integer, RegisterAnswer> cluster;
+    private final SimCluster<?, ?, ?> cluster;
     private final Machines machines;
     private final RandomGenerator random;
     private final Scheduler world;
@@ -40,7 +40,7 @@ final class Operators {
     private final Disposable.Composite orders = Disposables.composite();
     private String refusal = "nothing was refused";
 
-    Operators(SimCluster<RegisterWrite, Integer, RegisterAnswer> cluster, Machines machines, Timer timer) {
+    Operators(SimCluster<?, ?, ?> cluster, Machines machines, Timer timer) {
         this.cluster = cluster;
         this.machines = machines;
         this.random = cluster.simulation().random("operators");
@@ -164,11 +164,11 @@ final class Operators {
     }
 
     /** Any member that is up. */
-    private Optional<RaftNode<RegisterWrite, Integer, RegisterAnswer>> server() {
-        List<RaftNode<RegisterWrite, Integer, RegisterAnswer>> members = IntStream.range(0, cluster.size())
+    private Optional<RaftNode<?, ?, ?>> server() {
+        List<RaftNode<?, ?, ?>> members = IntStream.range(0, cluster.size())
                 .filter(node -> !cluster.checks().isOutside(cluster.id(node)))
-                .mapToObj(cluster::node)
-                .flatMap(Optional::stream)
+                .boxed()
+                .<RaftNode<?, ?, ?>>flatMap(node -> cluster.node(node).stream())
                 .toList();
         return members.isEmpty() ? Optional.empty() : Optional.of(members.get(random.nextInt(members.size())));
     }

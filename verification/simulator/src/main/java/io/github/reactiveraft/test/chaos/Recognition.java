@@ -13,7 +13,7 @@ import java.util.TreeSet;
 /** Tells whether the members find each other, and recognise each other's data. */
 final class Recognition {
 
-    private final SimCluster<RegisterWrite, Integer, RegisterAnswer> cluster;
+    private final SimCluster<?, ?, ?> cluster;
     private final Machines machines;
     private final int initialMemberCount;
     private final boolean isReadmitting;
@@ -21,7 +21,7 @@ final class Recognition {
     /** The nodes that have had something to lose. */
     private final Set<NodeId> withData = new TreeSet<>();
 
-    Recognition(SimCluster<RegisterWrite, Integer, RegisterAnswer> cluster, Machines machines, ChaosPlan plan) {
+    Recognition(SimCluster<?, ?, ?> cluster, Machines machines, ChaosPlan plan) {
         this.cluster = cluster;
         this.machines = machines;
         this.initialMemberCount = plan.nodeCount();

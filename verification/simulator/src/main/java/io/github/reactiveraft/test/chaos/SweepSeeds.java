@@ -7,16 +7,25 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Decides which kind of run a seed of the sweep stands for: in every fourth, an operator makes mistakes. */
+/**
+ * Decides which kind of run a seed of the sweep stands for: in every fourth, an operator makes mistakes, and in every
+ * eighth, releases of a service are deployed.
+ */
 public final class SweepSeeds {
 
     private static final int MISTAKES_EVERY = 4;
+    private static final int DEPLOYS_EVERY = 8;
 
     private SweepSeeds() {}
 
     /** Whether the seed draws a {@link MistakePlan}, and not a {@link ChaosPlan}. */
     public static boolean hasMistakes(long seed) {
         return Math.floorMod(seed, MISTAKES_EVERY) == 1;
+    }
+
+    /** Whether the seed's {@link ChaosPlan} is run with a service, whose releases change all the time. */
+    public static boolean hasDeploys(long seed) {
+        return Math.floorMod(seed, DEPLOYS_EVERY) == 3;
     }
 
     /** The nth seed with mistakes, counted from 0, that is not less than {@code from}. */
@@ -30,6 +39,9 @@ public final class SweepSeeds {
      * @param reproduction how to repeat it, for people: best the command line
      */
     public static ChaosReport run(long seed, String reproduction) {
+        if (hasDeploys(seed)) {
+            return new DeployRun(ChaosPlan.of(seed), reproduction).run();
+        }
         return hasMistakes(seed)
                 ? report(
                         seed,
@@ -40,6 +52,11 @@ public final class SweepSeeds {
 
     /** Runs a seed on this thread, and hands over everything that happens, one event a line. */
     public static ChaosReport replay(long seed, String reproduction, Consumer<String> events) {
+        if (hasDeploys(seed)) {
+            return new DeployRun(ChaosPlan.of(seed), reproduction)
+                    .listen(events)
+                    .run();
+        }
         return hasMistakes(seed)
                 ? report(
                         seed,

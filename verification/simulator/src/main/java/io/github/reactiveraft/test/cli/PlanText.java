@@ -38,9 +38,14 @@ final class PlanText {
                 NumberFormats.format(
                         "Seed %d: %d members for %d s, then everything is healed and they have to come back.",
                         plan.seed(), plan.nodeCount(), plan.duration().toSeconds()),
-                NumberFormats.format(
-                        "Clients: %d, which share %d registers and think for %d ms on average.",
-                        plan.clientCount(), plan.keyCount(), plan.thinkTime().toMillis()),
+                SweepSeeds.hasDeploys(plan.seed())
+                        ? "Clients: " + plan.clientCount()
+                                + " of a service, whose releases are deployed and rolled back. Its entries may be smaller than below."
+                        : NumberFormats.format(
+                                "Clients: %d, which share %d registers and think for %d ms on average.",
+                                plan.clientCount(),
+                                plan.keyCount(),
+                                plan.thinkTime().toMillis()),
                 NumberFormats.format(
                         "Network: %s; what cannot get through ends as %s; by chance, loss %.4f and %.4f, duplicates %.4f "
                                 + "(%.2f of them late), damage %.4f, resets per minute %.1f.",

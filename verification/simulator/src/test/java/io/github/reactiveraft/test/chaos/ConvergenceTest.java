@@ -19,7 +19,7 @@ class ConvergenceTest {
 
     private final ChaosBench bench = ChaosBench.of(ChaosBench.plan(2));
     private final Scheduler world = bench.cluster.simulation().scheduler();
-    private final Convergence convergence = new Convergence(bench.cluster, bench.machines, bench.client());
+    private final Convergence convergence = new Convergence(bench.cluster, bench.machines, bench.client()::mustSucceed);
 
     private void isolate(int node) {
         bench.cluster.disconnect(node);

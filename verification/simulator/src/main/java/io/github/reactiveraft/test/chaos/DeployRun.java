@@ -1,0 +1,203 @@
+package io.github.reactiveraft.test.chaos;
+
+import io.github.reactiveraft.api.ApplyContext;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftLimits;
+import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.test.replicas.ForwardingMachine;
+import io.github.reactiveraft.test.sim.SimCluster;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.reactivestreams.Publisher;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * One run of a plan with a service, whose members get random releases of {@link Payments} all the time. An operator
+ * also transfers the leadership. Some runs log writes in parts, and some begin at feature level 1.
+ */
+final class DeployRun {
+
+    private static final int SMALL_ENTRY_BYTES = 1_000;
+    private static final int LONGEST_PAUSE_MILLIS = 4_000;
+    private static final ServiceMessage STATUS = ServiceMessage.of("{\"raft-status\":{}}");
+    private static final Pattern MAY_CHANGE = Pattern.compile("\"handlersMayChangeFrom\":\\d");
+    private static final Pattern INDEX = Pattern.compile("\"index\":(\\d+)");
+
+    private final ChaosPlan plan;
+    private final String reproduction;
+    private final SplittableRandom random;
+    private final RaftLimits limits;
+    private final boolean beginsAtLevelOne;
+    private final SimCluster<ServiceMessage, ServiceMessage, ServiceMessage> cluster;
+    private final Machines machines;
+    private final PaymentClients clients;
+
+    /** The outcomes that were installed. A repetition of a key gives one of them again, at a later index. */
+    private final Set<String> outcomes = new TreeSet<>();
+
+    private boolean mayHandlersChange;
+    private boolean isOver;
+
+    DeployRun(ChaosPlan plan, String reproduction) {
+        this.plan = plan;
+        this.reproduction = reproduction;
+        this.random = new SplittableRandom(plan.seed()).split().split();
+        this.limits = random.nextBoolean() ? plan.limits().withEntryBytes(SMALL_ENTRY_BYTES) : plan.limits();
+        this.beginsAtLevelOne = random.nextInt(3) == 0;
+        this.cluster = ChaosRun.cluster(
+                plan,
+                limits,
+                beginsAtLevelOne ? () -> new IndexCheck(Payments.deterministic().machine()) : release(false),
+                spec -> spec.reproduction(reproduction));
+        this.machines = new Machines(plan, cluster);
+        this.clients = new PaymentClients(plan, cluster);
+    }
+
+    /** Hands over everything that happens, one event a line. */
+    DeployRun listen(Consumer<String> events) {
+        cluster.simulation().listen(events);
+        return this;
+    }
+
+    ChaosReport run() {
+        return ChaosRun.report(plan, reproduction, cluster, this::act, clients::operationCount);
+    }
+
+    private Optional<String> act() {
+        Nemesis nemesis = new Nemesis(plan, cluster, machines);
+        if (beginsAtLevelOne) {
+            cluster.maxFeatureLevel(1);
+            later(plan.duration().toMillis() / 5, this::allowLevelTwo);
+        }
+        nemesis.start();
+        cluster.startAll();
+        operate();
+        later(plan.duration().toMillis(), () -> {
+            nemesis.end();
+            isOver = true;
+        });
+        await(
+                "The clients",
+                Flux.range(0, plan.clientCount())
+                        .flatMap(number -> clients.run(() -> !isOver))
+                        .then(),
+                plan.duration().plus(ChaosRun.LAST_ANSWERS));
+        new Convergence(cluster, machines, members -> clients.mustSucceed(members, mayHandlersChange)).check();
+        int member = machines.members().get(0);
+        await("The status", readStatus(cluster.node(member).orElseThrow()), ChaosRun.LAST_ANSWERS);
+        Finding.unless(mayHandlersChange, () -> "The status never says that handlers may change");
+        await("Reading the journal", clients.judge(member), ChaosRun.LAST_ANSWERS);
+        return Optional.empty();
+    }
+
+    private void allowLevelTwo() {
+        cluster.maxFeatureLevel(2);
+        for (int node = 0; node < cluster.size(); node++) {
+            int restarted = node;
+            later(random.nextInt(LONGEST_PAUSE_MILLIS), () -> machines.crash(restarted, false));
+        }
+    }
+
+    private void operate() {
+        int node = random.nextInt(cluster.size());
+        cluster.node(node).ifPresent(up -> {
+            Mono<?> order = mayHandlersChange
+                    ? up.admin().transferLeadership(cluster.id(random.nextInt(cluster.size())))
+                    : readStatus(up);
+            order.onErrorComplete(RaftException.class).subscribe(done -> {}, cluster.simulation()::fail);
+        });
+        if (mayHandlersChange && random.nextInt(3) == 0) {
+            deploy(random.nextInt(cluster.size()));
+        }
+        later(random.nextInt(LONGEST_PAUSE_MILLIS), this::operate);
+    }
+
+    private Mono<Void> readStatus(RaftNode<ServiceMessage, ServiceMessage, ServiceMessage> node) {
+        return node.read(STATUS)
+                .doOnNext(status ->
+                        mayHandlersChange |= MAY_CHANGE.matcher(status.json()).find())
+                .then();
+    }
+
+    private void deploy(int node) {
+        boolean hasAdditions = random.nextBoolean();
+        cluster.simulation()
+                .note(cluster.id(node) + " gets a release " + (hasAdditions ? "with" : "without") + " additions");
+        cluster.install(node, release(hasAdditions));
+        if (random.nextBoolean()) {
+            machines.stop(node);
+        } else {
+            machines.crash(node, false);
+        }
+    }
+
+    private Supplier<StateMachine<ServiceMessage, ServiceMessage, ServiceMessage>> release(boolean hasAdditions) {
+        int fee = random.nextInt(50);
+        return () -> new IndexCheck(
+                Payments.release(fee, hasAdditions, random.split()).machine());
+    }
+
+    private void later(long millis, Runnable action) {
+        machines.world()
+                .schedule(
+                        () -> {
+                            if (!isOver) {
+                                action.run();
+                            }
+                        },
+                        millis,
+                        TimeUnit.MILLISECONDS);
+    }
+
+    private void await(String what, Mono<Void> work, Duration limit) {
+        Disposable running = work.subscribe(none -> {}, cluster.simulation()::fail);
+        Finding.unless(cluster.runUntil(running::isDisposed, limit), () -> what + " did not finish in " + limit);
+        cluster.advance(Duration.ZERO);
+    }
+
+    /** Requires that the index in a receipt is that of the first entry of its writes. */
+    private final class IndexCheck extends ForwardingMachine<ServiceMessage, ServiceMessage, ServiceMessage> {
+
+        private final StateMachine<ServiceMessage, ServiceMessage, ServiceMessage> machine;
+
+        IndexCheck(StateMachine<ServiceMessage, ServiceMessage, ServiceMessage> machine) {
+            super(machine);
+            this.machine = machine;
+        }
+
+        @Override
+        public ServiceMessage apply(ServiceMessage command, ApplyContext<ServiceMessage> context) {
+            long first = context.index() - (commandCodec().encode(command).length - 1) / limits.entryBytes();
+            ServiceMessage outcome = machine.apply(command, context);
+            Matcher index = INDEX.matcher(outcome.json());
+            if (index.find() && outcomes.add(outcome.json()) && Long.parseLong(index.group(1)) != first) {
+                cluster.simulation()
+                        .fail(new AssertionError("The command at index " + first + " gives " + outcome.json()));
+            }
+            return outcome;
+        }
+
+        @Override
+        public Publisher<ByteBuffer> snapshot() {
+            return machine.snapshot();
+        }
+
+        @Override
+        public Mono<Void> restore(Flux<ByteBuffer> chunks) {
+            return machine.restore(chunks);
+        }
+    }
+}
