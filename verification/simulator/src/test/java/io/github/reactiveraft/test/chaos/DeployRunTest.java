@@ -2,8 +2,12 @@ package io.github.reactiveraft.test.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.test.disk.Quiet;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Some of the sweep's seeds with deploys, for a shorter time. */
 @ExtendWith(Quiet.class)
