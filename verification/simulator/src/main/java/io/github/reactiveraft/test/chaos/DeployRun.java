@@ -98,7 +98,9 @@ final class DeployRun {
         new Convergence(cluster, machines, members -> clients.mustSucceed(members, mayHandlersChange)).check();
         int member = machines.members().get(0);
         await("The status", readStatus(cluster.node(member).orElseThrow()), ChaosRun.LAST_ANSWERS);
-        Finding.unless(mayHandlersChange, () -> "The status never says that handlers may change");
+        // A member that is lost for good holds the switch up.
+        boolean isHeldUp = beginsAtLevelOne && machines.trusted().size() < cluster.size();
+        Finding.unless(mayHandlersChange || isHeldUp, () -> "The status never says that handlers may change");
         await("Reading the journal", clients.judge(member), ChaosRun.LAST_ANSWERS);
         return Optional.empty();
     }
