@@ -103,9 +103,10 @@ record Mutant(String name, SortedMap<String, String> labels, List<SourceChange> 
         return classes.isEmpty() ? List.of() : List.of(classes.split("[,\\s]+", -1));
     }
 
-    /** The simulator and the lab run state machines of their own, so they cannot find such a one. */
+    /** The simulations run little of these state machines, so they search only if no test is named. */
     boolean isOfLibraryMachine() {
-        return changes.stream().allMatch(change -> change.path().matches("raft-(recipes|tables)/.*"));
+        return !killedBy().isEmpty()
+                && changes.stream().allMatch(change -> change.path().matches("raft-(recipes|tables)/.*"));
     }
 
     /** The simulations of a single group would search for these in vain. */
