@@ -32,6 +32,7 @@ record HostSettings(SettingValues values) {
                 values.checked(() -> host.threads(loops, blocking), Setting.LOOP_THREADS, Setting.BLOCKING_THREADS);
         tuned = tuning.ifSet(tuned, Setting.ZONE, values::text, HostServer::zone);
         tuned = tuning.ifSet(tuned, Setting.HOST_MEMORY, values::number, HostServer::memory);
+        tuned = tuning.ifSet(tuned, Setting.MAX_FEATURE_LEVEL, values::smallNumber, HostServer::maxFeatureLevel);
         return tuning.ifSet(tuned, Setting.WARM_UP, values::isOn, HostServer::warmUp);
     }
 
@@ -44,7 +45,7 @@ record HostSettings(SettingValues values) {
         refuse(Setting.STORE_MEMORY, "its groups keep their rows on the heap");
         refuse(Setting.GROUP, "each group gets its name when it is created");
         refuse(Setting.SEGMENT_BYTES, "its log files start small and grow");
-        refuse(Setting.MAX_FEATURE_LEVEL, "it needs all features of this release");
+
         if (values.isOn(Setting.UNSAFE_NO_SESSIONS)) {
             refuse(Setting.UNSAFE_NO_SESSIONS, "the clients of its groups always have sessions");
         }

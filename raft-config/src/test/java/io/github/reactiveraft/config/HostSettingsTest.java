@@ -14,7 +14,7 @@ class HostSettingsTest {
         "store-memory, 1GiB, does not apply to a host",
         "group, orders, does not apply to a host",
         "segment-bytes, 1MiB, does not apply to a host",
-        "max-feature-level, 0, does not apply to a host",
+        "max-feature-level, 0, is not valid",
         "unsafe-no-sessions, on, does not apply to a host",
         "forwarding, off, does not apply to a host",
         "strict-bootstrap, off, does not apply to a host",

@@ -21,6 +21,7 @@ import io.github.reactiveraft.core.internal.host.replica.SerialScheduler;
 import io.github.reactiveraft.core.runtime.IoLane;
 import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.runtime.StepObserver;
+import io.github.reactiveraft.core.runtime.internal.identity.ClusterOptions;
 import io.github.reactiveraft.core.storage.HostStorage;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -134,6 +135,18 @@ public final class HostServer {
         return with(next -> next.memoryBytes = bytes);
     }
 
+    /**
+     * Holds back the features above a level in every group on this host; see {@link RaftServer#maxFeatureLevel}.
+     *
+     * @throws IllegalArgumentException if the level is below 1, because groups need their ids
+     */
+    public HostServer maxFeatureLevel(int level) {
+        if (level < ClusterOptions.LEVEL_WITH_ID) {
+            throw new IllegalArgumentException("A host needs feature level 1 or more, but it is " + level);
+        }
+        return with(next -> next.node.options = next.node.options.withMaxFeatureLevel(level));
+    }
+
     /** See {@link RaftServer#checkpointCodec}. */
     public HostServer checkpointCodec(CheckpointCodec codec) {
         return with(next -> next.node.codec = codec);
@@ -240,6 +253,7 @@ public final class HostServer {
         return new IoLane(threads.starts())
                 .<StateMachine<?, ?, ?>>call(() ->
                         Objects.requireNonNull(machines.apply(replica.group()), "The kind's function returned null"))
+                .doOnNext(machine -> machine.leaderExecution().ifPresent(replica::executesWith))
                 .flatMap(machine -> new RaftServer<>(machine, own, hosted)
                         .transport(replica.transport())
                         .storage(storage.log(replica.group()))

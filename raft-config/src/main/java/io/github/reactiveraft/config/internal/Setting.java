@@ -38,7 +38,8 @@ public enum Setting {
             COUNT,
             null,
             "Do not switch on features above this level, so that an upgrade can be rolled back. Level 0 is release"
-                    + " 0.2; level 1 gives the cluster its id."),
+                    + " 0.2; level 1 is release 0.3, gives the cluster its id, and is the least for a host; at level 2,"
+                    + " only the leader runs the handlers of a service."),
     GROUP(TEXT, "main", "The consensus group."),
     WARM_UP(FLAG, "on", "Whether a fail-over runs in memory at the start, so that the first real one is faster."),
 

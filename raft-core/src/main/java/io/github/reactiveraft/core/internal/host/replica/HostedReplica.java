@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.LocalReplica;
 import io.github.reactiveraft.api.spi.HostTransport;
+import io.github.reactiveraft.api.spi.LeaderExecution;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.internal.host.catalog.CatalogGroup;
 import io.github.reactiveraft.core.internal.host.plan.ClusterView;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
@@ -48,6 +50,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
     private long keptBytes;
     private int watchBytes = Integer.MAX_VALUE;
     private volatile String moveRefusal = "";
+    private volatile @Nullable LeaderExecution execution;
 
     public HostedReplica(
             CatalogGroup entry,
@@ -119,6 +122,11 @@ public final class HostedReplica implements LocalReplica, GroupHost {
         moveRefusal = reason;
     }
 
+    /** Before the start, and only if the leader executes the commands. */
+    public void executesWith(LeaderExecution leaderExecution) {
+        execution = leaderExecution;
+    }
+
     public HostReport.Replica report() {
         RaftStatus status = node().status();
         String problem = "";
@@ -141,6 +149,10 @@ public final class HostedReplica implements LocalReplica, GroupHost {
         HostReport.State unready =
                 isReady || view().binding().isBound() ? HostReport.State.RUNNING : HostReport.State.EMPTY;
         boolean leads = status.role() == Role.LEADER;
+        // The replica stays ready, as a single node does, because its other handlers still run.
+        if (problem.isEmpty() && execution != null) {
+            problem = execution.restartReason().orElse("");
+        }
         return new HostReport.Replica(
                 leads ? status.term() : 0,
                 isReady ? HostReport.State.READY : unready,
