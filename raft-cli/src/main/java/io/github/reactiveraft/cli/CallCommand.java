@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import reactor.core.publisher.Mono;
 import tools.jackson.databind.util.RawValue;
 
 @Command(
@@ -43,7 +42,8 @@ final class CallCommand extends ServiceCommand {
     private static final int HANDLER_FAILED = 6;
     private static final int OUTCOME_UNKNOWN = 7;
 
-    private static final Set<String> BUILT_IN_QUERIES = Set.of("raft-status", "raft-head", "raft-rows", "raft-backlog");
+    private static final Set<String> BUILT_IN_QUERIES =
+            Set.of("raft-status", "raft-head", "raft-rows", "raft-backlog", "raft-failed");
 
     @Parameters(
             index = "0",
@@ -66,16 +66,24 @@ final class CallCommand extends ServiceCommand {
             description = "Read the fields from this file, in UTF-8 or UTF-16.")
     private @Nullable Path file;
 
+    @Option(
+            names = "--idempotency-key",
+            paramLabel = "KEY",
+            converter = RecipeCommand.Exact.class,
+            description =
+                    "Run the command once for this key of 1 to 255 characters; a repetition gets the first outcome.")
+    private @Nullable String key;
+
     private record Refused(String error, String message, String type, RawValue reason) {}
 
     private record Failed(String error, String message) {}
 
     @Override
     protected int run() {
-        ServiceMessage request = ServiceMessage.of("{" + Json.line(name) + ":" + fields() + "}");
+        String request = "{" + Json.line(name) + ":" + fields() + "}";
         return withService((client, status) -> {
             try {
-                return show(outcome(await(send(request, client, status))));
+                return show(call(request, client, status));
             } catch (RaftException.Denied denied) {
                 throw denied;
             } catch (RaftException.Rejected rejected) {
@@ -85,7 +93,8 @@ final class CallCommand extends ServiceCommand {
                 if (failure.isDefinitelyNotDone()) {
                     throw failure;
                 }
-                report(failure, "The command may have run, so check before you repeat it: " + failure.getMessage());
+                String advice = key == null ? "check before you repeat it" : "repeat it only with the same key";
+                report(failure, "The command may have run, so " + advice + ": " + failure.getMessage());
                 return OUTCOME_UNKNOWN;
             }
         });
@@ -122,19 +131,23 @@ final class CallCommand extends ServiceCommand {
         }
     }
 
-    private Mono<ServiceMessage> send(
-            ServiceMessage request,
-            RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> client,
-            JsonText status) {
+    private Map.Entry<String, JsonText> call(
+            String request, RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> client, JsonText status) {
         List<String> queries = ServiceStatusCommand.strings(status.field("queries"));
         if (queries.contains(name) || BUILT_IN_QUERIES.contains(name)) {
-            return client.read(request);
+            if (key != null) {
+                throw new IllegalArgumentException("--idempotency-key is for commands, but " + name + " is a query");
+            }
+            return send(() -> client.read(ServiceMessage.of(request)));
         }
         List<String> commands = ServiceStatusCommand.commands(status);
         // The leader says when a command of the next release can be sent.
         if (commands.contains(name)
                 || ServiceStatusCommand.strings(status.field("pending")).contains("add command " + name)) {
-            return client.submit(request);
+            String command = key == null
+                    ? request
+                    : "{\"raft-once\":{\"key\":" + Json.line(key) + ",\"command\":" + request + "}}";
+            return send(() -> client.submit(ServiceMessage.of(command)));
         }
         throw new RaftException.Rejected(
                 "The service " + status.field("service").string() + " has no command or query '" + name + "', only "
@@ -148,8 +161,7 @@ final class CallCommand extends ServiceCommand {
                     outcome.getValue().fields().entrySet().iterator().next();
             String type = reason.getKey();
             JsonText fields = reason.getValue();
-            String message = "Refused: "
-                    + (type.equals("raft-Message") ? fields.field("text").string() : type + " " + fields.text());
+            String message = "Refused: " + describeRefusal(outcome.getValue());
             return fail(new Refused("Refusal", message, type, new RawValue(fields.text())), message, ExitCodes.REFUSED);
         } else if (outcome.getKey().equals("failed")) {
             String message = outcome.getValue().string();

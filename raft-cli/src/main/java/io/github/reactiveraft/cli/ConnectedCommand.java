@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.cli.report.ReportingCommand;
+import java.time.Duration;
 import java.util.function.ToIntFunction;
 import picocli.CommandLine.Mixin;
 
@@ -12,6 +13,10 @@ abstract class ConnectedCommand extends ReportingCommand {
 
     @Mixin
     private ConnectionOptions connection = new ConnectionOptions();
+
+    final Duration timeout() {
+        return connection.timeout();
+    }
 
     /** Returns the exit code of the work. */
     final <C, Q, R> int connected(Codecs<C, Q, R> codecs, ToIntFunction<RaftClient<C, Q, R>> work) {

@@ -86,6 +86,10 @@ final class ConnectionOptions {
         return given(clusterId, "RAFT_CLUSTER_ID", app).map(id -> ClusterId.parse(id.strip()));
     }
 
+    Duration timeout() {
+        return timeout;
+    }
+
     String group() {
         return group;
     }

@@ -46,6 +46,7 @@ import picocli.CommandLine.ScopeType;
             CallCommand.class,
             TableCommand.class,
             ServiceStatusCommand.class,
+            FailedCommand.class,
             NamesCommand.class,
             HoldersCommand.class,
             SessionsCommand.class,

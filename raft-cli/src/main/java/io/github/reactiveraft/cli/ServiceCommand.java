@@ -2,15 +2,21 @@ package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
+import java.time.Duration;
 import java.util.Map;
+import java.util.function.Supplier;
+import reactor.core.publisher.Mono;
 import tools.jackson.databind.util.RawValue;
 
 /** Works with a running service, by the JSON protocol of docs/reference/protocol.md. */
 abstract class ServiceCommand extends ConnectedCommand {
 
     private static final ServiceMessage STATUS = ServiceMessage.of("{\"raft-status\":{}}");
+
+    private static final Duration PAUSE = Duration.ofMillis(200);
 
     /** Does the work, and returns the exit code. */
     interface Work {
@@ -53,8 +59,23 @@ abstract class ServiceCommand extends ConnectedCommand {
                 cause);
     }
 
+    /**
+     * Sends a request until its outcome is not "unavailable", or the pauses add up to the timeout.
+     *
+     * @param request is asked for each attempt, because a session would repeat the outcome of the same command
+     */
+    final Map.Entry<String, JsonText> send(Supplier<Mono<ServiceMessage>> request) {
+        Map.Entry<String, JsonText> outcome = outcome(await(request.get()));
+        for (long left = timeout().dividedBy(PAUSE);
+                left > 0 && outcome.getKey().equals("unavailable");
+                left--) {
+            outcome = outcome(await(Mono.delay(PAUSE, SharedSchedulers.timers()).then(request.get())));
+        }
+        return outcome;
+    }
+
     /** The one field of an answer, whose name says how the request has ended. */
-    static Map.Entry<String, JsonText> outcome(ServiceMessage answer) {
+    private static Map.Entry<String, JsonText> outcome(ServiceMessage answer) {
         return new JsonText(answer.json()).fields().entrySet().iterator().next();
     }
 
@@ -70,6 +91,15 @@ abstract class ServiceCommand extends ConnectedCommand {
                         "This release of raft does not know the outcome '" + outcome.getKey() + "': " + value.text(),
                         null);
         };
+    }
+
+    /** The reason of the outcome "refused", for people. */
+    static String describeRefusal(JsonText refused) {
+        Map.Entry<String, JsonText> reason =
+                refused.fields().entrySet().iterator().next();
+        return reason.getKey().equals("raft-Message")
+                ? reason.getValue().field("text").string()
+                : reason.getKey() + " " + reason.getValue().text();
     }
 
     /** Prints the same with and without {@code --json}. */

@@ -9,8 +9,8 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "service",
-        description = "Shows a service's commands and queries, its quota, its consumers' backlog, and what an upgrade"
-                + " has still to do.")
+        description = "Shows a service's commands and queries, its quota, its consumers' backlog, its failed work,"
+                + " and what an upgrade has still to do.")
 final class ServiceStatusCommand extends ServiceCommand {
 
     private static final String COMMAND = "command ";
@@ -60,6 +60,10 @@ final class ServiceStatusCommand extends ServiceCommand {
         status.field("consumers")
                 .fields()
                 .forEach((name, waiting) -> lines.add("Consumer", name + ": " + waiting.text() + " waiting"));
+        JsonText failed = status.fields().get("failed");
+        lines.add("Failed", failed == null ? "0" : failed.text() + "; see 'raft failed'");
+        JsonText from = status.fields().get("handlersMayChangeFrom");
+        lines.add("Handlers", from == null ? "must not change yet" : "may change from index " + from.text());
         List<String> pending = strings(status.field("pending"));
         (pending.isEmpty() ? List.of("nothing") : pending).forEach(step -> lines.add("Pending", step));
         return lines;

@@ -100,8 +100,7 @@ final class TableLsCommand extends ServiceCommand {
         String next = from;
         do {
             GetRows query = new GetRows(name, start.text(), next, Math.min(PAGE_ROWS, most - count));
-            JsonText page =
-                    result(outcome(await(client.read(ServiceMessage.of(Json.line(Map.of("raft-rows", query)))))));
+            JsonText page = result(send(() -> client.read(ServiceMessage.of(Json.line(Map.of("raft-rows", query))))));
             for (JsonText row : page.field("rows").elements()) {
                 print(
                         new RawValue(row.text()),

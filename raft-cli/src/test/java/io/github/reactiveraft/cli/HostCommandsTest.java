@@ -11,6 +11,7 @@ import io.github.reactiveraft.core.HostServer;
 import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.core.storage.MemoryStorage;
 import io.github.reactiveraft.processes.FreePorts;
+import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Query;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -35,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Flux;
+import reactor.core.scheduler.Schedulers;
 
 /** The procedures of docs/operate/hosts.md, with hosts on real sockets. */
 @Timeout(120)
@@ -44,7 +47,13 @@ class HostCommandsTest {
 
     record Greet() implements Query<String> {}
 
+    record Hang(int number) implements Command<Void> {}
+
+    private final Semaphore hanging = new Semaphore(0);
+    private int maxFeatureLevel = Integer.MAX_VALUE;
     private final Service greeter = Service.named("greeter")
+            .handlerTimeout(Duration.ofMillis(200))
+            .voidCommand(Hang.class, (hang, tx) -> hanging.acquireUninterruptibly())
             .query(Greet.class, (greet, view) -> "hello")
             .build();
     private final List<Integer> ports = FreePorts.find(5);
@@ -56,6 +65,7 @@ class HostCommandsTest {
 
     @AfterEach
     void stopAll() {
+        hanging.release(2);
         Flux.fromIterable(running.values()).flatMap(RaftHost::close).blockLast(LIMIT);
     }
 
@@ -98,12 +108,46 @@ class HostCommandsTest {
     }
 
     @Test
+    void featureLevelOneHoldsBackTheSwitchOfAService() {
+        maxFeatureLevel = 1;
+        bootstrap(1);
+        raft("groups create a --kind greeter --replicas 1").done();
+        assertThat(raft("call Greet --group a").done()).contains("hello");
+        assertThat(raft("service --group a").done()).contains("must not change yet", "allow feature level 2");
+
+        stop(1);
+        maxFeatureLevel = 2;
+        start(1);
+
+        Flux.interval(Duration.ofMillis(100), Schedulers.boundedElastic())
+                .onBackpressureDrop()
+                .filter(tick -> raft("service --group a").done().contains("may change from index"))
+                .blockFirst(LIMIT);
+    }
+
+    @Test
+    void groupWithADisabledHandlerHasAProblem() {
+        bootstrap(1);
+        raft("groups create a --kind greeter --replicas 1").done();
+        raft("call Greet --group a").done();
+
+        raft("call Hang {\"number\":1} --group a").failed(6);
+        raft("call Hang {\"number\":2} --group a").failed(6);
+
+        until(now ->
+                now.groups().values().stream().anyMatch(group -> group.problem().isPresent()));
+        assertThat(raft("groups").out()).contains("The command Hang is not run any more");
+        assertThat(raft("call Greet --group a").done()).contains("hello");
+    }
+
+    @Test
     void commandsForOneGroupTakeItsNameAndVerifyReadsAllGroups() throws IOException {
         bootstrap(1);
         raft("groups create a --kind greeter --replicas 1").done();
 
         assertThat(raft("call Greet --group a").done()).contains("hello");
         assertThat(raft("status --group a").done()).contains("LEADER");
+        assertThat(raft("failed --retry --prefix timer/ --group a").err()).contains("no such failed work");
         raft("snapshot --group a").done();
         raft("backup DIR/a.backup --group a").done();
         for (String command : List.of("status", "call Greet", "backup DIR/none")) {
@@ -301,6 +345,7 @@ class HostCommandsTest {
                 .kind("greeter", group -> greeter.machine())
                 .transport(transport)
                 .directory(directory)
+                .maxFeatureLevel(maxFeatureLevel)
                 .warmUp(false);
         running.put(host, Objects.requireNonNull(server.start().block(LIMIT)));
     }

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
@@ -20,10 +21,13 @@ import io.github.reactiveraft.tables.Query;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
+import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.Table;
+import io.github.reactiveraft.test.replicas.ForwardingMachine;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +35,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -39,7 +44,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /** Clusters of one member on real sockets: a service, the recipes, and a state machine that accepts any text. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -253,6 +260,10 @@ class ServiceCommandsTest {
 
     @Test
     void statusShowsQuotaBacklogAndSchema() {
+        String from = new JsonText(raft("service --json").done())
+                .field("handlersMayChangeFrom")
+                .text();
+
         assertThat(raft("service").done().lines())
                 .containsExactly(
                         "Service   seats",
@@ -262,6 +273,8 @@ class ServiceCommandsTest {
                         "Quota     0.3 MiB of 256.0 MiB",
                         "Timers    0",
                         "Consumer  mailer: 1 waiting",
+                        "Failed    0",
+                        "Handlers  may change from index " + from,
                         "Pending   nothing");
         assertThat(raft("service --schema").done()).containsPattern("Hold.seat +int");
         assertThat(raft("service --json").done()).contains(quoted("'consumers':{'mailer':1}"));
@@ -290,6 +303,49 @@ class ServiceCommandsTest {
         } finally {
             node.close().block(LIMIT);
         }
+    }
+
+    @Test
+    void commandWithAKeyRunsOnce() {
+        String hold = "call Hold {'show':'once','seat':1,'customer':'ann'} --idempotency-key ";
+
+        assertThat(raft(hold + "k1").done()).isEqualTo(raft(hold + "k1").done()).contains("ann");
+        assertThat(raft(hold + "k2").failed(1)).contains("Taken");
+        assertThat(raft(hold.replace("ann", "bob") + "k1").failed(1)).contains("raft-KeyReused");
+        assertThat(raft(hold + "k".repeat(256)).failed(5)).contains("1 to 255 characters");
+        assertThat(raft("call Numbers --idempotency-key k1").failed(2)).contains("is a query");
+    }
+
+    @Test
+    void unavailableCommandIsSentAgainUntilTheTimeout() {
+        AtomicInteger busyCount = new AtomicInteger(2);
+        var machine = SERVICE.machine();
+        start("busy", new ForwardingMachine<>(machine) {
+            @Override
+            public Publisher<ByteBuffer> snapshot() {
+                return machine.snapshot();
+            }
+
+            @Override
+            public Mono<Void> restore(Flux<ByteBuffer> chunks) {
+                return machine.restore(chunks);
+            }
+
+            @Override
+            public ServiceMessage apply(ServiceMessage command, ApplyContext<ServiceMessage> context) {
+                ServiceMessage outcome = machine.apply(command, context);
+                return outcome.json().contains("ArithmeticException") && busyCount.getAndDecrement() > 0
+                        ? ServiceMessage.of(quoted("{'unavailable':'migrating'}"))
+                        : outcome;
+            }
+        });
+
+        assertThat(at("busy", new byte[0], "call Crash").failed(6)).contains("ArithmeticException");
+        assertThat(busyCount).hasValue(-1);
+
+        busyCount.set(100);
+        assertThat(at("busy", new byte[0], "call Crash --timeout 1s").failed(3)).contains("migrating");
+        assertThat(busyCount).hasValue(94);
     }
 
     @Test
