@@ -22,6 +22,12 @@
             <groupId>io.github.reactiveraft</groupId>
             <artifactId>raft-api</artifactId>
         </dependency>
+        <!-- For ServiceMetrics only. -->
+        <dependency>
+            <groupId>io.github.reactiveraft</groupId>
+            <artifactId>raft-tables</artifactId>
+            <optional>true</optional>
+        </dependency>
         <!-- For TlsMetrics only. -->
         <dependency>
             <groupId>io.github.reactiveraft</groupId>

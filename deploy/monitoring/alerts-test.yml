@@ -1,6 +1,6 @@
 # promtool test rules alerts-test.yml
 # Each alert is quiet for 20 good minutes, and fires in the bad ones that follow.
-rule_files: [alerts.yml, server-alerts.yml]
+rule_files: [alerts.yml, server-alerts.yml, service-alerts.yml]
 tests:
   - interval: 1m
     input_series:
@@ -110,3 +110,15 @@ tests:
       - expr: count(ALERTS{alertstate="firing"})
         eval_time: 35m
         exp_samples: [{labels: "{}", value: 3}]
+  - interval: 1m
+    input_series:
+      - series: raft_failed_work{raft_cluster="c",node="n1",raft_service="s"}
+        values: 0x20 1x20
+      - series: raft_failed_work{raft_cluster="c",node="n2",raft_service="s"}
+        values: 0x20 1x20
+    alert_rule_test:
+      - {alertname: RaftFailedWork, eval_time: 20m, exp_alerts: []}
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="RaftFailedWork",alertstate="firing"})
+        eval_time: 35m
+        exp_samples: [{labels: "{}", value: 1}]

@@ -5,6 +5,7 @@ open module io.github.reactiveraft.micrometer {
     // The starter brings this module also to applications without Micrometer.
     requires static micrometer.core;
     requires static micrometer.observation;
+    requires static io.github.reactiveraft.tables;
     requires static io.github.reactiveraft.transport.rsocket;
 
     exports io.github.reactiveraft.micrometer;

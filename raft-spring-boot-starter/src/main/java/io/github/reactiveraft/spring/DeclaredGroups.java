@@ -9,9 +9,11 @@ import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.recipes.RecipeMachine;
 import io.github.reactiveraft.tables.Service;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,7 @@ final class DeclaredGroups {
 
     private final List<GroupSpec> specs = new ArrayList<>();
     private final Map<String, Function<GroupId, StateMachine<?, ?, ?>>> kinds = new TreeMap<>();
+    private final Set<String> serviceKinds = new HashSet<>();
     private volatile @Nullable RecipeMachine recipes;
 
     /** @param services by the names of their beans */
@@ -40,6 +43,7 @@ final class DeclaredGroups {
                     "Give each service a name of its own");
             specs.add(checked("the name of the service in the bean '" + bean + "'", service::groupSpec));
             kinds.put(service.name(), service::machineFor);
+            serviceKinds.add(service.name());
         });
     }
 
@@ -49,6 +53,10 @@ final class DeclaredGroups {
 
     Map<String, Function<GroupId, StateMachine<?, ?, ?>>> kinds() {
         return kinds;
+    }
+
+    Set<String> serviceKinds() {
+        return serviceKinds;
     }
 
     /** That of the latest replica on this host, which may have moved away since. */

@@ -6,8 +6,10 @@ import io.github.reactiveraft.api.host.RaftHost;
 import io.github.reactiveraft.micrometer.HostMetrics;
 import io.github.reactiveraft.micrometer.RaftMetrics;
 import io.github.reactiveraft.micrometer.RaftObservations;
+import io.github.reactiveraft.micrometer.ServiceMetrics;
 import io.github.reactiveraft.micrometer.TlsMetrics;
 import io.github.reactiveraft.recipes.RecipeMachine;
+import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -92,6 +94,24 @@ final class MetricsConfiguration {
                 registry,
                 host.id(),
                 () -> host.replica(DeclaredGroups.RECIPES).flatMap(replica -> groups.recipeMachine()));
+    }
+
+    @Bean
+    @ConditionalOnNode
+    @Conditional({HostingCondition.Off.class, ServiceCondition.class})
+    @ConditionalOnMissingBean
+    ServiceMetrics raftServiceMetrics(
+            @Qualifier(RaftAutoConfiguration.CLIENT) RaftNode<ServiceMessage, ServiceMessage, ServiceMessage> node) {
+        return new ServiceMetrics(node, tags);
+    }
+
+    @Bean
+    @ConditionalOnNode
+    @Conditional({HostingCondition.class, ServiceCondition.class})
+    @ConditionalOnMissingBean
+    ServiceMetrics raftHostServiceMetrics(
+            @Qualifier(RaftAutoConfiguration.CLIENT) RaftHost host, HostConfiguration member) {
+        return new ServiceMetrics(host, member.groups().serviceKinds(), tags);
     }
 
     /** The gauges have no value while this member has no replica of the recipes. */

@@ -1,0 +1,192 @@
+package io.github.reactiveraft.micrometer;
+
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.ReadToken;
+import io.github.reactiveraft.api.host.LocalReplica;
+import io.github.reactiveraft.api.host.RaftHost;
+import io.github.reactiveraft.tables.Default;
+import io.github.reactiveraft.tables.Query;
+import io.github.reactiveraft.tables.ServiceClient;
+import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.tables.StoredAs;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tag;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
+import reactor.util.Logger;
+import reactor.util.Loggers;
+
+/**
+ * The failed work of services, and the backlog of their consumers: {@code new ServiceMetrics(node,
+ * tags).bindTo(registry)}. The meters have the tags {@code node} and {@code raft_service}, and leave their registries
+ * when the node or host ends or this is closed. For any thread.
+ *
+ * <p>Every 5 s, it reads the status of each local replica that has applied something. That involves no other member.
+ */
+public final class ServiceMetrics implements MeterBinder, AutoCloseable {
+
+    private static final Logger LOG = Loggers.getLogger(ServiceMetrics.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    private final Flux<RaftNode<?, ?, ?>> nodes;
+    private final Mono<Void> terminated;
+    private final Tags tags;
+    private final Scheduler timers;
+    private final Disposable.Composite bindings = Disposables.composite();
+
+    @StoredAs("raft-status")
+    record GetStatus() implements Query<Status> {}
+
+    record Status(
+            String service,
+            Map<String, Long> consumers,
+            @Default("0") long failed) {}
+
+    /** For a node that runs a service, with more tags for every meter, such as the name of the cluster. */
+    public ServiceMetrics(RaftNode<ServiceMessage, ServiceMessage, ServiceMessage> node, Iterable<Tag> tags) {
+        this(
+                Flux.just(node),
+                node.terminated(),
+                Tags.of("node", node.id().value()).and(tags),
+                Schedulers.parallel());
+    }
+
+    /**
+     * For a host. Its replicas of a service, such as shards, are added up.
+     *
+     * @param kinds those of the host's kinds that are services
+     */
+    public ServiceMetrics(RaftHost host, Set<String> kinds, Iterable<Tag> tags) {
+        this(host, Set.copyOf(kinds), tags, Schedulers.parallel());
+    }
+
+    ServiceMetrics(RaftHost host, Set<String> kinds, Iterable<Tag> tags, Scheduler timers) {
+        this(
+                host.replicas()
+                        .filter(replica -> kinds.contains(replica.kind()))
+                        .map(LocalReplica::node),
+                host.terminated(),
+                Tags.of("node", host.id().value()).and(tags),
+                timers);
+    }
+
+    private ServiceMetrics(Flux<RaftNode<?, ?, ?>> nodes, Mono<Void> terminated, Tags tags, Scheduler timers) {
+        this.nodes = nodes;
+        this.terminated = terminated;
+        this.tags = tags;
+        this.timers = timers;
+    }
+
+    /** The meters of a service and its consumers appear when its first replica has been read, and then stay. */
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        Binding binding = new Binding(new MeterSet(registry, tags));
+        Disposable all = Disposables.composite(
+                nodes.flatMap(binding::measure, Integer.MAX_VALUE).subscribe(), binding);
+        if (!bindings.add(all)) {
+            all.dispose();
+            return;
+        }
+        // The node or host has logged why it failed.
+        bindings.add(terminated.subscribe(null, failure -> close(), this::close));
+    }
+
+    /** Removes the meters and stops measuring, for good. The node or host goes on. */
+    @Override
+    public void close() {
+        bindings.dispose();
+    }
+
+    private final class Binding implements Disposable {
+
+        private final MeterSet meters;
+        private final Map<RaftNode<?, ?, ?>, Status> latest = new ConcurrentHashMap<>();
+        private final Set<List<String>> registered = new HashSet<>();
+        private boolean isClosed;
+
+        Binding(MeterSet meters) {
+            this.meters = meters;
+        }
+
+        /** Includes a replica until it ends. While it does not answer, its last status counts. */
+        @SuppressWarnings("unchecked") // The caller has said that it is a service.
+        Mono<Void> measure(RaftNode<?, ?, ?> node) {
+            ServiceClient client =
+                    ServiceClient.of((RaftNode<ServiceMessage, ServiceMessage, ServiceMessage>) node, timers);
+            AtomicLong readAt = new AtomicLong(-1);
+            Mono<Status> ifChanged = Mono.fromSupplier(() -> node.status().lastApplied())
+                    .filter(applied -> applied != readAt.get())
+                    .flatMap(applied -> client.read(new GetStatus(), ReadMode.local(ReadToken.at(applied)))
+                            .doOnNext(status -> readAt.set(applied)))
+                    .doOnError(
+                            RaftException.Rejected.class,
+                            failure ->
+                                    LOG.warn("node={} has no meters of a service: {}", node.id(), failure.getMessage()))
+                    .onErrorComplete(RaftException.class);
+            return ifChanged
+                    .repeatWhen(done -> done.delayElements(INTERVAL, timers))
+                    .takeUntilOther(node.terminated().onErrorComplete(RaftException.class))
+                    .doOnNext(status -> update(node, status))
+                    .doFinally(end -> latest.remove(node))
+                    .then();
+        }
+
+        private synchronized void update(RaftNode<?, ?, ?> node, Status status) {
+            if (isClosed) {
+                return;
+            }
+            latest.put(node, status);
+            String service = status.service();
+            if (registered.add(List.of(service))) {
+                meters.gauge(
+                        "raft.failed.work",
+                        "Timers, events and rows of migrations that have failed",
+                        sum(service, Status::failed),
+                        "raft_service",
+                        service);
+            }
+            for (String consumer : status.consumers().keySet()) {
+                if (registered.add(List.of(service, consumer))) {
+                    meters.gauge(
+                            "raft.consumer.backlog",
+                            "Events that wait for a durable consumer",
+                            sum(service, each -> each.consumers().getOrDefault(consumer, 0L)),
+                            "raft_service",
+                            service,
+                            "consumer",
+                            consumer);
+                }
+            }
+        }
+
+        private Supplier<Number> sum(String service, ToLongFunction<Status> value) {
+            return () -> latest.values().stream()
+                    .filter(status -> status.service().equals(service))
+                    .mapToLong(value)
+                    .sum();
+        }
+
+        @Override
+        public synchronized void dispose() {
+            isClosed = true;
+            meters.dispose();
+        }
+    }
+}
