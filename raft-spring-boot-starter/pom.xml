@@ -74,6 +74,17 @@
             <artifactId>spring-webflux</artifactId>
             <optional>true</optional>
         </dependency>
+        <!-- For the header Idempotency-Key in Web MVC. Tomcat has the servlet API, and the tests need it anyway. -->
+        <dependency>
+            <groupId>org.springframework</groupId>
+            <artifactId>spring-webmvc</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.tomcat.embed</groupId>
+            <artifactId>tomcat-embed-core</artifactId>
+            <scope>provided</scope>
+        </dependency>
 
         <!-- The compiler warns without the annotations of Actuator's classes. -->
         <dependency>

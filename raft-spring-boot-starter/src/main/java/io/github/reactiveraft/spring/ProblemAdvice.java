@@ -60,7 +60,9 @@ final class ProblemAdvice {
 
     private static @Nullable ProblemDetail describe(@Nullable Throwable failure) {
         if (failure instanceof Refusal refusal) {
-            ProblemDetail problem = problem(409, "refused", refusal.getMessage());
+            ProblemDetail problem = refusal.reason(Refusal.KeyReused.class).isPresent()
+                    ? problem(422, "key-reused", "The idempotency key was used for another request. Send a new key.")
+                    : problem(409, "refused", refusal.getMessage());
             problem.setProperty("reason", refusal.type());
             problem.setProperty("fields", Json.<@Nullable Object>read(Json.utf8(refusal.json()), ProblemAdvice::plain));
             return problem;

@@ -46,6 +46,7 @@ import org.springframework.core.env.Environment;
     ClientConfiguration.class,
     ServiceClientRegistrar.class,
     ServiceConfiguration.class,
+    IdempotencyConfiguration.class,
     HealthConfiguration.class,
     MetricsConfiguration.class,
     RaftEndpoint.Registration.class

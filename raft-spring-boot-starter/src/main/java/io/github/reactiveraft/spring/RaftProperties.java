@@ -117,10 +117,19 @@ record RaftProperties(
      *
      * @param problemDetails Whether to answer the errors of the service with problem details.
      * @param requestBodies Whether to read commands and queries from request bodies as the service reads them.
+     * @param idempotencyKeys Whether commands get their keys from the header Idempotency-Key. If a key cannot be used,
+     *     auto runs the command without it and warns, and strict refuses it.
      */
     record Web(
             @DefaultValue("true") Boolean problemDetails,
-            @DefaultValue("true") Boolean requestBodies) {}
+            @DefaultValue("true") Boolean requestBodies,
+            @DefaultValue("auto") KeyMode idempotencyKeys) {}
+
+    enum KeyMode {
+        AUTO,
+        STRICT,
+        OFF
+    }
 
     /**
      * The bean of the recipes.

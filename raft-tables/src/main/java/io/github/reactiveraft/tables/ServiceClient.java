@@ -9,6 +9,7 @@ import io.github.reactiveraft.tables.internal.client.Calls;
 import io.github.reactiveraft.tables.internal.client.ShardRouter;
 import io.github.reactiveraft.tables.internal.json.ShardKey;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -30,8 +31,27 @@ public final class ServiceClient {
 
     private final ShardRouter router;
 
+    private final @Nullable KeySource keys;
+
+    /** Lets a web framework take idempotency keys from the present request; see {@link #withKeysFrom}. */
+    public interface KeySource {
+
+        /**
+         * Called in place of {@link ServiceClient#submit(Command)}, on its caller's thread.
+         *
+         * @param shard the same object for all commands of a client that go to one shard, and thus share their keys
+         * @param send submits the command with or without a key. Each call stands for a new command
+         */
+        <R> Mono<R> submit(Command<R> command, Object shard, Function<Optional<String>, Mono<R>> send);
+    }
+
     ServiceClient(ShardRouter router) {
+        this(router, null);
+    }
+
+    private ServiceClient(ShardRouter router, @Nullable KeySource keys) {
         this.router = router;
+        this.keys = keys;
     }
 
     static Scheduler defaultTimers() {
@@ -62,7 +82,7 @@ public final class ServiceClient {
      * @throws IllegalArgumentException unless the number is from 0 and below {@link #shards}
      */
     public ServiceClient shard(int number) {
-        return new ServiceClient(router.shard(number));
+        return new ServiceClient(router.shard(number), keys);
     }
 
     /** The {@link #shard} that has this value of a shard key; see {@link Service#shardOf}. */
@@ -76,7 +96,7 @@ public final class ServiceClient {
      * @return the result; empty for {@link Void}
      */
     public <R> Mono<R> submit(Command<R> command) {
-        return UserCodeGuard.around(router.submit(command, null));
+        return UserCodeGuard.around(keys == null ? router.submit(command, null) : router.submitThrough(keys, command));
     }
 
     /**
@@ -90,6 +110,11 @@ public final class ServiceClient {
      */
     public <R> Mono<R> submit(Command<R> command, String idempotencyKey) {
         return UserCodeGuard.around(router.submit(command, Objects.requireNonNull(idempotencyKey, "idempotencyKey")));
+    }
+
+    /** A client that shares this one's session, and lets the source choose the key of each command that has none. */
+    public ServiceClient withKeysFrom(KeySource source) {
+        return new ServiceClient(router, Objects.requireNonNull(source, "source"));
     }
 
     /** A linearizable read. */

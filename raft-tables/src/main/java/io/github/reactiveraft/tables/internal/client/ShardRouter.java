@@ -8,6 +8,7 @@ import io.github.reactiveraft.tables.DurableConsumer;
 import io.github.reactiveraft.tables.Event;
 import io.github.reactiveraft.tables.Query;
 import io.github.reactiveraft.tables.Range;
+import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.Update;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
@@ -75,6 +76,15 @@ public final class ShardRouter {
     public <R> Mono<R> submit(Command<R> command, @Nullable String key) {
         try {
             return ownerOf(command).submit(command, key);
+        } catch (IllegalArgumentException invalid) {
+            return Mono.error(Calls.rejected(invalid));
+        }
+    }
+
+    public <R> Mono<R> submitThrough(ServiceClient.KeySource keys, Command<R> command) {
+        try {
+            Calls owner = ownerOf(command);
+            return keys.submit(command, owner, key -> owner.submit(command, key.orElse(null)));
         } catch (IllegalArgumentException invalid) {
             return Mono.error(Calls.rejected(invalid));
         }
