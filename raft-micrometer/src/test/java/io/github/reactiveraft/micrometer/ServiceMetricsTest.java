@@ -54,16 +54,17 @@ class ServiceMetricsTest {
                     .submit(new Sell(1))
                     .block();
         }
-        hosts.advance(Duration.ofMinutes(2));
+        hosts.advance(Duration.ofSeconds(25));
         RaftNode<?, ?, ?> replica = host.replica("a").orElseThrow().node();
         long lastIndex = replica.status().lastIndex();
 
+        hosts.advance(Duration.ofSeconds(11));
         assertThat(gauges()).containsExactly(2.0, 2.0);
+        assertThat(replica.status().lastIndex()).isEqualTo(lastIndex);
 
         hosts.drive(hosts.backgroundClient().admin().deleteGroup("b")).block();
-        hosts.advance(Duration.ofMinutes(1));
+        hosts.advance(Duration.ofSeconds(5));
         assertThat(gauges()).containsExactly(1.0, 1.0);
-        assertThat(replica.status().lastIndex()).isEqualTo(lastIndex);
 
         hosts.drive(host.close()).block();
         assertThat(registry.getMeters()).isEmpty();
