@@ -149,4 +149,4 @@ class Session {
   }
 }
 
-module.exports = { Member, Session, int64s, word };
+module.exports = { Member, Session, int64s, pause, word };

@@ -1,7 +1,7 @@
 "use strict";
 // Usage: node service.js CLUSTER ADDRESS. Calls a service of seats, follows its table, works for its durable consumer,
 // and prints what it got as JSON.
-const { Member } = require("./client");
+const { Member, pause, word } = require("./client");
 
 const [cluster, address] = process.argv.slice(2);
 
@@ -12,10 +12,23 @@ function resultOf(outcome) {
   return outcome.result;
 }
 
+/** A service that is unavailable has done nothing, whether it says so in an outcome or in an error. */
+async function whenAvailable(call) {
+  for (; ; await pause()) {
+    try {
+      const outcome = JSON.parse(await call());
+      if (!("unavailable" in outcome)) return outcome;
+    } catch (error) {
+      if (word(error) !== "UNAVAILABLE") throw error;
+    }
+  }
+}
+
 async function main() {
   const member = await Member.connect(address, cluster);
-  const submit = async (name, fields) => JSON.parse(await member.submit(request(name, fields)));
-  const read = async (name, fields) => resultOf(JSON.parse((await member.read(request(name, fields))).data));
+  const submit = (name, fields) => whenAvailable(() => member.submit(request(name, fields)));
+  const read = (name, fields) =>
+    whenAvailable(() => member.read(request(name, fields)).then(answer => answer.data)).then(resultOf);
   const hold = (seat, customer) => submit("Hold", { show: "lear", seat, customer });
   const report = {
     held: await hold(2, "bob"),

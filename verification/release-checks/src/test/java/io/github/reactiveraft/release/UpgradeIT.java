@@ -1,7 +1,7 @@
 package io.github.reactiveraft.release;
 
-import static io.github.reactiveraft.release.CounterProcesses.COUNT;
-import static io.github.reactiveraft.release.CounterProcesses.SOON;
+import static io.github.reactiveraft.release.NodeProcesses.COUNT;
+import static io.github.reactiveraft.release.NodeProcesses.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.ClusterId;
@@ -64,7 +64,7 @@ class UpgradeIT {
 
     @Test
     void noCommandFailsThroughUpgradeRollbackSwitchAndWipedDisks() throws IOException {
-        try (CounterProcesses nodes = new CounterProcesses(directory)) {
+        try (NodeProcesses nodes = new NodeProcesses(directory)) {
             nodes.startAll(second, READMIT);
             List<ChildProcess> loads =
                     List.of(load("0.1", first, nodes), load("0.2", second, nodes), load("now", PRESENT, nodes));
@@ -116,7 +116,7 @@ class UpgradeIT {
 
     @Test
     void membersOfRelease03AreUpgradedAndRolledBackUnderLoad() throws IOException {
-        try (CounterProcesses nodes = new CounterProcesses(directory)) {
+        try (NodeProcesses nodes = new NodeProcesses(directory)) {
             nodes.startAll(third, "--strict-bootstrap");
             ChildProcess released = load("0.3", third, nodes);
             ChildProcess present = load("now", PRESENT, nodes);
@@ -136,7 +136,7 @@ class UpgradeIT {
 
     @Test
     void membersOfRelease01AreUpgradedOneByOneUnderLoad() throws IOException {
-        try (CounterProcesses nodes = new CounterProcesses(directory)) {
+        try (NodeProcesses nodes = new NodeProcesses(directory)) {
             nodes.startAll(first);
             ChildProcess load = load("0.1", first, nodes);
             load.awaitLine("running");
@@ -153,7 +153,7 @@ class UpgradeIT {
     @ParameterizedTest
     @ValueSource(strings = {"0.2", "0.3"})
     void backupOfAReleaseIsRestoredOnOneNodeAndTheOthersJoinEmpty(String release) throws IOException {
-        try (CounterProcesses nodes = new CounterProcesses(directory)) {
+        try (NodeProcesses nodes = new NodeProcesses(directory)) {
             nodes.startAll(release.equals("0.2") ? second : third);
             ask(nodes, client -> client.submit(42L));
             Backup backup = ask(
@@ -212,7 +212,7 @@ class UpgradeIT {
         }
     }
 
-    private ChildProcess load(String name, String classPath, CounterProcesses nodes) {
+    private ChildProcess load(String name, String classPath, NodeProcesses nodes) {
         return load(name, classPath, nodes.seeds());
     }
 
@@ -235,12 +235,12 @@ class UpgradeIT {
         }
     }
 
-    private static long value(CounterProcesses nodes) {
+    private static long value(NodeProcesses nodes) {
         return ((CounterResult.Value) ask(nodes, client -> client.read(CounterQuery.VALUE))).value();
     }
 
     private static <T> T ask(
-            CounterProcesses nodes, Function<RaftClient<Long, CounterQuery, CounterResult>, Mono<T>> question) {
+            NodeProcesses nodes, Function<RaftClient<Long, CounterQuery, CounterResult>, Mono<T>> question) {
         Mono<RaftClient<Long, CounterQuery, CounterResult>> client = RSocketRaftClient.of(
                         new CounterStateMachine(), "counter")
                 .seeds(nodes.seeds())

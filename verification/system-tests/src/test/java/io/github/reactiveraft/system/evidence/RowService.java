@@ -36,7 +36,7 @@ final class RowService {
 
     record Value(int count, int seed, String text) {}
 
-    /** Adds rows whose texts the members generate, which is faster than sending them. Returns its index. */
+    /** Adds rows whose texts the leader generates, which is faster than sending them. Returns its index. */
     record Fill(int from, int before) implements Command<Long> {}
 
     /** Replaces the text of a row. Returns its index. */

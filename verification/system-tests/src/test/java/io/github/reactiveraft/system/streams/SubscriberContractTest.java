@@ -59,6 +59,9 @@ class SubscriberContractTest {
             "map.watch",
             "quota.keep");
 
+    /** These give back a result that nobody receives. A {@code contextWrite} is a part of their guard. */
+    private static final Set<String> WITH_RESOURCE = Set.of("acquire", "tryAcquire", "cache");
+
     private static final String ANSWERED = "answered";
 
     private final Scheduler ownTimers = Schedulers.newSingle("contract");
@@ -215,8 +218,11 @@ class SubscriberContractTest {
         }
 
         subscriber.getReceivedOnNext().forEach(SubscriberContractTest::giveBack);
-        // Two make a Flux of the application's own work, which gets the hooks back. The third is a part of the guard.
-        assertThat(reached).isSubsetOf("source(FluxJust)", "FluxFromMono()", "contextWrite");
+        if (WITH_RESOURCE.contains(stream.method().getName())) {
+            reached.removeIf("contextWrite"::equals);
+        }
+        // These make a Flux of the application's own work, which gets the hooks back.
+        assertThat(reached).isSubsetOf("source(FluxJust)", "FluxFromMono()");
     }
 
     private static Flux<Object> first(Publisher<?> stream) {

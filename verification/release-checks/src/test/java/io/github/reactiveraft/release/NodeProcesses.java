@@ -22,21 +22,29 @@ import java.util.stream.IntStream;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** Three counter nodes in processes of their own, each of any release. They are numbered from 0. */
-final class CounterProcesses implements AutoCloseable {
+/** Three nodes in processes of their own, each of any release. They are numbered from 0. */
+final class NodeProcesses implements AutoCloseable {
 
     static final int COUNT = 3;
     static final Duration SOON = Duration.ofSeconds(90);
 
     private final Path directory;
+    private final List<String> program;
     private final List<Integer> ports = FreePorts.find(2 * COUNT);
     private final Map<Integer, ChildProcess> running = new TreeMap<>();
     private final HttpClient http = HttpClient.newHttpClient();
 
     private int wipeCount;
 
-    CounterProcesses(Path directory) {
+    /** Nodes of the counter. */
+    NodeProcesses(Path directory) {
+        this(directory, "io.github.reactiveraft.examples.counter.cli.CounterApp", "node");
+    }
+
+    /** @param program a main class that takes the options of a counter node, and its first arguments */
+    NodeProcesses(Path directory, String... program) {
         this.directory = directory;
+        this.program = List.of(program);
     }
 
     String[] seeds() {
@@ -57,7 +65,8 @@ final class CounterProcesses implements AutoCloseable {
                 .collect(Collectors.joining(","));
         List<String> arguments =
                 new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classPath));
-        arguments.addAll(List.of("io.github.reactiveraft.examples.counter.cli.CounterApp", "node", "--id", "n" + node));
+        arguments.addAll(program);
+        arguments.addAll(List.of("--id", "n" + node));
         arguments.addAll(List.of("--listen", seeds()[node], "--http", "127.0.0.1:" + ports.get(COUNT + node)));
         arguments.addAll(List.of("--peers", peers, "--data", data(node).toString(), "--snapshot-entries", "2000"));
         arguments.addAll(List.of(options));
