@@ -104,7 +104,7 @@ class ServiceUpgradeIT {
         for (int node : List.of(0, 2)) {
             nodes.start(node, released);
             assertThat(nodes.process(node).exitCode()).isNotZero();
-            assertThat(nodes.process(node).errLines()).anyMatch(line -> line.contains("version 2"));
+            assertThat(nodes.process(node).errLines()).anyMatch(line -> line.contains("understands 1: upgrade"));
         }
         startAll(PRESENT, CHANGED_HANDLER);
 
