@@ -127,6 +127,8 @@ class StoreOnDiskTest {
         start(0, "rocksdb");
 
         if (isFoundByCommand) {
+            // Only the leader runs a handler.
+            node(1).admin().transferLeadership(node(0).id()).block();
             StepVerifier.create(client(1).submit(new SumInCommand()))
                     .expectNext(expected)
                     .verifyComplete();
