@@ -21,6 +21,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -42,9 +43,9 @@ class FailingHandlersTest {
     /** @param id tells commands apart */
     record Loop(int id) implements Command<Void> {}
 
-    record Wait() implements Command<Void> {}
+    record Wait(int id) implements Command<Void> {}
 
-    record Plan() implements Command<Void> {}
+    record Plan(int count) implements Command<Void> {}
 
     record Added(long amount) {}
 
@@ -54,7 +55,7 @@ class FailingHandlersTest {
 
     private final Semaphore release = new Semaphore(0);
     private final AtomicInteger loopCount = new AtomicInteger();
-    private final CountDownLatch interrupted = new CountDownLatch(1);
+    private final CountDownLatch interrupted = new CountDownLatch(3);
 
     private final Service service = Service.named("totals")
             .table(TOTALS)
@@ -71,7 +72,10 @@ class FailingHandlersTest {
                 tx.put(TOTALS, "t", tx.get(TOTALS, "other").orElse(-2L));
             })
             .voidCommand(Wait.class, (wait, tx) -> awaitInterruption())
-            .voidCommand(Plan.class, (plan, tx) -> tx.schedule("t", Duration.ZERO, new Wait()))
+            .voidCommand(
+                    Plan.class,
+                    (plan, tx) -> IntStream.range(0, plan.count())
+                            .forEach(id -> tx.schedule("t" + id, Duration.ZERO, new Wait(id))))
             .build();
 
     @TempDir
@@ -80,6 +84,7 @@ class FailingHandlersTest {
     private @Nullable RaftNode<ServiceMessage, ServiceMessage, ServiceMessage> node;
 
     private void awaitInterruption() {
+        loopCount.incrementAndGet();
         try {
             release.acquire();
         } catch (InterruptedException expected) {
@@ -145,18 +150,17 @@ class FailingHandlersTest {
     }
 
     @Test
-    void overdueTimerIsInterruptedAndListed() throws InterruptedException {
+    void overdueTimersAreInterruptedOnceAndListed() throws InterruptedException {
         ServiceClient client = start("heap");
 
-        client.submit(new Plan()).block(WAIT);
+        client.submit(new Plan(3)).block(WAIT);
 
         assertThat(interrupted.await(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         assertThat(client.submit(new Add(1)).block(WAIT)).isEqualTo(1);
         assertThat(client.read(new BuiltIn.GetFailed("")).block(WAIT))
-                .singleElement()
-                .extracting(BuiltIn.Failed::cause)
-                .asString()
-                .contains("handlerTimeout");
+                .hasSize(3)
+                .allMatch(failed -> failed.cause().contains("handlerTimeout"));
+        assertThat(loopCount).hasValue(3);
     }
 
     @Test

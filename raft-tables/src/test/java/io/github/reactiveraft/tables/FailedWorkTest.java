@@ -12,6 +12,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Flux;
+import reactor.test.StepVerifier;
 
 /** Timers, events and rows of migrations that have failed are listed until an operator retries or discards them. */
 class FailedWorkTest {
@@ -30,12 +32,16 @@ class FailedWorkTest {
     private long divisor;
     private Consumer<Transaction> code = tx -> {};
 
-    private final ServiceBuilder builder = Service.named("s")
-            .table(NUMBERS, NOTES)
-            .consumer(DurableConsumer.of("mailer", Mail.class))
-            .query(Peek.class, (peek, view) -> view.count(peek.isOfNumbers() ? NUMBERS : NOTES, Range.all()))
-            .voidCommand(Run.class, (run, tx) -> code.accept(tx))
-            .voidCommand(Divide.class, (divide, tx) -> tx.put(NUMBERS, divide.name(), 10 / divisor));
+    private ServiceBuilder release() {
+        return Service.named("s")
+                .table(NUMBERS, NOTES)
+                .consumer(DurableConsumer.of("mailer", Mail.class))
+                .query(Peek.class, (peek, view) -> view.count(peek.isOfNumbers() ? NUMBERS : NOTES, Range.all()))
+                .voidCommand(Run.class, (run, tx) -> code.accept(tx))
+                .voidCommand(Divide.class, (divide, tx) -> tx.put(NUMBERS, divide.name(), 10 / divisor));
+    }
+
+    private final ServiceBuilder builder = release();
 
     private Member member = Member.of(builder.build());
 
@@ -86,6 +92,56 @@ class FailedWorkTest {
     }
 
     @Test
+    void cancelledTimerStaysListedButIsNotRetried() {
+        failTimer();
+        divisor = 1;
+
+        run(tx -> tx.cancel("t"));
+
+        assertThatThrownBy(() -> member.submit(new BuiltIn.RetryFailed(ids().get(0))))
+                .hasMessageContaining("cancelled");
+    }
+
+    @Test
+    void exceptionThatCannotBeDescribedFailsOnlyItsTimer() {
+        run(tx -> tx.schedule("t", Duration.ZERO, new Run()));
+        code = tx -> {
+            throw new IndescribableException();
+        };
+
+        member.advance(Duration.ofSeconds(1));
+
+        assertThat(member.failed())
+                .singleElement()
+                .extracting(BuiltIn.Failed::cause)
+                .isEqualTo(IndescribableException.class.getName());
+    }
+
+    private static final class IndescribableException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        public String getMessage() {
+            throw new IllegalStateException("No message");
+        }
+    }
+
+    @Test
+    void releaseWithoutARunningMigrationDoesNotStart() {
+        run(tx -> IntStream.range(0, 1_500).forEach(n -> tx.put(NUMBERS, "n" + n, 1L)));
+        Member migrating = member.restartedAs(
+                release().migration("m", NUMBERS, (row, tx) -> {}).build());
+        migrating.apply(migrating.machine.upgradeCommand().orElseThrow());
+
+        StepVerifier.create(release()
+                        .requireFeature("m")
+                        .build()
+                        .machine()
+                        .restore(Flux.from(migrating.machine.snapshot())))
+                .verifyErrorMessage("The migration m is not over: run a release that still has it");
+    }
+
+    @Test
     void timersThatAreDueTogetherAreCutByWhatTheyWrite() {
         run(tx -> IntStream.range(0, 20).forEach(n -> tx.schedule("t" + n, Duration.ofSeconds(1), new Run())));
         code = tx -> tx.put(NOTES, "n" + tx.count(NOTES, Range.all()), "x".repeat(400_000));
@@ -105,12 +161,13 @@ class FailedWorkTest {
 
         member.submit(new BuiltIn.Report("mailer", lease, 1, "No address"));
         member.submit(new BuiltIn.Acknowledge("mailer", lease, 0, false));
-        assertThat(ids()).containsExactly("event/mailer");
+        assertThat(ids()).containsExactly("event/mailer@1");
         member.submit(new BuiltIn.Acknowledge("mailer", lease, 1, false));
         assertThat(ids()).isEmpty();
 
         member.submit(new BuiltIn.Report("mailer", lease, 2, "No address"));
-        member.submit(new BuiltIn.DiscardFailed("event/mailer"));
+        assertThat(member.submit(new BuiltIn.DiscardFailed("event/mailer@1"))).isFalse();
+        member.submit(new BuiltIn.DiscardFailed("event/mailer@2"));
         assertThat(member.submit(new BuiltIn.Acknowledge("mailer", lease, 0, false)))
                 .isFalse();
         member.advance(BuiltIn.LEASE);

@@ -61,6 +61,20 @@ class IdempotencyKeyTest {
     }
 
     @Test
+    void repetitionIsNotRejectedByAStricterRelease() {
+        member.submit(new Pay(5, 0), "k");
+        Member stricter = member.restartedAs(builder.validate(Pay.class, pay -> {
+                    throw new IllegalArgumentException("Closed");
+                })
+                .build());
+
+        assertThat(stricter.submit(new Pay(5, 0), "k")).isEqualTo(5);
+        assertThatThrownBy(() -> stricter.submit(new Pay(5, 0), "new"))
+                .isInstanceOf(RaftException.Rejected.class)
+                .hasMessage("Closed");
+    }
+
+    @Test
     void anotherCommandIsRefused() {
         member.submit(new Pay(5, 0), "k");
 

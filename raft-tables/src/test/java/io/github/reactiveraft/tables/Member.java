@@ -221,6 +221,9 @@ final class Member {
         }
 
         @Override
+        public void endBatch() {}
+
+        @Override
         public boolean isTimeUp() {
             return false;
         }

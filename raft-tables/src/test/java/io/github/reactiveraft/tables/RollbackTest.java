@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -204,6 +205,66 @@ class RollbackTest {
                 member,
                 old().table(Table.of("ledger", String.class, String.class)).build(),
                 "table ledger is String -> long");
+    }
+
+    @Test
+    void releaseBetweenTwoSchemasMayRun() {
+        deploy(next());
+
+        deploy(old().table(New.LEDGER));
+
+        assertThat(member.status().pending()).contains("keep unknown consumer payer");
+    }
+
+    @Test
+    void oldMemberKeepsATableThatASkippedReleaseHasAdded() {
+        member =
+                member.replayedBy(old().table(New.LEDGER).retire("table ledger").build());
+        run(tx -> tx.put(New.LEDGER, "a", 1L));
+
+        assertThat(member.replayedBy(old().build()).snapshot()).isEqualTo(member.snapshot());
+    }
+
+    @Test
+    void abandonedFieldIsShownAndCanBeRetired() {
+        member = member.restartedAs(next().build());
+        run(tx -> tx.put(New.ACCOUNTS, "a", ANN));
+        assertThat(member.restartedAs(old().build()).status().pending()).contains("keep unknown Line.note");
+
+        deploy(common().table(New.ACCOUNTS, New.BY_STATE).retire("Line.note", "Account.email", "Address.zip"));
+
+        assertThat(member.status().schema()).doesNotContainKey("Line.note");
+        assertThat(member.status().pending()).doesNotContain("retire Line.note");
+    }
+
+    @Test
+    void retiredTableFailsTheWholeTransaction() {
+        deploy(old().retire("table by-state"));
+
+        assertThatThrownBy(() -> run(tx -> {
+                    tx.put(Old.ACCOUNTS, "a", account("ann", "Oslo", "tea"));
+                    tx.put(Old.BY_STATE, Old.State.OPEN, 1L);
+                }))
+                .isInstanceOf(HandlerException.class);
+    }
+
+    interface Lower {
+        record Account(String name, Old.State state, Old.Address address, List<Old.Line> lines) {
+            public Account {
+                name = name.toLowerCase(Locale.ROOT);
+            }
+        }
+    }
+
+    @Test
+    void indexHasAFieldAsTheConstructorNormalizesIt() {
+        run(tx -> tx.put(Old.ACCOUNTS, "a", account("Ann", "Oslo", "tea")));
+        Index<String, Lower.Account> byName =
+                Table.of("accounts", String.class, Lower.Account.class).index("name");
+
+        deploy(common().table(byName, Old.BY_STATE));
+
+        run(tx -> assertThat(tx.find(byName, "ann")).isPresent());
     }
 
     @Test

@@ -43,6 +43,9 @@ final class ServiceReplica {
         }
 
         @Override
+        public void endBatch() {}
+
+        @Override
         public boolean isTimeUp() {
             return false;
         }

@@ -84,5 +84,8 @@ public interface LeaderExecution {
 
         /** Whether the batch has taken so long that work which can be continued later should stop. */
         boolean isTimeUp();
+
+        /** Makes the time be up, so that the writes so far are logged before anything else can hold them up. */
+        void endBatch();
     }
 }

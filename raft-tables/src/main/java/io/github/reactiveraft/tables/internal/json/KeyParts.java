@@ -22,7 +22,13 @@ public final class KeyParts {
      * @param type null for a field that only a later release knows: its JSON then serves as its bytes
      */
     @SuppressWarnings("ArrayRecordComponent") // Parts are never compared.
-    record Part(String name, String element, @Nullable JsonType type, boolean isOfValue, byte[] fallback) {
+    record Part(
+            String name,
+            String element,
+            @Nullable JsonType type,
+            boolean isOfValue,
+            byte[] fallback,
+            @Nullable RecordField field) {
 
         JsonType knownType() {
             return Objects.requireNonNull(type);
@@ -48,7 +54,7 @@ public final class KeyParts {
                 .map(name -> find(name, keys, values).orElseGet(() -> {
                     String element = values.name() + "." + name;
                     byte[] fallback = Json.utf8(schema.getOrDefault(element + Elements.DEFAULT, "null"));
-                    return new Part(name, element, null, true, fallback);
+                    return new Part(name, element, null, true, fallback, null);
                 }))
                 .toList());
     }
@@ -67,16 +73,35 @@ public final class KeyParts {
     static Part part(RecordField field, boolean isOfValue) {
         JsonType type = field.type() instanceof OptionalType optional ? optional.present() : field.type();
         KeyType.format(type, field.element(), 0);
-        return new Part(field.name(), field.element(), type, isOfValue, field.fallbackJson());
+        return new Part(field.name(), field.element(), type, isOfValue, field.fallbackJson(), field);
+    }
+
+    /** Whether this release knows all parts. */
+    public boolean isKnown() {
+        return parts.stream().allMatch(part -> part.type() != null);
+    }
+
+    /** The bytes for a row as handlers read it; null if one of the fields is null or empty. */
+    public byte @Nullable [] ofObjects(Object key, Object value) {
+        KeyBuffer out = new KeyBuffer();
+        for (Part part : parts) {
+            Object field = Objects.requireNonNull(part.field()).valueOf(part.isOfValue() ? value : key);
+            Object present = field instanceof Optional<?> optional ? optional.orElse(null) : field;
+            if (present == null) {
+                return null;
+            }
+            KeyType.format(part.knownType(), part.element(), 0).writer().accept(present, out);
+        }
+        return out.toArray();
     }
 
     /**
-     * The bytes for a row; null if one of the fields is null. No code of the user runs.
+     * The same for a row that this release cannot read. No code of the user runs.
      *
      * @param key supplies the JSON of the row's key
      * @param value the JSON of each field of its value
      */
-    public byte @Nullable [] of(Supplier<byte[]> key, Map<String, byte[]> value) {
+    public byte @Nullable [] ofJson(Supplier<byte[]> key, Map<String, byte[]> value) {
         KeyBuffer out = new KeyBuffer();
         for (Part part : parts) {
             byte[] json =

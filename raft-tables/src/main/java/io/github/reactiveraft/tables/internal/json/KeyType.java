@@ -28,7 +28,7 @@ public final class KeyType {
                         ? record.fields().stream()
                                 .map(field -> KeyParts.part(field, false))
                                 .toList()
-                        : List.of(new KeyParts.Part("key", "", json, false, Json.utf8("null"))));
+                        : List.of(new KeyParts.Part("key", "", json, false, Json.utf8("null"), null)));
     }
 
     static KeyFormat format(JsonType type, String place, int depth) {

@@ -130,7 +130,7 @@ public final class RecordType extends JsonType {
     }
 
     private void skipUnknown(String name, JsonParser in, Scope scope) {
-        if (scope.isStrict()) {
+        if (scope.isStrict() && !scope.hides(name() + "." + name)) {
             throw new InvalidValueException("there is no field " + InvalidValueException.quoted(name) + ", only "
                     + fields.stream().map(RecordField::name).toList());
         }

@@ -36,7 +36,7 @@ record CommandCheck(Binding binding, boolean logsWrites) {
                 throw new InvalidValueException("A built-in command takes no idempotency key");
             }
             if (ofOperator == null) {
-                validate(name, keyed.command());
+                validate(name, keyed);
             } else {
                 ofOperator.read(message, Scope.STRICT);
             }
@@ -54,15 +54,18 @@ record CommandCheck(Binding binding, boolean logsWrites) {
         }
     }
 
-    private void validate(String name, byte[] json) {
+    private void validate(String name, KeyedCommand keyed) {
         Definition definition = binding.definition();
         Handler<Transaction> handler = ConsumerCommands.orUsers(name, definition);
         if (handler == null) {
             throw QueryRunner.unknown("command", name, definition.commands().keySet());
         }
         binding.scope().require(handler.element());
-        Object command = handler.signature().read(json, binding.scope());
+        Object command = handler.signature().read(keyed.command(), binding.scope());
         definition.requireOwnShard(command);
-        definition.validators().forEach(check -> check.accept(command));
+        // With a key, the command may have been executed already, which only its execution can tell.
+        if (keyed.key() == null) {
+            definition.validators().forEach(check -> check.accept(command));
+        }
     }
 }

@@ -16,6 +16,7 @@ import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.Handler;
 import io.github.reactiveraft.tables.internal.schema.Schema;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -101,13 +102,20 @@ final class CommandRunner {
     private void maintain(@Nullable Object command) {
         ServiceState.LogState log = state.log().orElseThrow();
         Schema former = state.binding().schema();
+        boolean wasMigrating = state.isMigrating();
         if (command instanceof BuiltIn.Compacted compacted && compacted.index() == log.compactUpTo()) {
             draft.log(new ServiceState.LogState(
                     log.compactUpTo(), true, log.handlersMayChangeFrom().or(() -> Optional.of(draft.index()))));
         } else if (command instanceof BuiltIn.SetSchema next && draft.switchTo(next) && outdates(former, next)) {
             draft.log(new ServiceState.LogState(draft.index(), false, log.handlersMayChangeFrom()));
         }
-        migrations.runPortion();
+        if (state.isMigrating()) {
+            migrations.runPortion();
+        }
+        if (wasMigrating && !state.isMigrating()) {
+            // The next release may lack the function, so it must not start from the middle of the migration.
+            draft.log(new ServiceState.LogState(draft.index(), false, log.handlersMayChangeFrom()));
+        }
         if (command instanceof BuiltIn.Tick && !state.isMigratingAll()) {
             timers.runDue();
         }
@@ -130,7 +138,9 @@ final class CommandRunner {
             // It skips unknown fields, because a field may have been retired since the command was checked.
             Object command =
                     handler.signature().read(keyed.command(), state.binding().stored());
-            return keyed.key() == null ? handlers.command(handler, command, null) : once(handler, command, keyed.key());
+            return keyed.key() == null
+                    ? handlers.command(handler, command, null)
+                    : once(handler, command, keyed.key(), keyed.command());
         });
         if (ended.kind() == HandlerRunner.Kind.FAILED) {
             handlers.log("command " + name, ended);
@@ -138,17 +148,26 @@ final class CommandRunner {
         return ended.outcome();
     }
 
-    /** The hash is that of the command's value, so the order of its fields and the writer of its JSON do not matter. */
-    private HandlerRunner.Ended once(Handler<Transaction> handler, Object command, String key) {
+    /**
+     * A repetition has the same value, whoever has written its JSON; or the same JSON, whichever release reads it. Only
+     * a new command is validated, because a rejection says that it was never executed.
+     */
+    private HandlerRunner.Ended once(Handler<Transaction> handler, Object command, String key, byte[] json) {
         String hash = Hashes.of(
                 Json.tagged(handler.name(), handler.signature().request().encode(command, Scope.CANONICAL)));
         Optional<BuiltIn.KeptOutcome> kept = draft.get(Definition.OUTCOMES, key);
         if (kept.isPresent()) {
             return HandlerRunner.Ended.done(
-                    kept.get().command().equals(hash)
+                    kept.get().value().equals(hash) || kept.get().text().equals(Hashes.of(json))
                             ? new JsonMessage(Json.utf8(kept.get().json()))
                             : KEY_REUSED,
                     null);
+        }
+        try {
+            state.definition().validators().forEach(check -> check.accept(command));
+        } catch (RuntimeException invalid) {
+            return HandlerRunner.Ended.done(
+                    Outcomes.rejected(Objects.requireNonNullElse(invalid.getMessage(), invalid.toString())), null);
         }
         return handlers.command(handler, command, (outcome, tx) -> {
             if (JsonMessage.bytesOf(outcome).length > MAX_KEPT_BYTES) {
@@ -158,7 +177,7 @@ final class CommandRunner {
             tx.put(
                     Definition.OUTCOMES,
                     key,
-                    new BuiltIn.KeptOutcome(hash, outcome.json()),
+                    new BuiltIn.KeptOutcome(hash, Hashes.of(json), outcome.json()),
                     state.definition().keyRetention());
         });
     }

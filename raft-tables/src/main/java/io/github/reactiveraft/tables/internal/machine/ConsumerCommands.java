@@ -72,9 +72,8 @@ public final class ConsumerCommands {
         if (event.isEmpty() || !tx.get(Definition.LEASES, report.consumer()).equals(Optional.of(report.lease()))) {
             return;
         }
-        String id = FailedWork.EVENT + report.consumer();
+        String id = FailedWork.eventPrefix(report.consumer()) + report.number();
         long since = tx.get(Definition.FAILED, id)
-                .filter(failed -> FailedWork.eventNumber(failed) == report.number())
                 .map(BuiltIn.Failed::time)
                 .orElse(tx.now().toEpochMilli());
         tx.put(
@@ -100,12 +99,10 @@ public final class ConsumerCommands {
         tx.scan(outbox.get(), Range.all().upTo(done.upTo()))
                 .limit(BATCH_EVENTS)
                 .forEach(row -> tx.remove(outbox.get(), row.key()));
-        String id = FailedWork.EVENT + done.consumer();
-        if (tx.get(Definition.FAILED, id)
+        tx.values(Definition.FAILED, Range.all().startingWith(FailedWork.eventPrefix(done.consumer())))
                 .filter(failed -> FailedWork.eventNumber(failed) <= done.upTo())
-                .isPresent()) {
-            tx.remove(Definition.FAILED, id);
-        }
+                .toList()
+                .forEach(failed -> tx.remove(Definition.FAILED, failed.id()));
         if (done.release()) {
             tx.remove(Definition.LEASES, done.consumer());
         } else {

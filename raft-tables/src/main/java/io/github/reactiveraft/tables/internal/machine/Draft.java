@@ -21,7 +21,7 @@ final class Draft {
     private static final int PORTION_BYTES = 1 << 20;
 
     final ServiceState state;
-    private final LeaderExecution.Context context;
+    final LeaderExecution.Context context;
     private final Writes writes;
 
     Draft(ServiceState state, LeaderExecution.Context context) {

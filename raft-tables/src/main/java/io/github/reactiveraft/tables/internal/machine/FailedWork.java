@@ -23,6 +23,15 @@ record FailedWork(Draft draft, Timers timers, Migrations migrations) {
     private static final JsonMessage FOUND = Outcomes.result(Json.utf8("true"));
     private static final JsonMessage NOT_FOUND = Outcomes.result(Json.utf8("false"));
 
+    /** The ids of a consumer's events are this, followed by their numbers. */
+    static String eventPrefix(String consumer) {
+        return EVENT + consumer + "@";
+    }
+
+    private static String consumerOf(String id) {
+        return id.substring(EVENT.length(), id.indexOf('@'));
+    }
+
     static long eventNumber(BuiltIn.Failed event) {
         return (Long) EVENT_KEYS.decode(event.key());
     }
@@ -37,9 +46,11 @@ record FailedWork(Draft draft, Timers timers, Migrations migrations) {
             if (id.startsWith(MIGRATION)) {
                 requireDone(migrations.retry(failed));
             } else if (id.startsWith(EVENT)) {
-                stopWorker(id.substring(EVENT.length()));
+                stopWorker(consumerOf(id));
             } else if (timers.isWaiting(failed)) {
                 timers.endWait(failed, true);
+            } else if (failed.key().length == 0) {
+                throw new Refusal("A handler has cancelled this timer since: check it, and then discard this");
             } else {
                 requireDone(timers.run(failed.work()));
             }
@@ -52,7 +63,7 @@ record FailedWork(Draft draft, Timers timers, Migrations migrations) {
 
     private static void requireDone(HandlerRunner.@Nullable Ended ended) {
         if (ended == null) {
-            throw new Refusal("The leader's release does not know this command");
+            throw new Refusal("The leader's release does not know this command, or has retired it");
         } else if (ended.kind() == HandlerRunner.Kind.HELD_UP) {
             throw new Refusal("A migration is running: try again when it is over");
         } else if (ended.kind() != HandlerRunner.Kind.DONE) {
@@ -66,7 +77,7 @@ record FailedWork(Draft draft, Timers timers, Migrations migrations) {
             return NOT_FOUND;
         }
         if (id.startsWith(EVENT)) {
-            String consumer = id.substring(EVENT.length());
+            String consumer = consumerOf(id);
             Definition.Outbox outbox = draft.state.definition().outboxes().get(consumer);
             if (outbox != null) {
                 draft.remove(outbox.table(), eventNumber(failed));

@@ -13,6 +13,7 @@ public final class FailureLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(FailureLog.class);
     private static final int NAMED_ROWS = 20;
+    private static final int MAX_CAUSES = 16;
     private static final long QUIET_MILLIS = 10_000;
 
     /** By handler and class of exception, in log time. */
@@ -28,14 +29,36 @@ public final class FailureLog {
     static RuntimeException unchecked(Throwable thrown) {
         return thrown instanceof RuntimeException exception
                 ? exception
-                : new HandlerException(thrown.toString(), thrown);
+                : new HandlerException(describe(thrown), thrown);
+    }
+
+    /** The methods of an exception are code of the user too, and may throw. */
+    static String describe(Throwable thrown) {
+        try {
+            return String.valueOf(thrown instanceof HandlerException ? thrown.getMessage() : thrown.toString());
+        } catch (Throwable indescribable) {
+            return thrown.getClass().getName();
+        }
+    }
+
+    /** A copy that a logger can print, whatever the methods of the original do and however many causes it has. */
+    private static Throwable inert(Throwable thrown, int causeCount) {
+        try {
+            Throwable cause = causeCount == 0 ? null : thrown.getCause();
+            Throwable copy =
+                    new HandlerException(describe(thrown), cause == null ? null : inert(cause, causeCount - 1));
+            copy.setStackTrace(thrown.getStackTrace());
+            return copy;
+        } catch (Throwable indescribable) {
+            return new HandlerException(describe(thrown), null);
+        }
     }
 
     /** Warns of the first rows; {@link #migrated} tells how many there were. */
     public void failedRow(String migration, String key, ServiceState state, RuntimeException thrown) {
         listener.accept(migration + " of the key " + key, thrown);
         LOG.atLevel(state.migrating().failedCount() < NAMED_ROWS ? Level.WARN : Level.DEBUG)
-                .setCause(thrown)
+                .setCause(inert(thrown, MAX_CAUSES))
                 .log(
                         "service={} index={} the {} has failed for the key {}, whose row stays as it is",
                         state.definition().name(),
@@ -65,7 +88,7 @@ public final class FailureLog {
             warnedAt.put(kind, position.time());
         }
         LOG.atLevel(isNews ? Level.WARN : Level.DEBUG)
-                .setCause(thrown)
+                .setCause(inert(thrown, MAX_CAUSES))
                 .log(
                         "service={} index={} the {} has failed, and has changed nothing",
                         state.definition().name(),

@@ -1,7 +1,6 @@
 package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.RaftLimits;
-import io.github.reactiveraft.tables.HandlerException;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Transaction;
 import io.github.reactiveraft.tables.internal.json.Json;
@@ -24,7 +23,7 @@ final class HandlerRunner {
 
     private final Draft draft;
     private final ServiceState state;
-    private final long term;
+
     private final HandlerWatch.OfBatch watch;
     private final FailureLog failures;
     private final @Nullable HandlerInspector inspector;
@@ -41,6 +40,8 @@ final class HandlerRunner {
         FULL,
         /** It has to wait for a migration. */
         HELD_UP,
+        /** The handler is not run before a restart. A caller gets a failure, and other work waits. */
+        DISABLED,
         FAILED
     }
 
@@ -62,20 +63,19 @@ final class HandlerRunner {
 
         /** For the list of failed work. */
         String describeCause() {
-            return BuiltIn.Failed.shortened(
-                    cause instanceof HandlerException ? String.valueOf(cause.getMessage()) : String.valueOf(cause));
+            return BuiltIn.Failed.shortened(cause == null ? "" : FailureLog.describe(cause));
+        }
+
+        /** Whether a timer or a row has to wait, through no fault of its own. */
+        boolean mustWait() {
+            return kind == Kind.FULL || kind == Kind.HELD_UP || kind == Kind.DISABLED;
         }
     }
 
-    HandlerRunner(
-            Draft draft,
-            long term,
-            HandlerWatch.OfBatch watch,
-            FailureLog failures,
-            @Nullable HandlerInspector inspector) {
+    HandlerRunner(Draft draft, HandlerWatch.OfBatch watch, FailureLog failures, @Nullable HandlerInspector inspector) {
         this.draft = draft;
         this.state = draft.state;
-        this.term = term;
+
         this.watch = watch;
         this.failures = failures;
         this.inspector = inspector;
@@ -90,7 +90,7 @@ final class HandlerRunner {
         latest = null;
         Ended ended;
         try {
-            ended = watch.run(name, input, term, work);
+            ended = watch.run(name, input, draft.context, work);
         } catch (BrokenStoreError broken) {
             throw broken;
         } catch (Throwable thrown) {
@@ -114,7 +114,9 @@ final class HandlerRunner {
                 ? String.valueOf(thrown.getMessage())
                 : "The " + name + " has failed with " + thrown.getClass().getName() + " at index " + draft.index()
                         + ", and has changed nothing. The leader has logged the cause";
-        return new Ended(Kind.FAILED, Outcomes.failed(text), null, FailureLog.unchecked(thrown));
+        boolean isDisabled = thrown instanceof HandlerWatch.OverdueException overdue && overdue.isDisabled;
+        return new Ended(
+                isDisabled ? Kind.DISABLED : Kind.FAILED, Outcomes.failed(text), null, FailureLog.unchecked(thrown));
     }
 
     /** Logs the cause, unless the batch is abandoned. */

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.tables.internal.machine;
 
+import io.github.reactiveraft.api.spi.LeaderExecution;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import java.time.Duration;
 import java.util.Arrays;
@@ -24,7 +25,7 @@ final class HandlerWatch {
 
     private final Definition definition;
 
-    /** Overdue, and not failed in the log yet. */
+    /** Overdue since the last batch that has got to its end. */
     private final List<Run> unlogged = new CopyOnWriteArrayList<>();
 
     /** Overdue, and still running. */
@@ -34,15 +35,19 @@ final class HandlerWatch {
     static final class OverdueException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        OverdueException(String message) {
+        /** Whether other runs of the handler are to blame, and not this one. */
+        final boolean isDisabled;
+
+        OverdueException(String message, boolean isDisabled) {
             super(message, null, false, false);
+            this.isDisabled = isDisabled;
         }
     }
 
     private static final class Run {
         final String name;
         final byte[] input;
-        final long term;
+
         final Thread thread = Thread.currentThread();
         volatile boolean hasEnded;
 
@@ -50,10 +55,9 @@ final class HandlerWatch {
         @Nullable
         Duration watched;
 
-        Run(String name, byte[] input, long term) {
+        Run(String name, byte[] input) {
             this.name = name;
             this.input = input;
-            this.term = term;
         }
 
         boolean isLike(Run other) {
@@ -86,19 +90,20 @@ final class HandlerWatch {
 
         private volatile @Nullable Run running;
         private volatile boolean isClosed;
+        private volatile boolean isAbandoned;
 
         /**
          * Runs code of the user, unless the same was overdue before.
          *
          * @param input tells this run from others of the handler
          */
-        <T> T run(String name, byte[] input, long term, Supplier<T> code) {
-            Run run = new Run(name, input, term);
+        <T> T run(String name, byte[] input, LeaderExecution.Context context, Supplier<T> code) {
+            Run run = new Run(name, input);
             if (isClosed) {
                 throw overdue(name);
             }
             if (!unlogged.isEmpty() || !stuck.isEmpty()) {
-                requireHope(run);
+                requireHope(run, context);
             }
             running = run;
             try {
@@ -109,20 +114,25 @@ final class HandlerWatch {
             }
         }
 
-        private void requireHope(Run run) {
+        private void requireHope(Run run, LeaderExecution.Context context) {
             stuck.removeIf(other -> other.hasEnded);
-            unlogged.removeIf(other -> other.term != run.term);
-            if (unlogged.removeIf(run::isLike) || stuck.stream().anyMatch(run::isLike)) {
+            if (unlogged.stream().anyMatch(run::isLike)) {
+                context.endBatch();
+                throw overdue(run.name);
+            }
+            if (stuck.stream().anyMatch(run::isLike)) {
                 throw overdue(run.name);
             }
             if (isDisabled(run.name)) {
-                throw new OverdueException(disabled(run.name));
+                throw new OverdueException(disabled(run.name), true);
             }
         }
 
         private OverdueException overdue(String name) {
-            return new OverdueException("The " + name + " has not ended within its handlerTimeout of "
-                    + definition.handlerTimeout().toMillis() + " ms, and has changed nothing");
+            return new OverdueException(
+                    "The " + name + " has not ended within its handlerTimeout of "
+                            + definition.handlerTimeout().toMillis() + " ms, and has changed nothing",
+                    false);
         }
 
         /** It adds up steps, and reads no clock, so a pause of the whole process does not count. */
@@ -135,6 +145,7 @@ final class HandlerWatch {
             if (run.watched.compareTo(definition.handlerTimeout()) < 0) {
                 return false;
             }
+            isAbandoned = true;
             unlogged.add(run);
             stuck.add(run);
             Throwable place = new IllegalStateException("This is where it is");
@@ -144,6 +155,9 @@ final class HandlerWatch {
         }
 
         void close() {
+            if (!isAbandoned && !unlogged.isEmpty()) {
+                unlogged.clear();
+            }
             isClosed = true;
         }
 

@@ -9,6 +9,7 @@ import io.github.reactiveraft.tables.internal.store.KeyRange;
 import io.github.reactiveraft.tables.internal.store.SortedRows;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
 import java.util.Iterator;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Runs the migrations on the leader, a portion of rows in each entry. */
@@ -30,22 +31,21 @@ final class Migrations {
     }
 
     void runPortion() {
-        if (!state.isMigrating()) {
-            return;
-        }
+
         for (int count = 0; state.isMigrating() && draft.hasRoom(count); count++) {
-            runNextRow();
+            if (!runNextRow()) {
+                break;
+            }
         }
         draft.saveMigrating();
     }
 
-    private void runNextRow() {
+    /** Returns false if the row has to wait. */
+    private boolean runNextRow() {
         ServiceState.Migrating before = state.migrating();
         String name = before.names().get(0);
-        Definition.Migration migration = state.definition().migrations().get(name);
-        if (migration == null) {
-            throw new IllegalStateException("The migration " + name + " is not over: run a release that still has it");
-        }
+        Definition.Migration migration =
+                Objects.requireNonNull(state.definition().migrations().get(name));
         KeyRange rest = before.lastKey().map(KeyRange.ALL::after).orElse(KeyRange.ALL);
         Iterator<StoredRow> rows =
                 state.data(migration.table().name()).select(rest).iterator();
@@ -53,16 +53,20 @@ final class Migrations {
             failures.migrated(name, state);
             state.migrating(ServiceState.Migrating.of(
                     before.names().subList(1, before.names().size())));
-            return;
+            return true;
         }
         StoredRow row = rows.next();
         HandlerRunner.Ended ended = run(name, migration, row);
+        if (ended.mustWait()) {
+            return false;
+        }
         boolean hasFailed = ended.kind() != HandlerRunner.Kind.DONE;
         if (hasFailed) {
             list(name, state.definition().table(migration.table()), row, ended);
         }
         state.migrating(new ServiceState.Migrating(
                 before.names(), Optional.of(row.key()), before.failedCount() + (hasFailed ? 1 : 0)));
+        return true;
     }
 
     /** The quota does not apply, because it would fail rows that nothing is wrong with. */

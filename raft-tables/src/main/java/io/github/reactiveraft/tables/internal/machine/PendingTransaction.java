@@ -150,6 +150,9 @@ public final class PendingTransaction extends StateView implements Transaction {
     private <K, V> V put(Table<K, V> table, K key, V value, long expiresAt) {
         TableDefinition types = state.definition().table(table);
         boolean isKept = !scope.hides(types.element());
+        if (!isKept && state.log().isPresent()) {
+            throw new IllegalStateException("The table " + types.name() + " is retired, so it takes no rows");
+        }
         byte[] json = isKept ? encode(types.values(), value) : types.values().encode(value, Scope.LENIENT);
         TableData data = data(types);
         byte[] keyBytes = types.keys().encode(key);
@@ -168,10 +171,7 @@ public final class PendingTransaction extends StateView implements Transaction {
     private byte[] withUnknownFields(TableDefinition table, @Nullable StoredRow old, byte[] json) {
         return old != null && state.binding().hasUnknown() && isLive(old)
                 ? UnknownFields.carryOver(
-                        table.values(),
-                        old.value(),
-                        json,
-                        state.binding().schema().retired())
+                        table.values(), old.value(), json, state.binding().known())
                 : json;
     }
 
@@ -268,6 +268,9 @@ public final class PendingTransaction extends StateView implements Transaction {
 
     @Override
     public boolean cancel(String timer) {
+        if (data(state.definition().table(Definition.FAILED)).size() > 0) {
+            Timers.cancelFailed(timer, this);
+        }
         return remove(Definition.TIMERS, timer);
     }
 

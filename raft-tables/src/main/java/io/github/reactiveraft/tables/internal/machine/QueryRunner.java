@@ -231,7 +231,7 @@ final class QueryRunner {
                         definition.wanted().keySet().stream()
                                 .filter(name -> !schema.has(name))
                                 .map(name -> "add " + name),
-                        schema.elements().keySet().stream()
+                        schema.stored().keySet().stream()
                                 .filter(name -> !definition.wanted().containsKey(name))
                                 .map(name -> (definition.all().containsKey(name) ? "retire " : "keep unknown ") + name),
                         Stream.of(state.log()).filter(Optional::isEmpty).map(none -> whyCommandsAreLogged.get()),

@@ -97,7 +97,7 @@ final class ServiceExecution implements LeaderExecution {
             byte[] message = new byte[command.length()];
             command.copyTo(message, 0);
             Draft draft = new Draft(drafted, context);
-            HandlerRunner handlers = new HandlerRunner(draft, context.term(), runs, failures, inspector);
+            HandlerRunner handlers = new HandlerRunner(draft, runs, failures, inspector);
             return draft.finish(new CommandRunner(draft, handlers, failures).execute(message));
         }
 

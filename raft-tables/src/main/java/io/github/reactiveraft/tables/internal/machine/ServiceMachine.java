@@ -169,6 +169,12 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
 
     private void publish() {
         Schema schema = state.binding().schema();
+        for (String migration : state.migrating().names()) {
+            if (!definition.migrations().containsKey(migration)) {
+                throw new IllegalStateException(
+                        "The migration " + migration + " is not over: run a release that still has it");
+            }
+        }
         logsWrites = state.log().isPresent();
         execution.publish(state);
         accepting = schema.revision() == 0 || (logsWrites ? state.isMigratingAll() : state.isMigrating())
@@ -226,8 +232,10 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
             return nextSchema().map(first -> new Wakeup<>(Instant.EPOCH, first));
         }
         if (state.isMigrating() || execution.isSwitchedOn() != logsWrites) {
+            // A migration whose handler is disabled gets nowhere, and must not fill the log.
+            long pause = execution.restartReason().isPresent() ? 1_000 : 0;
             return Optional.of(
-                    new Wakeup<>(Instant.ofEpochMilli(state.position().time()), TICK));
+                    new Wakeup<>(Instant.ofEpochMilli(state.position().time() + pause), TICK));
         }
         TableDefinition first = state.firstToExpire(SortedRows.NEVER - 1);
         if (first == null) {

@@ -291,7 +291,7 @@ public final class ServiceState {
         Schema schema = former.followedBy(next);
         boolean onlyAdds = !isMigrating()
                 && next.elements().keySet().containsAll(former.elements().keySet());
-        bind(allowsRollback && onlyAdds && former.revision() > 0 ? schema.admitting(former) : schema);
+        bind(allowsRollback && onlyAdds && former.revision() > 0 ? schema.revocableTo(former) : schema);
         return true;
     }
 

@@ -1,10 +1,10 @@
 package io.github.reactiveraft.tables.internal.machine;
 
+import io.github.reactiveraft.tables.Range;
 import io.github.reactiveraft.tables.Transaction;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.json.KeyType;
-import io.github.reactiveraft.tables.internal.json.Scope;
 import io.github.reactiveraft.tables.internal.json.TypeMapper;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
@@ -13,6 +13,7 @@ import io.github.reactiveraft.tables.internal.schema.Handler;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.SortedRows;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
+import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +68,7 @@ final class Timers {
         }
         draft.remove(Definition.FAILED, FailedWork.TIMER + timer + WAITING);
         handlers.log("timer with the command " + name, ended);
-        if (ended.kind() == HandlerRunner.Kind.FULL || ended.kind() == HandlerRunner.Kind.HELD_UP) {
+        if (ended.mustWait()) {
             draft.put(Definition.TIMERS, timer, command, draft.time() + PAUSE_MILLIS);
         } else if (ended.kind() != HandlerRunner.Kind.DONE) {
             // The name is free again, and its next timer may fail too.
@@ -86,7 +87,7 @@ final class Timers {
         byte[] command = Json.utf8(json);
         String name = Json.tagOf(command);
         Handler<Transaction> handler = state.definition().commands().get(name);
-        if (handler == null) {
+        if (handler == null || state.scope().hides(handler.element())) {
             return null;
         }
         HandlerRunner.Ended ended = handlers.attempt(
@@ -106,7 +107,7 @@ final class Timers {
     private boolean isOfLaterRelease(Handler<Transaction> handler, byte[] command) {
         try {
             if (state.binding().hasUnknown()) {
-                handler.signature().read(command, Scope.STRICT);
+                handler.signature().read(command, state.binding().known());
             }
             return false;
         } catch (InvalidValueException unreadable) {
@@ -132,6 +133,23 @@ final class Timers {
                 id,
                 new BuiltIn.Failed(id, since, cause, command, NAMES.encode(timer), 0),
                 expiresAt);
+    }
+
+    /** Its failure stays listed, but a retry would run what a handler has called off. */
+    static void cancelFailed(String timer, Transaction tx) {
+        tx.values(Definition.FAILED, Range.all().startingWith(FailedWork.TIMER + timer + "@"))
+                .filter(failed -> !failed.id().endsWith(WAITING) && Arrays.equals(failed.key(), NAMES.encode(timer)))
+                .toList()
+                .forEach(failed -> tx.put(
+                        Definition.FAILED,
+                        failed.id(),
+                        new BuiltIn.Failed(
+                                failed.id(),
+                                failed.time(),
+                                failed.cause(),
+                                BuiltIn.Failed.shortened(failed.work()),
+                                new byte[0],
+                                0)));
     }
 
     /** Whether the failed work is a timer that is still set. */

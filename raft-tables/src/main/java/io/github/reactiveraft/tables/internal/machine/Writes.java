@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the log holds in place of a command. {@code docs/internals/storage.md} has the format. Installing it runs no
- * code of the user, and needs no definition of its tables.
+ * handler, and needs no definition of its tables.
  */
 final class Writes {
 

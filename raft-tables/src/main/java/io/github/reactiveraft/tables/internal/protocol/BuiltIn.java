@@ -103,10 +103,11 @@ public final class BuiltIn {
     /**
      * What is kept under an idempotency key.
      *
-     * @param command a hash of the command
+     * @param value a hash of the command's value
+     * @param text a hash of its JSON as it was sent
      * @param json of its outcome
      */
-    public record KeptOutcome(String command, String json) {}
+    public record KeptOutcome(String value, String text, String json) {}
 
     /** Asks where a topic stands. */
     @StoredAs("raft-head")

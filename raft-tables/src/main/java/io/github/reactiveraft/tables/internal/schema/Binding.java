@@ -26,6 +26,7 @@ public final class Binding {
     private final Scope scope;
     private final Scope stored;
     private final Scope storing;
+    private final Scope known;
     private final Map<String, String> additions = new TreeMap<>();
     private final boolean hasUnknown;
 
@@ -42,14 +43,23 @@ public final class Binding {
         this.scope = new Scope(hidden, true);
         this.stored = new Scope(
                 hidden.stream().filter(schema.retired()::contains).collect(Collectors.toUnmodifiableSet()), false);
+        Set<String> dropped = new TreeSet<>(schema.retired());
+        definition.retired().stream()
+                .filter(name -> !Definition.isDeclared(name) && !schema.isStored(name))
+                .forEach(dropped::add);
         // Earlier releases cannot read a row without a field that they require, so that waits for the switch.
         this.storing = new Scope(
                 hidden.stream()
-                        .filter(name -> schema.retired().contains(name) || makesOptional(name))
+                        .filter(name -> dropped.contains(name) || makesOptional(name))
                         .collect(Collectors.toUnmodifiableSet()),
                 true);
-        additions.putAll(definition.wanted());
+        additions.putAll(definition.describe(dropped));
         additions.keySet().removeIf(name -> schema.isStored(name) || storing.hides(name));
+        this.known = new Scope(
+                schema.retired().stream()
+                        .filter(name -> !definition.all().containsKey(name))
+                        .collect(Collectors.toUnmodifiableSet()),
+                true);
         this.hasUnknown = !definition.all().keySet().containsAll(schema.stored().keySet());
         List<String> conflicts = conflicts();
         if (!conflicts.isEmpty()) {
@@ -80,7 +90,8 @@ public final class Binding {
             return List.of("it belongs to shard " + storedShard + ", but this is shard " + ownShard);
         }
         List<String> conflicts = new ArrayList<>();
-        boolean isEarlier = schema.admits(definition.wanted()) || schema.admits(definition.all());
+        // A release that lacks one element and adds another has probably renamed it by mistake.
+        Set<String> revocable = additions.isEmpty() ? schema.revocable().orElse(Set.of()) : Set.of();
         schema.stored().forEach((name, theirs) -> {
             String own = definition.all().get(name);
             boolean isDefault = name.endsWith(Elements.DEFAULT);
@@ -91,7 +102,7 @@ public final class Binding {
                 conflicts.add(owner + " may be missing in stored data, so it must stay optional or keep its @Default");
             } else if (own == null
                     && schema.has(name)
-                    && !isEarlier
+                    && !revocable.contains(name)
                     && (owner.isEmpty() || definition.all().containsKey(owner))) {
                 conflicts.add(name + " is missing here");
             }
@@ -124,6 +135,11 @@ public final class Binding {
     /** For what a handler writes and returns. */
     public Scope storing() {
         return storing;
+    }
+
+    /** For finding out whether stored data has something of a later release, which makes a reader throw. */
+    public Scope known() {
+        return known;
     }
 
     /** What this release has to add to the schema before it writes anything. */
@@ -180,7 +196,8 @@ public final class Binding {
         // Migrations may read what is retired, so they come first. So does what a skipped release would have added.
         boolean isTooEarly = definition.migrations().keySet().stream().anyMatch(name -> !schema.has("feature " + name))
                 || definition.all().keySet().stream()
-                        .anyMatch(name -> Definition.isDeclared(name)
+                        .anyMatch(name -> (Definition.isDeclared(name)
+                                        || (definition.retired().contains(name) && schema.isStored(name)))
                                 && !definition.wanted().containsKey(name)
                                 && !schema.hasHad(name));
         Set<String> retired = retiring.stream()

@@ -1,8 +1,6 @@
 package io.github.reactiveraft.tables.internal.schema;
 
 import io.github.reactiveraft.tables.internal.json.Elements;
-import io.github.reactiveraft.tables.internal.json.Hashes;
-import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +15,7 @@ import java.util.TreeSet;
  * @param elements names with descriptions; see {@link Elements}
  * @param retired the names of former elements, which must not be used again: old rows may still have such a field
  * @param additions the elements that are not in force yet, but that a leader may have stored
- * @param former hashes of the earlier schemas whose releases can still work with the data
+ * @param revocable the elements that have come into force since the last migration or retirement
  */
 public record Schema(
         long revision,
@@ -25,7 +23,7 @@ public record Schema(
         Set<String> retired,
         long quota,
         Optional<Map<String, String>> additions,
-        Optional<Set<String>> former) {
+        Optional<Set<String>> revocable) {
 
     /** Of a new cluster. */
     public static final Schema NONE = new Schema(0, Map.of(), Set.of(), 0, Optional.empty(), Optional.empty());
@@ -72,23 +70,15 @@ public record Schema(
     public Schema withAdditions(Map<String, String> more) {
         Map<String, String> all = new TreeMap<>(additions.orElse(Map.of()));
         all.putAll(more);
-        return new Schema(revision, elements, retired, quota, Optional.of(all), former);
+        return new Schema(revision, elements, retired, quota, Optional.of(all), revocable);
     }
 
-    /** This schema, which also admits the releases that the one before it has admitted. */
-    public Schema admitting(Schema before) {
-        Set<String> hashes = new TreeSet<>(before.former.orElse(Set.of()));
-        hashes.add(hash(before.elements));
-        return new Schema(revision, elements, retired, quota, additions, Optional.of(hashes));
-    }
-
-    /** Whether these elements were in force once, and later schemas have only added to them. */
-    boolean admits(Map<String, String> earlier) {
-        return former.filter(hashes -> hashes.contains(hash(earlier))).isPresent();
-    }
-
-    private static String hash(Map<String, String> described) {
-        return Hashes.of(Json.utf8(new TreeMap<>(described).toString()));
+    /** This schema, if it has only added to the one before it, so that releases without these additions still work. */
+    public Schema revocableTo(Schema before) {
+        Set<String> names = new TreeSet<>(elements.keySet());
+        names.removeAll(before.elements.keySet());
+        names.addAll(before.revocable.orElse(Set.of()));
+        return new Schema(revision, elements, retired, quota, additions, Optional.of(names));
     }
 
     /** The next schema, from which there is no way back. */

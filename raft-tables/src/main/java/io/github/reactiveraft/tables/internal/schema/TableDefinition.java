@@ -95,17 +95,32 @@ public record TableDefinition(
         return new StoredRow(key, value, expiresAt, NO_INDEX_KEYS);
     }
 
-    /** A row that any release has written, with the index keys of this one. No code of the user runs. */
+    /** A row that any release has written, with the index keys of this one. */
     public StoredRow row(byte[] key, byte[] value, long expiresAt) {
-        return new StoredRow(key, value, expiresAt, indexes.isEmpty() ? NO_INDEX_KEYS : indexKeys(key, value));
+        return new StoredRow(
+                key, value, expiresAt, indexes.isEmpty() ? NO_INDEX_KEYS : indexKeys(key, value, readable(key, value)));
     }
 
     /** A row that is known to be readable, which would be too late to learn later. */
     public StoredRow checkedRow(byte[] key, byte[] value, long expiresAt) {
-        if (!values.isAlwaysReadable()) {
-            values.decode(value);
+        if (indexes.isEmpty() && values.isAlwaysReadable()) {
+            return opaqueRow(key, value, expiresAt);
         }
-        return row(key, value, expiresAt);
+        Object decoded = values.decode(value);
+        return new StoredRow(
+                key,
+                value,
+                expiresAt,
+                indexes.isEmpty() ? NO_INDEX_KEYS : indexKeys(key, value, new Row<>(keys.decode(key), decoded)));
+    }
+
+    /** Null if the row has a later release's constant, or a constructor throws. That must not stop a member. */
+    private @Nullable Row<?, ?> readable(byte[] key, byte[] value) {
+        try {
+            return new Row<>(keys.decode(key), values.decode(value));
+        } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError failsOnlyItsReaders) {
+            return null;
+        }
     }
 
     /** Differs between two lists of indexes if their keys do. It is saved with a table on disk. */
@@ -118,11 +133,14 @@ public record TableDefinition(
         return new Row<>((K) keys.decode(row.key()), (V) values.decode(row.value(), scope));
     }
 
-    private byte[][] indexKeys(byte[] keyBytes, byte[] json) {
-        Map<String, byte[]> value = RawJson.fields(json);
+    /** An index finds a row by the fields that a handler reads, which a constructor may have normalized. */
+    private byte[][] indexKeys(byte[] keyBytes, byte[] json, @Nullable Row<?, ?> read) {
         byte[][] indexKeys = new byte[indexes.size()][];
         for (int i = 0; i < indexKeys.length; i++) {
-            byte[] fields = indexes.get(i).parts().of(() -> keys.toJson(keyBytes), value);
+            KeyParts parts = indexes.get(i).parts();
+            byte[] fields = read != null && parts.isKnown()
+                    ? parts.ofObjects(read.key(), read.value())
+                    : parts.ofJson(() -> keys.toJson(keyBytes), RawJson.fields(json));
             indexKeys[i] = fields == null ? new byte[0] : Json.concat(fields, keyBytes);
         }
         return indexKeys;

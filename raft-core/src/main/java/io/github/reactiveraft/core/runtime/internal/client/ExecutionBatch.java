@@ -35,6 +35,7 @@ final class ExecutionBatch implements LeaderExecution.Context {
     private volatile boolean isClosed;
     private long index;
     private long begunAt;
+    private boolean isEnded;
 
     /** What a leader is about to execute, and where its log ends. */
     record Plan(List<Proposal> requests, long term, long lastIndex, Instant timestamp) {}
@@ -139,7 +140,12 @@ final class ExecutionBatch implements LeaderExecution.Context {
     }
 
     @Override
+    public void endBatch() {
+        isEnded = true;
+    }
+
+    @Override
     public boolean isTimeUp() {
-        return isClosed || group.time().nanos() - begunAt >= TURN_NANOS;
+        return isClosed || isEnded || group.time().nanos() - begunAt >= TURN_NANOS;
     }
 }
