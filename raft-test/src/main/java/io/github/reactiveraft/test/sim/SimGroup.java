@@ -95,8 +95,8 @@ public final class SimGroup {
         if (checks.isLost(host)) {
             onEnded(host);
         }
-        ObservedStateMachine.Listener<Object> listener = (id, command, payload) -> {
-            if (observer.onApplied(host, id, payload) == applied.size() + 1) {
+        ObservedStateMachine.Listener<Object> listener = (id, command, encoded) -> {
+            if (observer.onApplied(host, id, encoded) == applied.size() + 1) {
                 applied.add(command);
             }
         };
