@@ -118,6 +118,22 @@ class WritesTest {
     }
 
     @Test
+    void memberThatHasReplayedAnotherHandlerNeverAgreesWithTheOthers() {
+        Member former = Member.replaying(release(1));
+        former.submit(new Add(10));
+        Member sound = former.restartedAs(release(1), true);
+        Member wrong = former.replayedBy(release(2)).restartedAs(release(2), true);
+
+        // It overwrites the only row that differs.
+        sound.submit(new Add(1));
+        wrong.install(sound.log.get(0));
+
+        assertThat(wrong.rows(TOTALS)).isEqualTo(sound.rows(TOTALS));
+        assertThat(wrong.restartedAs(release(2)).machine.digest()).isNotEqualTo(sound.machine.digest());
+        assertThat(wrong.machine.upgradeCommand()).isPresent().isNotEqualTo(sound.machine.upgradeCommand());
+    }
+
+    @Test
     void commandIsNeverReplayedOnceHandlersMayChange() {
         Member wrapped = member.restartedAs(release(1), false);
 

@@ -248,7 +248,8 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
     @Override
     public Optional<ServiceMessage> upgradeCommand() {
         if (execution.compactionIndex() > 0) {
-            return Optional.of(Signature.message(new BuiltIn.Compacted(execution.compactionIndex())));
+            return Optional.of(
+                    Signature.message(new BuiltIn.Compacted(execution.compactionIndex(), state.replayedDigest())));
         }
         return accepting == null || state.isMigrating() || definition.isHeld() ? Optional.empty() : nextSchema();
     }

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.tables.internal.machine;
 
+import io.github.reactiveraft.tables.Default;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Scope;
 import io.github.reactiveraft.tables.internal.json.TypeMapper;
@@ -35,6 +36,13 @@ public final class ServiceState {
     private Position position;
     private Migrating migrating;
     private @Nullable LogState log;
+
+    /**
+     * What this member has made of the logged commands. It stays in the digest, because later writes could hide that
+     * members differ here, after a leader has computed them from a wrong state.
+     */
+    private long replayedDigest;
+
     private final Place place;
 
     /** Whether it is the leader's copy for a batch, whose writes must not reach the store. */
@@ -97,10 +105,15 @@ public final class ServiceState {
 
     /** Everything but the rows. It is in snapshots, so fields can only be added. */
     record Header(
-            Schema schema, Position position, Migrating migrating, Map<String, Topic> topics, Optional<LogState> log) {
+            Schema schema,
+            Position position,
+            Migrating migrating,
+            Map<String, Topic> topics,
+            Optional<LogState> log,
+            @Default("0") long replayedDigest) {
 
         static final Header NEW =
-                new Header(Schema.NONE, new Position("", 0, 0), Migrating.of(List.of()), Map.of(), Optional.empty());
+                new Header(Schema.NONE, new Position("", 0, 0), Migrating.of(List.of()), Map.of(), Optional.empty(), 0);
 
         static Header decode(byte[] json) {
             return (Header) TypeMapper.of(Header.class).decode(json);
@@ -119,6 +132,7 @@ public final class ServiceState {
         position = header.position();
         migrating = header.migrating();
         log = header.log().orElse(null);
+        replayedDigest = header.replayedDigest();
         topics.putAll(header.topics());
         openTables(binding.definition());
     }
@@ -131,6 +145,7 @@ public final class ServiceState {
         position = other.position;
         migrating = other.migrating;
         log = other.log;
+        replayedDigest = other.replayedDigest;
         topics.putAll(other.topics);
         other.tables.forEach((name, data) -> tables.put(name, copy.apply(data)));
     }
@@ -171,7 +186,8 @@ public final class ServiceState {
     }
 
     Header header() {
-        return new Header(binding.schema(), position, migrating, new TreeMap<>(topics), Optional.ofNullable(log));
+        return new Header(
+                binding.schema(), position, migrating, new TreeMap<>(topics), Optional.ofNullable(log), replayedDigest);
     }
 
     /** The tables as they are now, by name. */
@@ -197,7 +213,12 @@ public final class ServiceState {
     }
 
     void log(LogState next) {
+        replayedDigest = log == null ? digest() : replayedDigest;
         log = next;
+    }
+
+    long replayedDigest() {
+        return replayedDigest;
     }
 
     public Position position() {
@@ -335,7 +356,7 @@ public final class ServiceState {
 
     /** Empty tables add nothing, so a release may have more of them. */
     long digest() {
-        long digest = binding.schema().revision();
+        long digest = binding.schema().revision() + StoredRow.mix(replayedDigest);
         for (Map.Entry<String, TableData> table : tables.entrySet()) {
             digest += (2L * table.getKey().hashCode() + 1) * table.getValue().digest();
         }

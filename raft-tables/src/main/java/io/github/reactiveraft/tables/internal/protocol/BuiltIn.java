@@ -57,9 +57,14 @@ public final class BuiltIn {
     @StoredAs("raft-acknowledge")
     public record Acknowledge(String consumer, long lease, long upTo, boolean release) implements Command<Boolean> {}
 
-    /** Notes that no member's log has the entries up to an index any more. Only the leader submits it. */
+    /**
+     * Notes that no member's log has the entries up to an index any more. Only the leader submits it.
+     *
+     * @param replayedDigest of the state when the log began to hold writes, so that members agree only if they have had
+     *     the same
+     */
     @StoredAs("raft-compacted")
-    public record Compacted(long index) implements Command<Void> {}
+    public record Compacted(long index, long replayedDigest) implements Command<Void> {}
 
     /** Reports that the worker with the lease cannot process an event. */
     @StoredAs("raft-report")
