@@ -108,11 +108,6 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
         return new PendingTransaction(state, 0, true);
     }
 
-    /** For the test kit: an object that is the same for all state machines of one {@code Service}. */
-    public Object release() {
-        return definition.release();
-    }
-
     @Override
     public void validate(ServiceMessage message) {
         Binding binding = accepting;

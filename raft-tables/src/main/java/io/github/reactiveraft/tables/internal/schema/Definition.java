@@ -229,11 +229,6 @@ public final class Definition {
         return declared.name;
     }
 
-    /** An object that all shards of this release have in common. */
-    public Object release() {
-        return declared;
-    }
-
     public Sharding sharding() {
         return declared.sharding;
     }
