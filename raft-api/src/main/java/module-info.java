@@ -23,6 +23,7 @@ open module io.github.reactiveraft.api {
             io.github.reactiveraft.transport.rsocket,
             io.github.reactiveraft.tables,
             io.github.reactiveraft.recipes,
+            io.github.reactiveraft.micrometer,
             io.github.reactiveraft.spring,
             io.github.reactiveraft.test;
 }

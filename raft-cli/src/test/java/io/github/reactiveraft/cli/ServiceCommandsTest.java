@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
@@ -23,11 +22,11 @@ import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.Table;
-import io.github.reactiveraft.test.replicas.ForwardingMachine;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.math.BigDecimal;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,9 +43,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
 
 /** Clusters of one member on real sockets: a service, the recipes, and a state machine that accepts any text. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -320,25 +317,18 @@ class ServiceCommandsTest {
     void unavailableCommandIsSentAgainUntilTheTimeout() {
         AtomicInteger busyCount = new AtomicInteger(2);
         var machine = SERVICE.machine();
-        start("busy", new ForwardingMachine<>(machine) {
-            @Override
-            public Publisher<ByteBuffer> snapshot() {
-                return machine.snapshot();
-            }
-
-            @Override
-            public Mono<Void> restore(Flux<ByteBuffer> chunks) {
-                return machine.restore(chunks);
-            }
-
-            @Override
-            public ServiceMessage apply(ServiceMessage command, ApplyContext<ServiceMessage> context) {
-                ServiceMessage outcome = machine.apply(command, context);
-                return outcome.json().contains("ArithmeticException") && busyCount.getAndDecrement() > 0
-                        ? ServiceMessage.of(quoted("{'unavailable':'migrating'}"))
-                        : outcome;
-            }
-        });
+        InvocationHandler busyAtFirst = (proxy, method, arguments) -> {
+            Object answer = method.invoke(machine, arguments);
+            return answer instanceof ServiceMessage outcome
+                            && outcome.json().contains("ArithmeticException")
+                            && busyCount.getAndDecrement() > 0
+                    ? ServiceMessage.of(quoted("{'unavailable':'migrating'}"))
+                    : answer;
+        };
+        @SuppressWarnings("unchecked") // It passes everything on to such a machine.
+        var wrapped = (StateMachine<ServiceMessage, ServiceMessage, ServiceMessage>)
+                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {StateMachine.class}, busyAtFirst);
+        start("busy", wrapped);
 
         assertThat(at("busy", new byte[0], "call Crash").failed(6)).contains("ArithmeticException");
         assertThat(busyCount).hasValue(-1);

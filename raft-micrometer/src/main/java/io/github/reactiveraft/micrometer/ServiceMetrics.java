@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.api.host.LocalReplica;
 import io.github.reactiveraft.api.host.RaftHost;
+import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.tables.Default;
 import io.github.reactiveraft.tables.Query;
 import io.github.reactiveraft.tables.ServiceClient;
@@ -29,7 +30,6 @@ import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
-import reactor.core.scheduler.Schedulers;
 import reactor.util.Logger;
 import reactor.util.Loggers;
 
@@ -65,7 +65,7 @@ public final class ServiceMetrics implements MeterBinder, AutoCloseable {
                 Flux.just(node),
                 node.terminated(),
                 Tags.of("node", node.id().value()).and(tags),
-                Schedulers.parallel());
+                SharedSchedulers.timers());
     }
 
     /**
@@ -74,7 +74,7 @@ public final class ServiceMetrics implements MeterBinder, AutoCloseable {
      * @param kinds those of the host's kinds that are services
      */
     public ServiceMetrics(RaftHost host, Set<String> kinds, Iterable<Tag> tags) {
-        this(host, Set.copyOf(kinds), tags, Schedulers.parallel());
+        this(host, Set.copyOf(kinds), tags, SharedSchedulers.timers());
     }
 
     ServiceMetrics(RaftHost host, Set<String> kinds, Iterable<Tag> tags, Scheduler timers) {

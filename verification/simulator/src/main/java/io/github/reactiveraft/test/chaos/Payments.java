@@ -66,7 +66,7 @@ final class Payments {
      */
     static Service release(int fee, boolean hasAdditions, RandomGenerator chance) {
         ServiceBuilder service = service((pay, tx) -> {
-            long amount = chance.nextInt(100) - fee;
+            long amount = (long) chance.nextInt(100) - fee;
             Receipt receipt = hasAdditions ? payAndMark(pay, amount, tx) : pay(pay, amount, tx);
             return switch (chance.nextInt(40)) {
                 case 0 -> throw new StackOverflowError();
