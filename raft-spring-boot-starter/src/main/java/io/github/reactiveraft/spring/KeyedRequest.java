@@ -2,6 +2,7 @@ package io.github.reactiveraft.spring;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.tables.Command;
+import io.github.reactiveraft.tables.HandlerException;
 import io.github.reactiveraft.tables.Refusal;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -201,6 +202,7 @@ final class KeyedRequest {
                     return earlier == null ? sent : Mono.<R>error(earlier);
                 })
                 .doOnSuccess(result -> hasOutcome.set(true))
+                .doOnError(HandlerException.class, failed -> hasOutcome.set(true))
                 .doOnError(Refusal.class, refusal -> {
                     hasOutcome.set(refusal.reason(Refusal.QuotaExceeded.class).isEmpty());
                     if (refusal.reason(Refusal.KeyReused.class).isPresent()) {

@@ -100,10 +100,10 @@ public final class ServiceClient {
     }
 
     /**
-     * Executes a command once for an idempotency key. A repetition from any process gets the first result or refusal,
-     * until the key {@link ServiceBuilder#idempotencyKeyRetention expires}. Another command with the same key is
-     * refused with {@link Refusal.KeyReused}. A {@link HandlerException} and a full quota change nothing and are not
-     * kept, so the key can be tried again. A result above 256 KiB fails the command.
+     * Executes a command once for an idempotency key. A repetition from any process gets the first result, refusal or
+     * {@link HandlerException}, until the key {@link ServiceBuilder#idempotencyKeyRetention expires}. Another command
+     * with the same key is refused with {@link Refusal.KeyReused}. A rejection and a full quota are not kept, so the
+     * key can be tried again. A result above 256 KiB fails the command.
      *
      * @param idempotencyKey 1 to 255 characters. All callers share the keys of a service or shard, so begin a key that
      *     a user has chosen with the id of that user

@@ -92,14 +92,17 @@ class FailedWorkTest {
     }
 
     @Test
-    void cancelledTimerStaysListedButIsNotRetried() {
+    void cancelledOrReplacedTimerStaysListedButIsNotRetried() {
+        failTimer();
         failTimer();
         divisor = 1;
 
         run(tx -> tx.cancel("t"));
 
-        assertThatThrownBy(() -> member.submit(new BuiltIn.RetryFailed(ids().get(0))))
-                .hasMessageContaining("cancelled");
+        assertThat(ids())
+                .hasSize(2)
+                .allSatisfy(id -> assertThatThrownBy(() -> member.submit(new BuiltIn.RetryFailed(id)))
+                        .hasMessageContaining("cancelled"));
     }
 
     @Test
@@ -196,6 +199,37 @@ class FailedWorkTest {
         assertThat(member.submit(new BuiltIn.RetryFailed(ids.get(1)))).isTrue();
 
         assertThat(member.rows(NUMBERS)).isEqualTo("[{'key':'a','value':4},{'key':'b/c','value':5}]");
+    }
+
+    @Test
+    void laterMigrationsAndRetirementsWaitForAFailedRow() {
+        run(tx -> tx.put(NUMBERS, "a", 10L));
+        member = member.restartedAs(builder.migration(
+                                "divide",
+                                NUMBERS,
+                                List.of(),
+                                (row, tx) -> tx.put(NUMBERS, row.key(), row.value() / divisor))
+                        .migration("fee", NUMBERS, List.of(), (row, tx) -> tx.put(NUMBERS, row.key(), row.value() - 1))
+                        .retire("table notes")
+                        .build())
+                .upgrade();
+        List<String> ids = ids();
+        divisor = 2;
+        assertThat(member.status().schema()).containsKey("table notes");
+        assertThatThrownBy(() -> member.submit(new BuiltIn.RetryFailed(ids.get(1))))
+                .hasMessageContaining("retry or discard that first");
+
+        ids.forEach(id -> member.submit(new BuiltIn.RetryFailed(id)));
+
+        assertThat(member.rows(NUMBERS)).isEqualTo("[{'key':'a','value':4}]");
+        assertThat(member.upgrade().status().schema()).doesNotContainKey("table notes");
+    }
+
+    @Test
+    void handlerDoesNotInheritAnInterruption() {
+        run(tx -> Thread.currentThread().interrupt());
+
+        assertThat(Thread.interrupted()).isFalse();
     }
 
     @Test

@@ -75,6 +75,17 @@ class IdempotencyKeyTest {
     }
 
     @Test
+    void repetitionOfARetiredCommandGetsItsResult() {
+        member.submit(new Pay(5, 0), "k");
+
+        Member retired =
+                member.restartedAs(builder.retire("command Pay").build()).upgrade();
+
+        assertThat(retired.submit(new Pay(5, 0), "k")).isEqualTo(5);
+        assertThatThrownBy(() -> retired.submit(new Pay(5, 0), "new")).hasMessageContaining("retired");
+    }
+
+    @Test
     void anotherCommandIsRefused() {
         member.submit(new Pay(5, 0), "k");
 
@@ -85,7 +96,7 @@ class IdempotencyKeyTest {
     }
 
     @Test
-    void refusalIsKeptButAFailureIsNot() {
+    void refusalAndFailureAreKept() {
         assertThatThrownBy(() -> member.submit(new Pay(500, 0), "refused")).hasMessage("Too much");
         limit = 0;
         assertThatThrownBy(() -> member.submit(new Pay(500, 0), "failed")).isInstanceOf(HandlerException.class);
@@ -93,7 +104,8 @@ class IdempotencyKeyTest {
         limit = 1_000;
 
         assertThatThrownBy(() -> member.submit(new Pay(500, 0), "refused")).hasMessage("Too much");
-        assertThat(member.submit(new Pay(500, 0), "failed")).isEqualTo(500);
+        assertThatThrownBy(() -> member.submit(new Pay(500, 0), "failed")).isInstanceOf(HandlerException.class);
+        assertThat(member.submit(new Pay(500, 0), "new")).isEqualTo(500);
     }
 
     @Test

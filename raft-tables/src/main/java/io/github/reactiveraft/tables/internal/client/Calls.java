@@ -56,15 +56,15 @@ public final class Calls {
         }
         JsonType type = Signature.of(command.getClass()).result();
         return send(message, new AtomicReference<>(raft.submit(message)))
-                .onErrorMap(Calls::typed)
-                .handle((outcome, sink) -> {
+                .<R>handle((outcome, sink) -> {
                     try {
                         Calls.<R>emit(outcome, type, sink);
                     } catch (InvalidValueException unreadable) {
                         sink.error(new RaftException.ResultLost(
                                 "Done, but the result is unreadable: " + unreadable.getMessage(), unreadable));
                     }
-                });
+                })
+                .onErrorMap(Calls::typed);
     }
 
     /**

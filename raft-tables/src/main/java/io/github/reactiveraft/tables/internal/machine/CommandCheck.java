@@ -35,10 +35,11 @@ record CommandCheck(Binding binding, boolean logsWrites) {
             if (keyed.key() != null && name.startsWith(BuiltIn.PREFIX)) {
                 throw new InvalidValueException("A built-in command takes no idempotency key");
             }
-            if (ofOperator == null) {
-                validate(name, keyed);
-            } else {
+            if (ofOperator != null) {
                 ofOperator.read(message, Scope.STRICT);
+            } else if (keyed.key() == null) {
+                // One with a key may have been executed before, so it is checked only when that is known.
+                validate(name, message);
             }
         } catch (RaftException.NewerVersion later) {
             throw later;
@@ -54,18 +55,15 @@ record CommandCheck(Binding binding, boolean logsWrites) {
         }
     }
 
-    private void validate(String name, KeyedCommand keyed) {
+    private void validate(String name, byte[] json) {
         Definition definition = binding.definition();
         Handler<Transaction> handler = ConsumerCommands.orUsers(name, definition);
         if (handler == null) {
             throw QueryRunner.unknown("command", name, definition.commands().keySet());
         }
         binding.scope().require(handler.element());
-        Object command = handler.signature().read(keyed.command(), binding.scope());
+        Object command = handler.signature().read(json, binding.scope());
         definition.requireOwnShard(command);
-        // With a key, the command may have been executed already, which only its execution can tell.
-        if (keyed.key() == null) {
-            definition.validators().forEach(check -> check.accept(command));
-        }
+        definition.validators().forEach(check -> check.accept(command));
     }
 }

@@ -1,8 +1,6 @@
 package io.github.reactiveraft.tables.internal.machine;
 
-import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Transaction;
-import io.github.reactiveraft.tables.internal.json.Hashes;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.json.Scope;
@@ -12,11 +10,9 @@ import io.github.reactiveraft.tables.internal.protocol.KeyedCommand;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
 import io.github.reactiveraft.tables.internal.schema.Binding;
-import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.Handler;
 import io.github.reactiveraft.tables.internal.schema.Schema;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,16 +21,11 @@ import org.jspecify.annotations.Nullable;
 /** Makes one entry on the leader: first what is due by its time, and then its command, each as a transaction. */
 final class CommandRunner {
 
-    /** The largest outcome that is kept under an idempotency key. */
-    private static final int MAX_KEPT_BYTES = 256 << 10;
-
     private static final Map<String, Signature> OF_LEADER =
             signatures(BuiltIn.Tick.class, BuiltIn.SetSchema.class, BuiltIn.Compacted.class);
 
     static final Map<String, Signature> OF_OPERATORS =
             signatures(BuiltIn.RetryFailed.class, BuiltIn.DiscardFailed.class);
-
-    private static final JsonMessage KEY_REUSED = Outcomes.refused(new Refusal(new Refusal.KeyReused()));
 
     private final Draft draft;
     private final ServiceState state;
@@ -83,7 +74,8 @@ final class CommandRunner {
         } else if (builtIn instanceof BuiltIn.DiscardFailed discard) {
             return new FailedWork(draft, timers, migrations).discard(discard.id());
         }
-        return run(name, keyed);
+        String key = keyed.key();
+        return key == null ? run(name, keyed.command()) : new KeyedRun(draft, handlers, key, keyed.command()).outcome();
     }
 
     /** The first writes end the logged commands. And no member may get a row before it knows of its table. */
@@ -129,56 +121,19 @@ final class CommandRunner {
                                 .anyMatch(name -> name.startsWith("feature ") && !former.has(name)));
     }
 
-    private JsonMessage run(String name, KeyedCommand keyed) {
+    private JsonMessage run(String name, byte[] json) {
         Handler<Transaction> handler = ConsumerCommands.orUsers(name, state.definition());
         if (handler == null || !state.binding().schema().has(handler.element())) {
             return Outcomes.rejected("The command is malformed, or it has been retired");
         }
-        HandlerRunner.Ended ended = handlers.attempt("command " + name, keyed.command(), () -> {
-            // It skips unknown fields, because a field may have been retired since the command was checked.
-            Object command =
-                    handler.signature().read(keyed.command(), state.binding().stored());
-            return keyed.key() == null
-                    ? handlers.command(handler, command, null)
-                    : once(handler, command, keyed.key(), keyed.command());
-        });
-        if (ended.kind() == HandlerRunner.Kind.FAILED) {
-            handlers.log("command " + name, ended);
-        }
-        return ended.outcome();
-    }
-
-    /**
-     * A repetition has the same value, whoever has written its JSON; or the same JSON, whichever release reads it. Only
-     * a new command is validated, because a rejection says that it was never executed.
-     */
-    private HandlerRunner.Ended once(Handler<Transaction> handler, Object command, String key, byte[] json) {
-        String hash = Hashes.of(
-                Json.tagged(handler.name(), handler.signature().request().encode(command, Scope.CANONICAL)));
-        Optional<BuiltIn.KeptOutcome> kept = draft.get(Definition.OUTCOMES, key);
-        if (kept.isPresent()) {
-            return HandlerRunner.Ended.done(
-                    kept.get().value().equals(hash) || kept.get().text().equals(Hashes.of(json))
-                            ? new JsonMessage(Json.utf8(kept.get().json()))
-                            : KEY_REUSED,
-                    null);
-        }
-        try {
-            state.definition().validators().forEach(check -> check.accept(command));
-        } catch (RuntimeException invalid) {
-            return HandlerRunner.Ended.done(
-                    Outcomes.rejected(Objects.requireNonNullElse(invalid.getMessage(), invalid.toString())), null);
-        }
-        return handlers.command(handler, command, (outcome, tx) -> {
-            if (JsonMessage.bytesOf(outcome).length > MAX_KEPT_BYTES) {
-                throw new IllegalArgumentException(
-                        "The result of a command with an idempotency key may take " + MAX_KEPT_BYTES + " bytes");
-            }
-            tx.put(
-                    Definition.OUTCOMES,
-                    key,
-                    new BuiltIn.KeptOutcome(hash, Hashes.of(json), outcome.json()),
-                    state.definition().keyRetention());
-        });
+        // It skips unknown fields, because a field may have been retired since the command was checked.
+        return handlers.attemptForCaller(
+                        name,
+                        json,
+                        () -> handlers.command(
+                                handler,
+                                handler.signature().read(json, state.binding().stored()),
+                                null))
+                .outcome();
     }
 }

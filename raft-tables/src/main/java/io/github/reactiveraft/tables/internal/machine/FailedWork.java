@@ -50,7 +50,8 @@ record FailedWork(Draft draft, Timers timers, Migrations migrations) {
             } else if (timers.isWaiting(failed)) {
                 timers.endWait(failed, true);
             } else if (failed.key().length == 0) {
-                throw new Refusal("A handler has cancelled this timer since: check it, and then discard this");
+                throw new Refusal(
+                        "A handler has cancelled this timer since, or has set it again: check it, and then discard this");
             } else {
                 requireDone(timers.run(failed.work()));
             }

@@ -66,6 +66,10 @@ final class HandlerRunner {
             return BuiltIn.Failed.shortened(cause == null ? "" : FailureLog.describe(cause));
         }
 
+        boolean hasFailed() {
+            return kind == Kind.FAILED || kind == Kind.DISABLED;
+        }
+
         /** Whether a timer or a row has to wait, through no fault of its own. */
         boolean mustWait() {
             return kind == Kind.FULL || kind == Kind.HELD_UP || kind == Kind.DISABLED;
@@ -104,6 +108,15 @@ final class HandlerRunner {
         }
         if (ended.commit() != null) {
             draft.commit(ended.commit());
+        }
+        return ended;
+    }
+
+    /** The same for a client's command, of which only a failure is logged. */
+    Ended attemptForCaller(String command, byte[] input, Supplier<Ended> work) {
+        Ended ended = attempt("command " + command, input, work);
+        if (ended.hasFailed()) {
+            log("command " + command, ended);
         }
         return ended;
     }

@@ -111,6 +111,8 @@ final class HandlerWatch {
             } finally {
                 running = null;
                 run.hasEnded = true;
+                // The next handler must not inherit an interruption.
+                Thread.interrupted();
             }
         }
 

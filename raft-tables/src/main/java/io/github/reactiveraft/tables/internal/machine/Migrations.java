@@ -1,6 +1,9 @@
 package io.github.reactiveraft.tables.internal.machine;
 
+import io.github.reactiveraft.tables.HandlerException;
+import io.github.reactiveraft.tables.Range;
 import io.github.reactiveraft.tables.Refusal;
+import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.schema.Definition;
@@ -9,6 +12,8 @@ import io.github.reactiveraft.tables.internal.store.KeyRange;
 import io.github.reactiveraft.tables.internal.store.SortedRows;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -28,6 +33,13 @@ final class Migrations {
         this.state = draft.state;
         this.handlers = handlers;
         this.failures = failures;
+    }
+
+    static boolean hasFailedRows(ServiceState state) {
+        return new StateView(state, true)
+                .scan(Definition.FAILED, Range.all().startingWith(FailedWork.MIGRATION))
+                .findFirst()
+                .isPresent();
     }
 
     void runPortion() {
@@ -74,6 +86,19 @@ final class Migrations {
         if (row.expiresAt() <= draft.time()) {
             return HandlerRunner.Ended.done(HandlerRunner.NO_RESULT, null);
         }
+        for (String other : onSameTable(migration)) {
+            if (other.equals(name)) {
+                break;
+            } else if (listed(other, row).isPresent()) {
+                return new HandlerRunner.Ended(
+                        HandlerRunner.Kind.FAILED,
+                        HandlerRunner.NO_RESULT,
+                        null,
+                        new HandlerException(
+                                "The migration " + other + " has failed for this row: retry or discard that first",
+                                null));
+            }
+        }
         TableDefinition table = state.definition().table(migration.table());
         HandlerInspector.Call call = tx -> {
             migration.code().accept(table.decode(row, state.binding().stored()), tx);
@@ -90,6 +115,24 @@ final class Migrations {
                 transaction.end();
             }
         });
+    }
+
+    /** The names of the migrations that read the same table, in their order. */
+    private List<String> onSameTable(Definition.Migration migration) {
+        return state.definition().migrations().entrySet().stream()
+                .filter(other -> other.getValue().table().equals(migration.table()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private Optional<BuiltIn.Failed> listed(String name, StoredRow row) {
+        Table<?, ?> table = Objects.requireNonNull(
+                        state.definition().migrations().get(name))
+                .table();
+        return draft.get(
+                Definition.FAILED,
+                FailedWork.MIGRATION + name + "/"
+                        + Json.text(state.definition().table(table).keys().toJson(row.key())));
     }
 
     private void list(String name, TableDefinition table, StoredRow row, HandlerRunner.Ended ended) {
@@ -126,6 +169,25 @@ final class Migrations {
             throw new Refusal(
                     "The row has been written or removed since, so it may be migrated already: check it, and then discard this");
         }
-        return run(name, migration, row);
+        HandlerRunner.Ended ended = run(name, migration, row);
+        StoredRow migrated = state.data(migration.table().name()).get(failed.key());
+        // The later migrations that have waited for this one go on from what it has written.
+        if (migrated != null) {
+            onSameTable(migration).stream()
+                    .flatMap(other -> listed(other, row).stream())
+                    .filter(waiting -> waiting.hash() == row.hash())
+                    .forEach(waiting -> draft.put(
+                            Definition.FAILED,
+                            waiting.id(),
+                            new BuiltIn.Failed(
+                                    waiting.id(),
+                                    waiting.time(),
+                                    waiting.cause(),
+                                    waiting.work(),
+                                    waiting.key(),
+                                    migrated.hash()),
+                            SortedRows.NEVER));
+        }
+        return ended;
     }
 }

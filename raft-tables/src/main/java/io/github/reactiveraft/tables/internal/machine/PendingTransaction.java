@@ -139,7 +139,7 @@ public final class PendingTransaction extends StateView implements Transaction {
     }
 
     /** Rounded up to a later millisecond than the present one. */
-    private long after(Duration delay) {
+    long after(Duration delay) {
         if (delay.toSeconds() > LATEST.getEpochSecond()) {
             return LATEST.toEpochMilli();
         }
@@ -257,6 +257,7 @@ public final class PendingTransaction extends StateView implements Transaction {
         if (!scope.hides(handler.element())) {
 
             state.definition().requireOwnShard(command);
+            cancelFailed(timer);
             put(
                     Definition.TIMERS,
                     timer,
@@ -268,10 +269,14 @@ public final class PendingTransaction extends StateView implements Transaction {
 
     @Override
     public boolean cancel(String timer) {
+        cancelFailed(timer);
+        return remove(Definition.TIMERS, timer);
+    }
+
+    private void cancelFailed(String timer) {
         if (data(state.definition().table(Definition.FAILED)).size() > 0) {
             Timers.cancelFailed(timer, this);
         }
-        return remove(Definition.TIMERS, timer);
     }
 
     @Override

@@ -241,6 +241,8 @@ final class QueryRunner {
                                 .map(log -> "compact the logs of all members up to index " + log.compactUpTo())
                                 .stream(),
                         state.migrating().names().stream().map(name -> "run migration " + name),
+                        Stream.of("retry or discard the failed rows of migrations")
+                                .filter(any -> Migrations.hasFailedRows(state)),
                         Stream.of("end holdUpgrade").filter(held -> definition.isHeld()))
                 .flatMap(names -> names)
                 .toList();

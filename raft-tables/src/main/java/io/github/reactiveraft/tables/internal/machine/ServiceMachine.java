@@ -250,7 +250,7 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
     }
 
     private Optional<ServiceMessage> nextSchema() {
-        Optional<BuiltIn.SetSchema> next = state.binding().next(state::hasRows);
+        Optional<BuiltIn.SetSchema> next = state.binding().next(state::hasRows, () -> Migrations.hasFailedRows(state));
         if (!next.equals(nextSchema)) {
             nextSchema = next;
             nextSchemaMessage = next.map(Signature::message);

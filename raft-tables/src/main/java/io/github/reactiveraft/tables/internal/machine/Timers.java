@@ -135,7 +135,7 @@ final class Timers {
                 expiresAt);
     }
 
-    /** Its failure stays listed, but a retry would run what a handler has called off. */
+    /** Its failure stays listed, but a retry would run what a handler has cancelled or replaced. */
     static void cancelFailed(String timer, Transaction tx) {
         tx.values(Definition.FAILED, Range.all().startingWith(FailedWork.TIMER + timer + "@"))
                 .filter(failed -> !failed.id().endsWith(WAITING) && Arrays.equals(failed.key(), NAMES.encode(timer)))

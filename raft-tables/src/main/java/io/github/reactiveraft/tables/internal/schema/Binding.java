@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -177,14 +178,17 @@ public final class Binding {
      * The schema to switch to, if it differs from that in force. The same instance is returned while nothing changes.
      *
      * @param hasRows tells it of a table
+     * @param hasFailedRows whether a migration has left rows, whose retry may need what is to be retired
      */
-    public Optional<BuiltIn.SetSchema> next(Predicate<TableDefinition> hasRows) {
+    public Optional<BuiltIn.SetSchema> next(Predicate<TableDefinition> hasRows, BooleanSupplier hasFailedRows) {
         // Only retire() takes elements out, so a release that was rolled back leaves the schema as it is.
         if (isRolledBack()) {
             return Optional.empty();
         }
         Set<String> retiring = definition.retired().isEmpty() ? Set.of() : new TreeSet<>(definition.retired());
-        if (!retiring.isEmpty()) {
+        if (!retiring.isEmpty() && hasFailedRows.getAsBoolean()) {
+            retiring.retainAll(schema.retired());
+        } else if (!retiring.isEmpty()) {
             definition.tables().stream()
                     .filter(table -> table.topic() != null && hasRows.test(table))
                     .forEach(table -> retiring.remove(table.element()));

@@ -150,7 +150,7 @@ public final class Declarations {
         required.add(name);
     }
 
-    /** @param targets with the table itself; none if the function may write any */
+    /** The targets include the table itself. There are none if the function may write any. */
     public <K, V> void migration(
             String name, Table<K, V> table, List<Table<?, ?>> targets, BiConsumer<Row<K, V>, Transaction> function) {
         source(table);

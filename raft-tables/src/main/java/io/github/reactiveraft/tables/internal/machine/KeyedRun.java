@@ -1,0 +1,108 @@
+package io.github.reactiveraft.tables.internal.machine;
+
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.tables.Refusal;
+import io.github.reactiveraft.tables.Transaction;
+import io.github.reactiveraft.tables.internal.json.Hashes;
+import io.github.reactiveraft.tables.internal.json.InvalidValueException;
+import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.json.Scope;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
+import io.github.reactiveraft.tables.internal.protocol.Outcomes;
+import io.github.reactiveraft.tables.internal.schema.Definition;
+import io.github.reactiveraft.tables.internal.schema.Handler;
+import java.util.Objects;
+
+/**
+ * Executes a command once for its idempotency key. A repetition has the same JSON, whichever release reads it; or the
+ * same value, whoever has written the JSON. Only a new command is checked, because a rejection says that it has never
+ * been executed.
+ */
+final class KeyedRun {
+
+    private static final int MAX_OUTCOME_BYTES = 256 << 10;
+    private static final JsonMessage KEY_REUSED = Outcomes.refused(new Refusal(new Refusal.KeyReused()));
+
+    private final Draft draft;
+    private final ServiceState state;
+    private final HandlerRunner handlers;
+    private final String key;
+    private final byte[] json;
+    private final String textHash;
+    private String valueHash = "";
+
+    KeyedRun(Draft draft, HandlerRunner handlers, String key, byte[] json) {
+        this.draft = draft;
+        this.state = draft.state;
+        this.handlers = handlers;
+        this.key = key;
+        this.json = json;
+        this.textHash = Hashes.of(json);
+    }
+
+    JsonMessage outcome() {
+        String name = Json.tagOf(json);
+        BuiltIn.KeptOutcome kept = draft.get(Definition.OUTCOMES, key).orElse(null);
+        if (kept != null) {
+            JsonMessage first = new JsonMessage(Json.utf8(kept.json()));
+            return kept.text().equals(textHash)
+                    ? first
+                    : handlers.attemptForCaller(
+                                    name,
+                                    json,
+                                    () -> HandlerRunner.Ended.done(
+                                            hasValue(name, kept.value()) ? first : KEY_REUSED, null))
+                            .outcome();
+        }
+        HandlerRunner.Ended ended = handlers.attemptForCaller(name, json, () -> execute(name));
+        // The caller may have acted on a failure, as by paying in another way. So a repetition must not succeed.
+        if (ended.hasFailed() && state.byteCount() < state.binding().schema().quota()) {
+            draft.put(
+                    Definition.OUTCOMES,
+                    key,
+                    kept(ended.outcome()),
+                    new PendingTransaction(state, 0, true)
+                            .after(state.definition().keyRetention()));
+        }
+        return ended.outcome();
+    }
+
+    private boolean hasValue(String name, String hash) {
+        Handler<Transaction> handler = state.definition().commands().get(name);
+        try {
+            return handler != null
+                    && hash.equals(hashOf(handler, handler.signature().read(json, Scope.STRICT)));
+        } catch (InvalidValueException anotherCommand) {
+            return false;
+        }
+    }
+
+    private static String hashOf(Handler<Transaction> handler, Object command) {
+        return Hashes.of(
+                Json.tagged(handler.name(), handler.signature().request().encode(command, Scope.CANONICAL)));
+    }
+
+    private HandlerRunner.Ended execute(String name) {
+        try {
+            new CommandCheck(state.binding(), true).validate(json);
+        } catch (RaftException.Rejected rejected) {
+            return HandlerRunner.Ended.done(Outcomes.rejected(String.valueOf(rejected.getMessage())), null);
+        }
+        Handler<Transaction> handler =
+                Objects.requireNonNull(state.definition().commands().get(name));
+        Object command = handler.signature().read(json, state.binding().stored());
+        valueHash = hashOf(handler, command);
+        return handlers.command(handler, command, (outcome, tx) -> {
+            if (JsonMessage.bytesOf(outcome).length > MAX_OUTCOME_BYTES) {
+                throw new IllegalArgumentException(
+                        "The result of a command with an idempotency key may take " + MAX_OUTCOME_BYTES + " bytes");
+            }
+            tx.put(Definition.OUTCOMES, key, kept(outcome), state.definition().keyRetention());
+        });
+    }
+
+    private BuiltIn.KeptOutcome kept(JsonMessage outcome) {
+        return new BuiltIn.KeptOutcome(valueHash, textHash, outcome.json());
+    }
+}
