@@ -138,11 +138,11 @@ class FailingHandlersTest {
                 .expectNext(2L, 0L, 3L)
                 .expectComplete()
                 .verify(WAIT);
-        assertFails(client.submit(new Loop(1)), "has not ended within its handlerTimeout of 1000 ms");
+        assertFails(client.submit(new Loop(1)), "an overdue run with the same input");
         assertThat(loopCount).as("a repetition takes no second thread").hasValue(1);
         assertThat(Objects.requireNonNull(node).health().isLive()).isTrue();
 
-        assertFails(client.submit(new Loop(2)), "has not ended");
+        assertFails(client.submit(new Loop(2)), "has not ended within its handlerTimeout of 1000 ms");
         assertFails(client.submit(new Loop(3)), "is not run any more");
         assertThat(loopCount).hasValue(2);
         assertThat(node.health().isLive()).isFalse();

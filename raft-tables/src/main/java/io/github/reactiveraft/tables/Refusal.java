@@ -92,6 +92,9 @@ public final class Refusal extends RuntimeException {
 
     @Override
     public String getMessage() {
+        if (reason(KeyReused.class).isPresent()) {
+            return "The idempotency key was used for another command. Send a new key";
+        }
         return reason(Message.class).map(Message::text).orElseGet(() -> type + " " + json);
     }
 }

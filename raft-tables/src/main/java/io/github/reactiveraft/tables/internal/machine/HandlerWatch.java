@@ -123,7 +123,10 @@ final class HandlerWatch {
                 throw overdue(run.name);
             }
             if (stuck.stream().anyMatch(run::isLike)) {
-                throw overdue(run.name);
+                throw new OverdueException(
+                        "The " + run.name
+                                + " was not run, because an overdue run with the same input has never returned",
+                        false);
             }
             if (isDisabled(run.name)) {
                 throw new OverdueException(disabled(run.name), true);

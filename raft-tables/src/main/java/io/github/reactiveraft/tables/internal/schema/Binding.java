@@ -68,7 +68,7 @@ public final class Binding {
                     "This release of the service '" + definition.name()
                             + "' cannot work with the cluster's data, which is unharmed: "
                             + String.join("; ", conflicts)
-                            + ". Run the release that the cluster has switched to, or a later one. 'Change a service' in the manual says how to rename, retype or remove something");
+                            + ". Run the release that the cluster has switched to, or a later one. To remove something, keep its code for one release and name it in retire(); see 'Change a service' in the manual");
         }
     }
 
@@ -121,7 +121,7 @@ public final class Binding {
         definition.required().stream()
                 .filter(name -> schema.revision() > 0 && !schema.has("feature " + name))
                 .forEach(name -> conflicts.add("the data or the log is from before the feature " + name
-                        + " (run a release that still has its code, and compact the log)"));
+                        + " (run a release that still has its code, until 'raft service' shows nothing pending)"));
         return conflicts;
     }
 

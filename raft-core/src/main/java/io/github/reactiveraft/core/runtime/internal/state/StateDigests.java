@@ -52,6 +52,9 @@ public final class StateDigests<R> {
     private long period = UNKNOWN;
     private long takenAt;
 
+    /** Before the first command, nothing can differ, so a group that is never used sends nothing. */
+    private boolean hasState;
+
     public StateDigests(GroupContext group, Replica<?, R> replica, Codec<R> results) {
         this.group = group;
         this.replica = replica;
@@ -69,6 +72,10 @@ public final class StateDigests<R> {
         if (every == 0) {
             return false;
         }
+        hasState |= applied.kind() == Applied.Kind.EXECUTED;
+        if (!hasState && index % every != 0) {
+            return false;
+        }
         lastIndex = index;
         lastTerm = entries.term(index);
         last = applied;
@@ -81,6 +88,7 @@ public final class StateDigests<R> {
 
     /** A snapshot is about to replace the state. */
     void forget() {
+        hasState = true;
         last = null;
         period = UNKNOWN;
     }
