@@ -1,6 +1,5 @@
 package io.github.reactiveraft.api;
 
-import io.github.reactiveraft.api.spi.LeaderExecution;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.reactivestreams.Publisher;

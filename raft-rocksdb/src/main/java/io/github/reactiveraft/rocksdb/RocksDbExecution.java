@@ -1,8 +1,8 @@
 package io.github.reactiveraft.rocksdb;
 
-import io.github.reactiveraft.api.model.Bytes;
-import io.github.reactiveraft.api.spi.LeaderExecution;
+import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.tables.internal.store.StoredState;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -46,7 +46,7 @@ record RocksDbExecution(LeaderExecution execution, StoredState<?, ?> state, Supp
 
         /** A leader that has lost its office may restore a snapshot, which closes the rows under its last batch. */
         @Override
-        public Bytes execute(Bytes command, Context context) {
+        public ByteBuffer execute(ByteBuffer command, Context context) {
             try {
                 return rows.ifSound(batch.execute(command, context));
             } catch (IllegalStateException failure) {
@@ -58,7 +58,7 @@ record RocksDbExecution(LeaderExecution execution, StoredState<?, ?> state, Supp
         }
 
         @Override
-        public Bytes skip() {
+        public ByteBuffer skip() {
             return batch.skip();
         }
 

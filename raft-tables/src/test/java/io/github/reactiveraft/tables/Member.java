@@ -6,10 +6,9 @@ import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.Chunks;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.host.GroupId;
-import io.github.reactiveraft.api.model.Bytes;
-import io.github.reactiveraft.api.spi.LeaderExecution;
 import io.github.reactiveraft.tables.internal.machine.ServiceMachine;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
@@ -207,8 +206,7 @@ final class Member {
         List<ServiceMessage> entries = new ArrayList<>();
         for (ServiceMessage command : commands) {
             Place place = new Place(term, now, index + 1 + entries.size());
-            entries.add(codec.decode(
-                    batch.execute(Bytes.of(codec.encode(command)), place).buffer()));
+            entries.add(codec.decode(batch.execute(ByteBuffer.wrap(codec.encode(command)), place)));
         }
         batch.close();
         return entries;

@@ -2,8 +2,7 @@ package io.github.reactiveraft.test;
 
 import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.Codec;
-import io.github.reactiveraft.api.model.Bytes;
-import io.github.reactiveraft.api.spi.LeaderExecution;
+import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.machine.HandlerInspector;
@@ -78,13 +77,13 @@ final class ServiceReplica {
         Entry entry = new Entry(machine.scratch().index() + 1, time, new ArrayList<>());
         Codec<ServiceMessage> codec = machine.commandCodec();
         LeaderExecution.Batch batch = execution.begin();
-        Bytes writes;
+        ByteBuffer writes;
         try {
-            writes = batch.execute(Bytes.of(codec.encode(command)), entry);
+            writes = batch.execute(ByteBuffer.wrap(codec.encode(command)), entry);
         } finally {
             batch.close();
         }
-        ServiceMessage outcome = machine.apply(codec.decode(writes.buffer()), entry);
+        ServiceMessage outcome = machine.apply(codec.decode(writes), entry);
         entry.outputs().add(outcome);
         return entry.outputs();
     }

@@ -1,9 +1,9 @@
 package io.github.reactiveraft.test.replicas;
 
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.Wakeup;
-import io.github.reactiveraft.api.spi.LeaderExecution;
 import java.util.Optional;
 
 /**

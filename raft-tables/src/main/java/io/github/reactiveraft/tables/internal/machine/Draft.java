@@ -1,7 +1,6 @@
 package io.github.reactiveraft.tables.internal.machine;
 
-import io.github.reactiveraft.api.model.Bytes;
-import io.github.reactiveraft.api.spi.LeaderExecution;
+import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.internal.json.Scope;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
@@ -9,6 +8,7 @@ import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.schema.Schema;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /** The entry that the leader is making. Each change goes to the state of its batch, and into the entry's writes. */
@@ -109,9 +109,10 @@ final class Draft {
         writes.log(log);
     }
 
-    Bytes finish(JsonMessage outcome) {
-        Bytes entry = writes.finish(outcome, context::applyIndex);
-        state.moveTo(new ServiceState.Position(state.position().history(), context.applyIndex(entry.length()), time()));
+    ByteBuffer finish(JsonMessage outcome) {
+        ByteBuffer entry = writes.finish(outcome, context::applyIndex);
+        state.moveTo(
+                new ServiceState.Position(state.position().history(), context.applyIndex(entry.remaining()), time()));
         return entry;
     }
 }

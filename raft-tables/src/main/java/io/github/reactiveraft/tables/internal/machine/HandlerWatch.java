@@ -1,6 +1,6 @@
 package io.github.reactiveraft.tables.internal.machine;
 
-import io.github.reactiveraft.api.spi.LeaderExecution;
+import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import java.time.Duration;
 import java.util.Arrays;

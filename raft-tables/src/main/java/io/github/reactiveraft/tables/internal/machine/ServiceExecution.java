@@ -1,9 +1,9 @@
 package io.github.reactiveraft.tables.internal.machine;
 
-import io.github.reactiveraft.api.model.Bytes;
-import io.github.reactiveraft.api.spi.LeaderExecution;
+import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.store.TableData;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -93,17 +93,17 @@ final class ServiceExecution implements LeaderExecution {
         }
 
         @Override
-        public Bytes execute(Bytes command, Context context) {
-            byte[] message = new byte[command.length()];
-            command.copyTo(message, 0);
+        public ByteBuffer execute(ByteBuffer command, Context context) {
+            byte[] message = new byte[command.remaining()];
+            command.get(command.position(), message);
             Draft draft = new Draft(drafted, context);
             HandlerRunner handlers = new HandlerRunner(draft, runs, failures, inspector);
             return draft.finish(new CommandRunner(draft, handlers, failures).execute(message));
         }
 
         @Override
-        public Bytes skip() {
-            return Writes.NONE;
+        public ByteBuffer skip() {
+            return Writes.none();
         }
 
         @Override

@@ -2,10 +2,10 @@ package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.Wakeup;
-import io.github.reactiveraft.api.spi.LeaderExecution;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.Transaction;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;

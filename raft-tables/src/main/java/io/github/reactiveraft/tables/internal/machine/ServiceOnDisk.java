@@ -1,7 +1,7 @@
 package io.github.reactiveraft.tables.internal.machine;
 
+import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.QueryView;
-import io.github.reactiveraft.api.spi.LeaderExecution;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;

@@ -1,7 +1,6 @@
 package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.ApplyContext;
-import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.json.Scope;
@@ -39,14 +38,16 @@ final class Writes {
 
     private static final byte[] NO_TOPIC = {};
 
-    /** It names the index 0, so it is never installed. */
-    static final Bytes NONE = new Writes(0, 0, 0).finish(Outcomes.BUSY, byteCount -> 0);
-
     private ByteBuffer out = ByteBuffer.allocate(256);
 
     /** @param base the index of the last command that the state had */
     Writes(long term, long base, long time) {
         out.put(FORMAT).putLong(0).putLong(term).putLong(base).putLong(time);
+    }
+
+    /** They name the index 0, so they are never installed. */
+    static ByteBuffer none() {
+        return new Writes(0, 0, 0).finish(Outcomes.BUSY, byteCount -> 0);
     }
 
     static boolean isWrites(byte[] command) {
@@ -93,10 +94,10 @@ final class Writes {
     }
 
     /** @param applyIndex gives the index at which so many bytes will be applied */
-    Bytes finish(JsonMessage outcome, IntToLongFunction applyIndex) {
+    ByteBuffer finish(JsonMessage outcome, IntToLongFunction applyIndex) {
         put(OUTCOME, JsonMessage.bytesOf(outcome));
         out.putLong(APPLY_INDEX_AT, applyIndex.applyAsLong(out.position()));
-        return Bytes.copyOf(out.flip());
+        return out.flip();
     }
 
     private void put(byte kind, Record value) {

@@ -1,7 +1,7 @@
 package io.github.reactiveraft.tables.internal.store;
 
+import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.QueryView;
-import io.github.reactiveraft.api.spi.LeaderExecution;
 import java.nio.ByteBuffer;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;

@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.internal.host.replica;
 
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.RaftTiming;
@@ -9,7 +10,6 @@ import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.LocalReplica;
 import io.github.reactiveraft.api.spi.HostTransport;
-import io.github.reactiveraft.api.spi.LeaderExecution;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.internal.host.catalog.CatalogGroup;
 import io.github.reactiveraft.core.internal.host.plan.ClusterView;

@@ -1,13 +1,14 @@
 package io.github.reactiveraft.core.runtime.internal.client;
 
+import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryType;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.api.model.Ticket;
-import io.github.reactiveraft.api.spi.LeaderExecution;
 import io.github.reactiveraft.core.replicated.CommandParts;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -110,8 +111,10 @@ final class ExecutionBatch implements LeaderExecution.Context {
         if (request.type() != EntryType.COMMAND) {
             return List.of(request);
         }
-        Bytes writes = isSkipped[position] ? batch.skip() : batch.execute(request.payload(), this);
-        return CommandParts.of(request, writes, group.limits().entryBytes());
+        ByteBuffer writes = isSkipped[position]
+                ? batch.skip()
+                : batch.execute(request.payload().buffer(), this);
+        return CommandParts.of(request, Bytes.copyOf(writes), group.limits().entryBytes());
     }
 
     void close() {

@@ -1,10 +1,10 @@
 package io.github.reactiveraft.core.runtime.internal.client;
 
+import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.EntryType;
 import io.github.reactiveraft.api.model.Proposal;
-import io.github.reactiveraft.api.spi.LeaderExecution;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.replicated.Applied;
 import io.github.reactiveraft.core.replicated.Replica;

@@ -4,7 +4,7 @@ import java.util.concurrent.Executors;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
-/** Where a leader runs the handlers of a {@link io.github.reactiveraft.api.spi.LeaderExecution}. */
+/** Where a leader runs the handlers of a {@link io.github.reactiveraft.api.LeaderExecution}. */
 public final class HandlerThreads {
 
     /**

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.core.runtime.internal.member;
 
 import io.github.reactiveraft.api.CommandVersions;
+import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.Role;
@@ -8,7 +9,6 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
-import io.github.reactiveraft.api.spi.LeaderExecution;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.replicated.VersionEntry;

@@ -1,10 +1,10 @@
 package io.github.reactiveraft.core.runtime.internal.node;
 
 import io.github.reactiveraft.api.Health;
+import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.NodeMetrics;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.SnapshotMeta;
-import io.github.reactiveraft.api.spi.LeaderExecution;
 import io.github.reactiveraft.core.replicated.Applied;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.internal.client.ChangeRing;

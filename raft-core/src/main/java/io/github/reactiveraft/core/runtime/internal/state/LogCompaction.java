@@ -1,9 +1,9 @@
 package io.github.reactiveraft.core.runtime.internal.state;
 
+import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.model.TermRun;
-import io.github.reactiveraft.api.spi.LeaderExecution;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.DrainLoop;

@@ -1,13 +1,13 @@
-package io.github.reactiveraft.api.spi;
+package io.github.reactiveraft.api;
 
-import io.github.reactiveraft.api.model.Bytes;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
 /**
  * Lets only the leader run a state machine's commands. The log then holds their writes, which every replica installs in
- * {@link io.github.reactiveraft.api.StateMachine#apply}. The services of {@code raft-tables} work like this.
+ * {@link StateMachine#apply}. The services of {@code raft-tables} work like this.
  *
  * <p>The leader executes a batch of commands against its applied state, proposes their writes, and begins the next
  * batch when these are applied. Writes may still be logged in another term, at another index, or after writes that were
@@ -50,10 +50,10 @@ public interface LeaderExecution {
          *
          * @return the command to log in its place, in the encoding of the state machine's command codec
          */
-        Bytes execute(Bytes command, Context context);
+        ByteBuffer execute(ByteBuffer command, Context context);
 
         /** What is logged for a command that was executed before, or whose session has ended. It writes nothing. */
-        Bytes skip();
+        ByteBuffer skip();
 
         /**
          * Called on the node's loop whenever the batch has taken so much longer.
