@@ -28,6 +28,9 @@ public final class PeerRequestSizer {
     private long changedAt;
     /** How long an answer takes if nothing else is under way. */
     private long latency;
+
+    /** The time of the fastest answer without data. It stands in for the latency of a peer that is never idle. */
+    private long fastest = Long.MAX_VALUE;
     /** When the latest request without data was sent that was not delayed: all data before it had arrived. */
     private long clearedAt;
 
@@ -89,6 +92,7 @@ public final class PeerRequestSizer {
         } else {
             clearedAt = sentAt;
         }
+        fastest = Math.min(fastest, time.nanos() - sentAt);
     }
 
     /** The connection carries less than was sent. */
@@ -116,7 +120,9 @@ public final class PeerRequestSizer {
     }
 
     private boolean isDelayed(long sentAt) {
-        return time.nanos() - sentAt > latency + maxDelay;
+        // A slower answer may have waited behind data, because no usable connection is that long.
+        long known = latency == 0 && fastest <= 2 * maxDelay ? fastest : latency;
+        return time.nanos() - sentAt > known + maxDelay;
     }
 
     private void change(int next) {

@@ -88,6 +88,17 @@ class PeerRequestSizerTest {
         assertThat(size.bytes()).isEqualTo(most);
     }
 
+    /** A follower that is catching up always has data under way. */
+    @Test
+    void farPeerThatIsNeverIdleIsNoSlowOne() {
+        for (int i = 0; i < 8; i++) {
+            beat(300, false);
+            answer(size.bytes(), 320);
+        }
+
+        assertThat(size.bytes()).isEqualTo(most);
+    }
+
     @Test
     void farPeerIsNoSlowOne() {
         beat(400, true);
