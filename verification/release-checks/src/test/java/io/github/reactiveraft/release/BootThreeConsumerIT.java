@@ -35,7 +35,9 @@ class BootThreeConsumerIT {
                         project.jars(),
                         "io.netty|reactor|io.micrometer.core|io.micrometer.observation|org.junit"
                                 + "|org.springframework.(aot|beans|boot|context|core|http|test|util|web)"))
-                .allMatch(link -> link.contains("HealthConfiguration$BootFour") || link.contains("recipes.spring"));
+                .allMatch(link -> link.contains("HealthConfiguration$BootFour")
+                        || link.contains("recipes.spring")
+                        || link.contains(": org.springframework.web.servlet."));
         assertThat(failureWithNewer(project, "reactor-netty-core"))
                 .contains("do not fit together", "netty-transport 4.1.", "reactor-netty-core 1.");
         assertThat(failureWithNewer(project, "netty-handler-4"))
@@ -44,12 +46,14 @@ class BootThreeConsumerIT {
 
     @Test
     @Tag("sweep")
-    void runsItsTestsWithWebMvc() throws IOException {
+    void runsItsTestsWithWebMvc() throws IOException, NotFoundException {
         ConsumerProject project = ConsumerProject.ofSpringBoot(directory, "3.5.16");
 
         project.build(6, "-Pservlet");
 
         assertThat(project.versionsOf("spring-webmvc")).hasSize(1);
+        assertThat(Links.missing(project.jars(), "org.springframework.web.servlet"))
+                .isEmpty();
     }
 
     /** Starts the application with one jar of our own build in front of its libraries. */

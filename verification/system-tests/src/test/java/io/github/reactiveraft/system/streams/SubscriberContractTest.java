@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.recipes.Lease;
 import io.github.reactiveraft.recipes.MapCache;
+import io.github.reactiveraft.tables.ServiceClient;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -111,8 +112,9 @@ class SubscriberContractTest {
 
     @Test
     void coversEveryTypeThatHasStreams() {
-        // The library is the subscriber of the first two. The last one only transforms a stream of its caller.
-        List<Class<?>> others = List.of(StateMachine.class, CheckpointCodec.class, WatchPosition.class);
+        // The library is the subscriber of the first three. The last one only transforms a stream of its caller.
+        List<Class<?>> others =
+                List.of(StateMachine.class, CheckpointCodec.class, ServiceClient.KeySource.class, WatchPosition.class);
         Set<String> packages = Set.of(
                 "io.github.reactiveraft.api",
                 "io.github.reactiveraft.api.host",
