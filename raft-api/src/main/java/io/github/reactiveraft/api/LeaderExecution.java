@@ -45,12 +45,19 @@ public interface LeaderExecution {
     interface Batch {
 
         /**
-         * Runs a command, on a thread that may block. What a handler throws belongs into the writes as its outcome; an
-         * exception from here stops the node.
+         * Runs a command, on a thread that may block. What a handler throws belongs into the writes as its outcome. Any
+         * exception from here but the following stops the node.
          *
          * @return the command to log in its place, in the encoding of the state machine's command codec
+         * @throws RaftException.Rejected if the command is not valid, and has changed nothing. It is then not logged
          */
         ByteBuffer execute(ByteBuffer command, Context context);
+
+        /**
+         * Answers a query in place of {@link StateMachine#query}, on a thread that may block. Every member begins
+         * batches for that, in which it executes no command. The bytes are those of the state machine's codecs.
+         */
+        ByteBuffer query(ByteBuffer query);
 
         /** What is logged for a command that was executed before, or whose session has ended. It writes nothing. */
         ByteBuffer skip();
@@ -58,7 +65,7 @@ public interface LeaderExecution {
         /**
          * Called on the node's loop whenever the batch has taken so much longer.
          *
-         * @return true if a handler is overdue. The node then abandons the thread, and gives the same commands to a new
+         * @return true if a handler is overdue. The node then abandons the thread, and gives the same requests to a new
          *     batch, which must fail that handler without running it
          */
         boolean isOverdueAfter(Duration step);

@@ -2,11 +2,13 @@ package io.github.reactiveraft.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.processes.FreePorts;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.DurableConsumer;
 import io.github.reactiveraft.tables.HandlerException;
+import io.github.reactiveraft.tables.Query;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.ServiceMessage;
@@ -47,6 +49,10 @@ class FailingHandlersTest {
 
     record Plan(int count) implements Command<Void> {}
 
+    record Checked(boolean isEndless) implements Command<Void> {}
+
+    record Total(boolean isEndless) implements Query<Long> {}
+
     record Added(long amount) {}
 
     private static final Duration WAIT = Duration.ofSeconds(30);
@@ -76,12 +82,25 @@ class FailingHandlersTest {
                     Plan.class,
                     (plan, tx) -> IntStream.range(0, plan.count())
                             .forEach(id -> tx.schedule("t" + id, Duration.ZERO, new Wait(id))))
+            .voidCommand(Checked.class, (checked, tx) -> {})
+            .validate(Checked.class, checked -> hangIf(checked.isEndless()))
+            .query(Total.class, (total, view) -> {
+                hangIf(total.isEndless());
+                return view.get(TOTALS, "t").orElse(0L);
+            })
             .build();
 
     @TempDir
     private Path directory;
 
     private @Nullable RaftNode<ServiceMessage, ServiceMessage, ServiceMessage> node;
+
+    private void hangIf(boolean isEndless) {
+        if (isEndless) {
+            loopCount.incrementAndGet();
+            release.acquireUninterruptibly();
+        }
+    }
 
     private void awaitInterruption() {
         loopCount.incrementAndGet();
@@ -147,6 +166,38 @@ class FailingHandlersTest {
         assertThat(loopCount).hasValue(2);
         assertThat(node.health().isLive()).isFalse();
         assertThat(client.submit(new Add(1)).block(WAIT)).isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"heap", "rocksdb"})
+    void endlessQueryFailsAlone(String store) {
+        ServiceClient client = start(store);
+        client.submit(new Add(1)).block(WAIT);
+
+        StepVerifier.create(Flux.mergeSequential(
+                        client.read(new Total(false)),
+                        client.read(new Total(true)).onErrorReturn(HandlerException.class, 0L),
+                        client.read(new Total(false))))
+                .expectNext(1L, 0L, 1L)
+                .expectComplete()
+                .verify(WAIT);
+
+        assertFails(client.read(new Total(true)), "an overdue run with the same input");
+        assertThat(loopCount).hasValue(1);
+        assertThat(client.submit(new Add(1)).block(WAIT)).isEqualTo(2);
+    }
+
+    @Test
+    void endlessValidatorRejectsOnlyItsCommand() {
+        ServiceClient client = start("heap");
+
+        StepVerifier.create(client.submit(new Checked(true)))
+                .expectErrorSatisfies(failure -> assertThat(failure)
+                        .isInstanceOf(RaftException.Rejected.class)
+                        .hasMessageContaining("handlerTimeout"))
+                .verify(WAIT);
+
+        StepVerifier.create(client.submit(new Checked(false))).expectComplete().verify(WAIT);
     }
 
     @Test

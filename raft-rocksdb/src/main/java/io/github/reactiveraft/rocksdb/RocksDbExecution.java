@@ -58,6 +58,11 @@ record RocksDbExecution(LeaderExecution execution, StoredState<?, ?> state, Supp
         }
 
         @Override
+        public ByteBuffer query(ByteBuffer query) {
+            return rows.ifSound(batch.query(query));
+        }
+
+        @Override
         public ByteBuffer skip() {
             return batch.skip();
         }

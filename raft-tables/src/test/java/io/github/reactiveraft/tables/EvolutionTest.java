@@ -258,7 +258,8 @@ class EvolutionTest {
 
         ServiceMessage late = Signature.message(new Add("3", "eve"));
         assertThatThrownBy(() -> next.send(late.json())).hasMessageContaining("retired");
-        assertThat(last.apply(late)).isEqualTo(next.apply(late)).asString().contains("rejected");
+        assertThatThrownBy(() -> next.execute(late)).hasMessageContaining("retired");
+        assertThatThrownBy(() -> last.execute(late)).hasMessageContaining("no command");
         assertThat(last.machine.upgradeCommand()).isEmpty();
         StepVerifier.create(withUser(Retiring.User.class).machine().restore(Flux.from(last.machine.snapshot())))
                 .verifyErrorSatisfies(error -> assertThat(error).hasMessageContaining("User.name has been retired"));

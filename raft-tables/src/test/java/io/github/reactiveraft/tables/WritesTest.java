@@ -86,7 +86,7 @@ class WritesTest {
         ServiceMessage writes = member.execute(add(1)).get(0);
 
         assertThatThrownBy(() -> member.machine.validate(writes)).isInstanceOf(RaftException.Rejected.class);
-        assertThat(member.apply(writes).json()).startsWith("{\"rejected\"");
+        assertThatThrownBy(() -> member.execute(writes)).isInstanceOf(RaftException.Rejected.class);
     }
 
     @Test

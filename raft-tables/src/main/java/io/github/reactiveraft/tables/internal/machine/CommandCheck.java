@@ -10,18 +10,18 @@ import io.github.reactiveraft.tables.internal.protocol.KeyedCommand;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
 import io.github.reactiveraft.tables.internal.schema.Binding;
-import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.Handler;
 import java.util.Objects;
 
 /**
- * Checks a client's command on the leader, before it is executed. For any thread.
+ * Checks a client's command on the leader, before it is executed. The methods throw {@link RaftException.Rejected}. For
+ * any thread.
  *
  * @param logsWrites whether the leader executes, which the newer built-in commands need
  */
 record CommandCheck(Binding binding, boolean logsWrites) {
 
-    /** Throws a {@link RaftException}. */
+    /** On arrival. If the leader executes, this runs no code of the user, which has to wait for {@link #read}. */
     void validate(byte[] message) {
         try {
             KeyedCommand keyed = KeyedCommand.read(message);
@@ -37,33 +37,49 @@ record CommandCheck(Binding binding, boolean logsWrites) {
             }
             if (ofOperator != null) {
                 ofOperator.read(message, Scope.STRICT);
+            } else if (!logsWrites) {
+                read(message);
             } else if (keyed.key() == null) {
                 // One with a key may have been executed before, so it is checked only when that is known.
-                validate(name, message);
+                handler(name);
             }
-        } catch (RaftException.NewerVersion later) {
-            throw later;
         } catch (RuntimeException invalid) {
-            if (invalid instanceof InvalidValueException value
-                    && value.kind() == InvalidValueException.Kind.NOT_IN_FORCE) {
-                throw binding.isAhead()
-                        ? new RaftException.NewerVersion(invalid.getMessage() + Outcomes.NOT_YET_TEXT)
-                        : new RaftException.Rejected(invalid.getMessage() + ", because it has been retired", invalid);
-            }
-            throw new RaftException.Rejected(
-                    Objects.requireNonNullElse(invalid.getMessage(), invalid.toString()), invalid);
+            throw rejection(invalid);
         }
     }
 
-    private void validate(String name, byte[] json) {
-        Definition definition = binding.definition();
-        Handler<Transaction> handler = ConsumerCommands.orUsers(name, definition);
+    /** Runs the constructors and validators of a command without a key, and returns it. */
+    Object read(byte[] json) {
+        try {
+            Object command = handler(Json.tagOf(json)).signature().read(json, binding.scope());
+            binding.definition().requireOwnShard(command);
+            binding.definition().validators().forEach(check -> check.accept(command));
+            return command;
+        } catch (RuntimeException invalid) {
+            throw rejection(invalid);
+        }
+    }
+
+    private Handler<Transaction> handler(String name) {
+        Handler<Transaction> handler = ConsumerCommands.orUsers(name, binding.definition());
         if (handler == null) {
-            throw QueryRunner.unknown("command", name, definition.commands().keySet());
+            throw QueryRunner.unknown(
+                    "command", name, binding.definition().commands().keySet());
         }
         binding.scope().require(handler.element());
-        Object command = handler.signature().read(json, binding.scope());
-        definition.requireOwnShard(command);
-        definition.validators().forEach(check -> check.accept(command));
+        return handler;
+    }
+
+    private RaftException.Rejected rejection(RuntimeException invalid) {
+        if (invalid instanceof RaftException.Rejected rejected) {
+            return rejected;
+        }
+        if (invalid instanceof InvalidValueException value && value.kind() == InvalidValueException.Kind.NOT_IN_FORCE) {
+            return binding.isAhead()
+                    ? new RaftException.NewerVersion(invalid.getMessage() + Outcomes.NOT_YET_TEXT)
+                    : new RaftException.Rejected(invalid.getMessage() + ", because it has been retired", invalid);
+        }
+        return new RaftException.Rejected(
+                Objects.requireNonNullElse(invalid.getMessage(), invalid.toString()), invalid);
     }
 }

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.tables.internal.machine;
 
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.tables.Transaction;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Json;
@@ -13,6 +14,7 @@ import io.github.reactiveraft.tables.internal.schema.Binding;
 import io.github.reactiveraft.tables.internal.schema.Handler;
 import io.github.reactiveraft.tables.internal.schema.Schema;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,9 +49,8 @@ final class CommandRunner {
                 .collect(Collectors.toUnmodifiableMap(Signature::name, signature -> signature));
     }
 
-    /** Returns the outcome. */
+    /** Returns the outcome. It throws {@link RaftException.Rejected} only before it has changed the draft. */
     JsonMessage execute(byte[] message) {
-        prepare();
         KeyedCommand keyed;
         String name;
         Object builtIn;
@@ -59,13 +60,18 @@ final class CommandRunner {
             Signature signature = OF_LEADER.getOrDefault(name, OF_OPERATORS.get(name));
             builtIn = signature == null ? null : signature.read(keyed.command(), Scope.LENIENT);
         } catch (InvalidValueException malformed) {
-            return Outcomes.rejected(malformed.getMessage());
+            throw new RaftException.Rejected(String.valueOf(malformed.getMessage()), malformed);
         }
+        boolean isBusy = state.binding().schema().revision() == 0 || state.isMigratingAll();
+        if (builtIn == null && keyed.key() == null && !isBusy) {
+            handlers.validate(name, message);
+        }
+        prepare();
         if (OF_LEADER.containsKey(name)) {
             maintain(builtIn);
             return HandlerRunner.NO_RESULT;
         }
-        if (state.binding().schema().revision() == 0 || state.isMigratingAll()) {
+        if (isBusy) {
             return Outcomes.BUSY;
         }
         timers.runDue();
@@ -122,11 +128,7 @@ final class CommandRunner {
     }
 
     private JsonMessage run(String name, byte[] json) {
-        Handler<Transaction> handler = ConsumerCommands.orUsers(name, state.definition());
-        if (handler == null || !state.binding().schema().has(handler.element())) {
-            return Outcomes.rejected("The command is malformed, or it has been retired");
-        }
-        // It skips unknown fields, because a field may have been retired since the command was checked.
+        Handler<Transaction> handler = Objects.requireNonNull(ConsumerCommands.orUsers(name, state.definition()));
         return handlers.attemptForCaller(
                         name,
                         json,

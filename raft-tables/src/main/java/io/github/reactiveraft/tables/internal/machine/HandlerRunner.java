@@ -1,5 +1,6 @@
 package io.github.reactiveraft.tables.internal.machine;
 
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Transaction;
@@ -94,7 +95,7 @@ final class HandlerRunner {
         latest = null;
         Ended ended;
         try {
-            ended = watch.run(name, input, draft.context, work);
+            ended = watch.run(name, input, draft.context::endBatch, work);
         } catch (BrokenStoreError broken) {
             throw broken;
         } catch (Throwable thrown) {
@@ -112,7 +113,24 @@ final class HandlerRunner {
         return ended;
     }
 
-    /** The same for a client's command, of which only a failure is logged. */
+    /** Runs the constructors and validators of a command, before anything is changed. Throws its rejection. */
+    void validate(String command, byte[] json) {
+        try {
+            watch.run(
+                    "validation of the command " + command,
+                    json,
+                    draft.context::endBatch,
+                    () -> new CommandCheck(state.binding(), true).read(json));
+        } catch (RaftException.Rejected rejected) {
+            throw rejected;
+        } catch (HandlerWatch.OverdueException overdue) {
+            throw new RaftException.Rejected(String.valueOf(overdue.getMessage()), null);
+        } catch (Throwable thrown) {
+            throw new RaftException.Rejected("The command is not valid: " + FailureLog.describe(thrown), thrown);
+        }
+    }
+
+    /** Like {@link #attempt}, for a client's command, of which only a failure is logged. */
     Ended attemptForCaller(String command, byte[] input, Supplier<Ended> work) {
         Ended ended = attempt("command " + command, input, work);
         if (ended.hasFailed()) {

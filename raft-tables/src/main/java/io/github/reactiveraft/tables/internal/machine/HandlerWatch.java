@@ -1,6 +1,5 @@
 package io.github.reactiveraft.tables.internal.machine;
 
-import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import java.time.Duration;
 import java.util.Arrays;
@@ -81,7 +80,7 @@ final class HandlerWatch {
     }
 
     private static String disabled(String name) {
-        return "The " + name + " is not run any more by this leader, because " + MAX_STUCK
+        return "The " + name + " is not run any more by this member, because " + MAX_STUCK
                 + " earlier runs have never returned: fix its handler, and restart the member";
     }
 
@@ -89,6 +88,7 @@ final class HandlerWatch {
     final class OfBatch {
 
         private volatile @Nullable Run running;
+        private volatile boolean hasRun;
         private volatile boolean isClosed;
         private volatile boolean isAbandoned;
 
@@ -96,14 +96,16 @@ final class HandlerWatch {
          * Runs code of the user, unless the same was overdue before.
          *
          * @param input tells this run from others of the handler
+         * @param endBatch called if it fails for an earlier run, so that this failure is not lost with the next one
          */
-        <T> T run(String name, byte[] input, LeaderExecution.Context context, Supplier<T> code) {
+        <T> T run(String name, byte[] input, Runnable endBatch, Supplier<T> code) {
+            hasRun = true;
             Run run = new Run(name, input);
             if (isClosed) {
                 throw overdue(name);
             }
             if (!unlogged.isEmpty() || !stuck.isEmpty()) {
-                requireHope(run, context);
+                requireHope(run, endBatch);
             }
             running = run;
             try {
@@ -116,10 +118,10 @@ final class HandlerWatch {
             }
         }
 
-        private void requireHope(Run run, LeaderExecution.Context context) {
+        private void requireHope(Run run, Runnable endBatch) {
             stuck.removeIf(other -> other.hasEnded);
             if (unlogged.stream().anyMatch(run::isLike)) {
-                context.endBatch();
+                endBatch.run();
                 throw overdue(run.name);
             }
             if (stuck.stream().anyMatch(run::isLike)) {
@@ -160,7 +162,7 @@ final class HandlerWatch {
         }
 
         void close() {
-            if (!isAbandoned && !unlogged.isEmpty()) {
+            if (hasRun && !isAbandoned && !unlogged.isEmpty()) {
                 unlogged.clear();
             }
             isClosed = true;

@@ -85,7 +85,7 @@ final class KeyedRun {
 
     private HandlerRunner.Ended execute(String name) {
         try {
-            new CommandCheck(state.binding(), true).validate(json);
+            new CommandCheck(state.binding(), true).read(json);
         } catch (RaftException.Rejected rejected) {
             return HandlerRunner.Ended.done(Outcomes.rejected(String.valueOf(rejected.getMessage())), null);
         }

@@ -62,6 +62,17 @@ final class QueryRunner {
         this.inspector = inspector;
     }
 
+    /** Fails the query if it was overdue before. */
+    JsonMessage answer(byte[] message, HandlerWatch.OfBatch watch) {
+        try {
+            return watch.run("query " + Json.tagOf(message), message, () -> {}, () -> answer(message));
+        } catch (InvalidValueException invalid) {
+            return Outcomes.rejected(invalid.getMessage());
+        } catch (HandlerWatch.OverdueException overdue) {
+            return Outcomes.failed(String.valueOf(overdue.getMessage()));
+        }
+    }
+
     JsonMessage answer(byte[] message) {
         try {
             Object query = signature(Json.tagOf(message)).read(message, Scope.STRICT);

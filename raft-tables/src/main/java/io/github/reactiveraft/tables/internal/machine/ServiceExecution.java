@@ -1,11 +1,13 @@
 package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.LeaderExecution;
+import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.store.TableData;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -18,16 +20,24 @@ final class ServiceExecution implements LeaderExecution {
 
     private final Supplier<ServiceState> state;
     private final FailureLog failures;
-    private final HandlerWatch watch;
+    private final Function<ServiceState, QueryRunner> queries;
+    private final HandlerWatch commandWatch;
+    private final HandlerWatch queryWatch;
     private @Nullable HandlerInspector inspector;
     private volatile boolean isSwitchedOn;
     private volatile boolean isNew = true;
     private volatile long compactionIndex;
 
-    ServiceExecution(Definition definition, Supplier<ServiceState> state, FailureLog failures) {
+    ServiceExecution(
+            Definition definition,
+            Supplier<ServiceState> state,
+            FailureLog failures,
+            Function<ServiceState, QueryRunner> queries) {
         this.state = state;
         this.failures = failures;
-        this.watch = new HandlerWatch(definition);
+        this.queries = queries;
+        this.commandWatch = new HandlerWatch(definition);
+        this.queryWatch = new HandlerWatch(definition);
     }
 
     void inspectWith(HandlerInspector next) {
@@ -69,7 +79,7 @@ final class ServiceExecution implements LeaderExecution {
 
     @Override
     public Optional<String> restartReason() {
-        return watch.restartReason();
+        return commandWatch.restartReason().or(queryWatch::restartReason);
     }
 
     @Override
@@ -79,26 +89,36 @@ final class ServiceExecution implements LeaderExecution {
 
     /** @param copy gives each table as later writes do not change it */
     Batch begin(UnaryOperator<TableData> copy) {
-        return new DraftBatch(new ServiceState(state.get(), copy), watch.new OfBatch());
+        return new DraftBatch(new ServiceState(state.get(), copy));
     }
 
     private final class DraftBatch implements Batch {
 
         private final ServiceState drafted;
-        private final HandlerWatch.OfBatch runs;
+        private final HandlerWatch.OfBatch runs = commandWatch.new OfBatch();
+        private final HandlerWatch.OfBatch reads = queryWatch.new OfBatch();
 
-        DraftBatch(ServiceState drafted, HandlerWatch.OfBatch runs) {
+        DraftBatch(ServiceState drafted) {
             this.drafted = drafted;
-            this.runs = runs;
         }
 
         @Override
         public ByteBuffer execute(ByteBuffer command, Context context) {
-            byte[] message = new byte[command.remaining()];
-            command.get(command.position(), message);
+
             Draft draft = new Draft(drafted, context);
             HandlerRunner handlers = new HandlerRunner(draft, runs, failures, inspector);
-            return draft.finish(new CommandRunner(draft, handlers, failures).execute(message));
+            return draft.finish(new CommandRunner(draft, handlers, failures).execute(bytesOf(command)));
+        }
+
+        @Override
+        public ByteBuffer query(ByteBuffer query) {
+            return ByteBuffer.wrap(JsonMessage.bytesOf(queries.apply(drafted).answer(bytesOf(query), reads)));
+        }
+
+        private static byte[] bytesOf(ByteBuffer message) {
+            byte[] bytes = new byte[message.remaining()];
+            message.get(message.position(), bytes);
+            return bytes;
         }
 
         @Override
@@ -108,12 +128,13 @@ final class ServiceExecution implements LeaderExecution {
 
         @Override
         public boolean isOverdueAfter(Duration step) {
-            return runs.isOverdueAfter(step);
+            return runs.isOverdueAfter(step) || reads.isOverdueAfter(step);
         }
 
         @Override
         public void close() {
             runs.close();
+            reads.close();
         }
     }
 }

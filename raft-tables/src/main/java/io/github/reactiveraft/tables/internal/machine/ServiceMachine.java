@@ -89,7 +89,7 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
         this.definition = definition;
         this.replay = replay;
         this.state = empty();
-        this.execution = new ServiceExecution(definition, this::state, failures);
+        this.execution = new ServiceExecution(definition, this::state, failures, this::queriesOn);
     }
 
     private ServiceState empty() {
@@ -200,8 +200,11 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
     }
 
     ServiceMessage answer(ServiceState from, ServiceMessage query) {
-        return new QueryRunner(from, failures, inspector, this::whyCommandsAreLogged)
-                .answer(JsonMessage.bytesOf(query));
+        return queriesOn(from).answer(JsonMessage.bytesOf(query));
+    }
+
+    private QueryRunner queriesOn(ServiceState from) {
+        return new QueryRunner(from, failures, inspector, this::whyCommandsAreLogged);
     }
 
     private String whyCommandsAreLogged() {

@@ -83,6 +83,15 @@ public final class AppliedIndexWaiters {
         restoringIndex = Math.max(restoringIndex, snapshot.index());
     }
 
+    long lastApplied() {
+        return lastApplied;
+    }
+
+    /** The index of the latest snapshot that has replaced the state, or is about to. */
+    long restoringIndex() {
+        return restoringIndex;
+    }
+
     boolean isReadable() {
         return restoringIndex <= lastApplied;
     }

@@ -1,6 +1,5 @@
 package io.github.reactiveraft.core.runtime.internal.client;
 
-import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
@@ -13,7 +12,6 @@ import io.github.reactiveraft.api.session.PayloadCodec;
 import io.github.reactiveraft.api.session.Retries;
 import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.api.spi.BatchOutcome;
-import io.github.reactiveraft.core.runtime.internal.group.BlockingThreads;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import java.util.ArrayList;
@@ -57,7 +55,7 @@ public final class ClientReads<Q, R> {
     private final BiFunction<NodeId, Q, Mono<R>> leader = this::readFromLeader;
     private final AppliedIndexWaiters waiters;
     private final ReadIndexRequests requests;
-    private final @Nullable BlockingQueries<Q, R> blocking;
+    private final @Nullable QueryRounds<Q, R> rounds;
 
     /** @param leaderToAsk supplies null if this node leads; throws if nobody can be asked */
     ClientReads(
@@ -70,11 +68,8 @@ public final class ClientReads<Q, R> {
             UnaryOperator<RaftException> refusal) {
         this.group = group;
         this.loop = loop;
-        this.blocking = group.threads() instanceof BlockingThreads threads
-                        && machine instanceof BlockingStateMachine<?, Q, R> store
-                ? new BlockingQueries<>(group, threads, store)
-                : null;
-        this.state = blocking == null ? machine::query : blocking::query;
+        this.rounds = QueryRounds.of(group, machine);
+        this.state = rounds == null ? machine::query : rounds::query;
         this.queryCodec = machine::queryCodec;
         this.resultCodec = machine::resultCodec;
         this.unshared = answer -> PayloadCodec.unshared(resultCodec, answer);
@@ -85,7 +80,7 @@ public final class ClientReads<Q, R> {
         this.admission = group.newAdmission();
         this.attempts = group.newAdmission();
         this.release = () -> admission.release(0);
-        this.waiters = blocking == null ? new AppliedIndexWaiters(group, PendingRead::answer) : blocking.waiters();
+        this.waiters = rounds == null ? new AppliedIndexWaiters(group, PendingRead::answer) : rounds.waiters();
         this.requests = new ReadIndexRequests(loop, group.self(), leaderToAsk, waiters);
     }
 
@@ -97,12 +92,12 @@ public final class ClientReads<Q, R> {
         return waiters;
     }
 
-    /** Lets leaders and a state machine that blocks answer reads; its elements mean nothing. */
+    /** Lets leaders and other threads answer reads; its elements mean nothing. */
     public Flux<?> answers() {
         return Flux.merge(
                 requests.answers(forwarding, group.loop()),
                 waiters.leaderAnswers(),
-                blocking == null ? Flux.empty() : blocking.rounds());
+                rounds == null ? Flux.empty() : rounds.run());
     }
 
     private void admit() {
@@ -123,7 +118,7 @@ public final class ClientReads<Q, R> {
 
     /** A caller that cancels gives its room back, but its read may stay with a state machine that hangs. */
     private Mono<R> attempt(Q query, ReadMode mode) {
-        if (blocking == null) {
+        if (rounds == null) {
             return read(query, mode, ClientFrontend.NO_RELEASE);
         }
         return Mono.defer(() -> {
@@ -248,8 +243,8 @@ public final class ClientReads<Q, R> {
     void close(RaftException cause) {
         requests.close(cause);
         waiters.close(cause);
-        if (blocking != null) {
-            blocking.close(cause);
+        if (rounds != null) {
+            rounds.close(cause);
         }
     }
 }

@@ -1,21 +1,23 @@
 package io.github.reactiveraft.core.runtime.internal.client;
 
 import io.github.reactiveraft.api.LeaderExecution;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryType;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.core.replicated.CommandParts;
 import io.github.reactiveraft.core.replicated.Replica;
+import io.github.reactiveraft.core.runtime.internal.group.BlockingThreads;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /**
@@ -23,11 +25,6 @@ import reactor.core.publisher.Mono;
  * machine's thread, and run on a handlers' thread.
  */
 final class ExecutionBatch implements LeaderExecution.Context {
-
-    /** A batch ends after this time, so that its first answers do not wait long for its last ones. */
-    private static final long TURN_NANOS = Duration.ofMillis(20).toNanos();
-
-    private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
 
     private final GroupContext group;
     private final Plan plan;
@@ -40,6 +37,9 @@ final class ExecutionBatch implements LeaderExecution.Context {
 
     /** What a leader is about to execute, and where its log ends. */
     record Plan(List<Proposal> requests, long term, long lastIndex, Instant timestamp) {}
+
+    /** What is logged for a request: its entries, or none if it is rejected. */
+    record Executed(List<Proposal> entries, RaftException.@Nullable Rejected rejection) {}
 
     private record Sent(long session, long sequence) {
         static final Comparator<Sent> ORDER =
@@ -66,60 +66,45 @@ final class ExecutionBatch implements LeaderExecution.Context {
         return skipped;
     }
 
-    /**
-     * The entries for each of the first requests, on any thread; none if a handler was overdue. Fails if the state
-     * machine does.
-     */
-    Mono<List<List<Proposal>>> run() {
-        Mono<List<List<Proposal>>> executed =
-                Mono.create(sink -> sink.onCancel(group.handlers().schedule(() -> {
-                    try {
-                        sink.success(executeAll());
-                    } catch (Throwable thrown) {
-                        // Nobody waits for an abandoned thread, and it fails just because its state was taken away.
-                        if (!isClosed) {
-                            sink.error(new IllegalStateException(
-                                    "The state machine threw on the leader: " + thrown, thrown));
-                        }
-                    }
-                })));
-        Mono<List<List<Proposal>>> overdue = Mono.delay(CHECK_INTERVAL, group.loop())
-                .filter(waited -> batch.isOverdueAfter(CHECK_INTERVAL))
-                .repeatWhenEmpty(again -> again)
-                .map(abandoned -> List.of());
-        return Mono.firstWithSignal(overdue, executed);
+    /** One element for each of the first requests, on any thread; none if a handler was overdue. */
+    Mono<List<Executed>> run() {
+        return WatchedRun.of(group, batch, this::executeAll)
+                .defaultIfEmpty(List.of())
+                .doFinally(signal -> isClosed = true);
     }
 
-    private List<List<Proposal>> executeAll() {
-        List<List<Proposal>> logged = new ArrayList<>(isSkipped.length);
+    private List<Executed> executeAll() {
+        List<Executed> logged = new ArrayList<>(isSkipped.length);
         begunAt = group.time().nanos();
         index = plan.lastIndex() + 1;
         long byteCount = 0;
         do {
-            List<Proposal> entries = execute(logged.size());
-            logged.add(entries);
-            index += entries.size();
-            for (Proposal entry : entries) {
+            Executed executed = execute(logged.size());
+            logged.add(executed);
+            index += executed.entries().size();
+            for (Proposal entry : executed.entries()) {
                 byteCount += entry.entryBytes();
             }
         } while (logged.size() < isSkipped.length && byteCount < group.limits().windowBytes() && !isTimeUp());
         return logged;
     }
 
-    private List<Proposal> execute(int position) {
+    private Executed execute(int position) {
         Proposal request = plan.requests().get(position);
         if (request.type() != EntryType.COMMAND) {
-            return List.of(request);
+            return new Executed(List.of(request), null);
         }
-        ByteBuffer writes = isSkipped[position]
-                ? batch.skip()
-                : batch.execute(request.payload().buffer(), this);
-        return CommandParts.of(request, Bytes.copyOf(writes), group.limits().entryBytes());
-    }
-
-    void close() {
-        isClosed = true;
-        batch.close();
+        try {
+            ByteBuffer writes = isSkipped[position]
+                    ? batch.skip()
+                    : batch.execute(request.payload().buffer(), this);
+            return new Executed(
+                    CommandParts.of(
+                            request, Bytes.copyOf(writes), group.limits().entryBytes()),
+                    null);
+        } catch (RaftException.Rejected rejection) {
+            return new Executed(List.of(), rejection);
+        }
     }
 
     @Override
@@ -149,6 +134,6 @@ final class ExecutionBatch implements LeaderExecution.Context {
 
     @Override
     public boolean isTimeUp() {
-        return isClosed || isEnded || group.time().nanos() - begunAt >= TURN_NANOS;
+        return isClosed || isEnded || group.time().nanos() - begunAt >= BlockingThreads.TURN_NANOS;
     }
 }

@@ -118,15 +118,21 @@ public final class ExecutionStage<R> {
     private Mono<Boolean> execute(ExecutionBatch.Plan plan) {
         return group.threads()
                 .look(() -> new ExecutionBatch(group, replica, plan))
-                .flatMap(batch -> Mono.using(() -> batch, ExecutionBatch::run, ExecutionBatch::close))
+                .flatMap(ExecutionBatch::run)
                 .flatMap(logged -> inTask(() -> propose(logged)));
     }
 
-    private boolean propose(List<List<Proposal>> logged) {
+    private boolean propose(List<ExecutionBatch.Executed> logged) {
         List<PendingEntries<R>> entries = new ArrayList<>(logged.size());
         // None are left if the node has stopped meanwhile.
         for (int i = 0; i < logged.size() && !waiting.isEmpty(); i++) {
-            entries.add(waiting.remove().as(logged.get(i), true));
+            Step step = waiting.remove();
+            RaftException rejection = logged.get(i).rejection();
+            if (rejection == null) {
+                entries.add(step.as(logged.get(i).entries(), true));
+            } else if (!step.request.hasFailed) {
+                step.request.pending.rejected(step.position, rejection);
+            }
         }
         queue.offer(entries);
         return true;
@@ -156,7 +162,9 @@ public final class ExecutionStage<R> {
         void addTo(Deque<Step> steps) {
             List<Proposal> proposals = new ArrayList<>(pending.count());
             pending.addTo(proposals);
-            proposals.forEach(proposal -> steps.add(new Step(this, proposal)));
+            for (int i = 0; i < proposals.size(); i++) {
+                steps.add(new Step(this, i, proposals.get(i)));
+            }
         }
 
         void fail(RaftException cause) {
@@ -170,12 +178,14 @@ public final class ExecutionStage<R> {
     /** One entry of a request, and then what is logged for it. */
     private final class Step extends PendingEntries<R> {
         final Request request;
+        final int position;
         final Proposal asked;
         private List<Proposal> logged = List.of();
         private boolean isAwaited;
 
-        Step(Request request, Proposal asked) {
+        Step(Request request, int position, Proposal asked) {
             this.request = request;
+            this.position = position;
             this.asked = asked;
         }
 

@@ -18,8 +18,11 @@ final class PendingBatch<R> extends PendingEntries<R> {
     private final Function<R, Bytes> encoder;
     private final MonoSink<List<BatchOutcome>> sink;
     private final Runnable end;
+    /** The index in {@link #outcomes} of each proposal. */
+    private final int[] slots;
+
     private int next;
-    private int appliedCount;
+    private int answeredCount;
 
     /**
      * @param proposals one or more
@@ -35,6 +38,12 @@ final class PendingBatch<R> extends PendingEntries<R> {
             Runnable end) {
         this.proposals = proposals;
         this.outcomes = outcomes;
+        this.slots = new int[proposals.size()];
+        for (int slot = 0, position = 0; slot < outcomes.length; slot++) {
+            if (outcomes[slot] == null) {
+                slots[position++] = slot;
+            }
+        }
         this.encoder = encoder;
         this.sink = sink;
         this.end = end;
@@ -79,7 +88,17 @@ final class PendingBatch<R> extends PendingEntries<R> {
         } catch (RaftException withoutResult) {
             outcomes[next] = new BatchOutcome.Failed(withoutResult);
         }
-        if (++appliedCount == proposals.size()) {
+        countAnswer();
+    }
+
+    @Override
+    void rejected(int position, RaftException cause) {
+        outcomes[slots[position]] = new BatchOutcome.Failed(cause);
+        countAnswer();
+    }
+
+    private void countAnswer() {
+        if (++answeredCount == proposals.size()) {
             answer();
         }
     }

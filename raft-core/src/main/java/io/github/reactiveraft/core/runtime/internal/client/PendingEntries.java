@@ -34,6 +34,11 @@ abstract class PendingEntries<R> implements Disposable {
     /** Its remaining entries have no outcome, or none that this node will see. */
     abstract void failed(RaftException cause);
 
+    /** The entry at this position of the request is not logged. A request of several entries overrides this. */
+    void rejected(int position, RaftException cause) {
+        failed(cause);
+    }
+
     /** Its subscriber has cancelled. */
     @Override
     public final void dispose() {

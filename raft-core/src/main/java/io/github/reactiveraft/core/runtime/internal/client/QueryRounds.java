@@ -1,11 +1,14 @@
 package io.github.reactiveraft.core.runtime.internal.client;
 
 import io.github.reactiveraft.api.BlockingStateMachine;
+import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.QueryView;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.core.runtime.internal.group.BlockingThreads;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.DrainLoop;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -13,24 +16,28 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Answers the reads of a state machine that blocks, in rounds, one at a time. A round takes its turn between two
- * batches of commands: it runs its queries there, or opens a view, with which it goes on to the query thread. On the
+ * Answers reads off the loop, in rounds, one at a time. A round takes its turn between two batches of commands. For a
+ * {@link LeaderExecution}, it begins a batch there, whose queries run on a handlers' thread. For any other state
+ * machine that blocks, it runs its queries there, or opens a view, with which it goes on to the query thread. On the
  * loop only, except where a method says otherwise.
  */
-final class BlockingQueries<Q, R> {
+final class QueryRounds<Q, R> {
 
-    private static final Logger LOG = LoggerFactory.getLogger(BlockingQueries.class);
+    private static final Logger LOG = LoggerFactory.getLogger(QueryRounds.class);
     private static final int ROUND_COUNT = 1_024;
 
     private final GroupContext group;
-    private final BlockingThreads threads;
-    private final BlockingStateMachine<?, Q, R> machine;
+    private final @Nullable BlockingThreads blocking;
+    private final StateMachine<?, Q, R> machine;
+    private final @Nullable LeaderExecution execution;
     private final AppliedIndexWaiters waiters;
     private final DrainLoop drain = new DrainLoop();
 
@@ -39,15 +46,22 @@ final class BlockingQueries<Q, R> {
 
     private long addedCount;
 
-    /** What the present round reads; on the thread of that round only. */
-    private Function<Q, R> source;
+    /** What the round on this thread reads. A round that was abandoned may still run beside the present one. */
+    @SuppressWarnings("ThreadLocalUsage") // Each round removes its value.
+    private final ThreadLocal<Function<Q, R>> source = new ThreadLocal<>();
 
-    BlockingQueries(GroupContext group, BlockingThreads threads, BlockingStateMachine<?, Q, R> machine) {
+    private QueryRounds(GroupContext group, StateMachine<?, Q, R> machine) {
         this.group = group;
-        this.threads = threads;
+        this.blocking = group.threads() instanceof BlockingThreads threads ? threads : null;
         this.machine = machine;
-        this.source = machine::query;
+        this.execution = machine.leaderExecution().orElse(null);
         this.waiters = new AppliedIndexWaiters(group, this::reached);
+    }
+
+    /** Null if the queries of this state machine run on the loop. */
+    static <Q, R> @Nullable QueryRounds<Q, R> of(GroupContext group, StateMachine<?, Q, R> machine) {
+        boolean blocks = group.threads() instanceof BlockingThreads && machine instanceof BlockingStateMachine;
+        return blocks || machine.leaderExecution().isPresent() ? new QueryRounds<>(group, machine) : null;
     }
 
     /** Hands its reads on to these rounds. */
@@ -58,7 +72,7 @@ final class BlockingQueries<Q, R> {
     /** The state for a {@link PendingRead.Query}, which calls it within a round. */
     R query(Q query) {
         try {
-            return source.apply(query);
+            return source.get().apply(query);
         } catch (RuntimeException thrown) {
             group.files().inspect(thrown);
             throw thrown;
@@ -68,7 +82,10 @@ final class BlockingQueries<Q, R> {
     private void reached(PendingRead read, long index) {
         if (read instanceof PendingRead.Query<?, ?> query) {
             waiting.add(query);
-            threads.reads().added(++addedCount);
+            addedCount++;
+            if (blocking != null) {
+                blocking.reads().added(addedCount);
+            }
             drain.wake();
         } else {
             read.answer(index);
@@ -76,7 +93,7 @@ final class BlockingQueries<Q, R> {
     }
 
     /** Never ends; its elements mean nothing. */
-    Flux<?> rounds() {
+    Flux<?> run() {
         return drain.rounds(() -> Mono.defer(this::round).subscribeOn(group.loop()), () -> !waiting.isEmpty());
     }
 
@@ -90,7 +107,35 @@ final class BlockingQueries<Q, R> {
         }
         List<PendingRead.Query<?, ?>> reads =
                 waiting.stream().limit(ROUND_COUNT).toList();
-        return threads.read(index -> begin(reads, index))
+        return execution == null
+                ? blockingRound(Objects.requireNonNull(blocking), reads)
+                : watchedRound(execution, reads);
+    }
+
+    /** If a query is overdue, no read is answered, and the next round fails that query without running it. */
+    private Mono<List<Runnable>> watchedRound(LeaderExecution handlers, List<PendingRead.Query<?, ?>> reads) {
+        LongFunction<Mono<List<Runnable>>> begin = index -> {
+            LeaderExecution.Batch batch = handlers.begin();
+            return WatchedRun.of(group, batch, () -> evaluate(reads, index, query -> ask(batch, query)));
+        };
+        long restoringIndex = waiters.restoringIndex();
+        return (blocking == null
+                        ? begin.apply(waiters.lastApplied())
+                        : blocking.read(begin).flatMap(rest -> rest))
+                .defaultIfEmpty(List.of())
+                .publishOn(group.loop())
+                // A snapshot does not wait for these queries, so it may have taken their rows away.
+                .filter(ends -> waiters.restoringIndex() == restoringIndex && !waiting.isEmpty())
+                .doOnNext(this::end);
+    }
+
+    private R ask(LeaderExecution.Batch batch, Q query) {
+        return machine.resultCodec()
+                .decode(batch.query(ByteBuffer.wrap(machine.queryCodec().encode(query))));
+    }
+
+    private Mono<List<Runnable>> blockingRound(BlockingThreads threads, List<PendingRead.Query<?, ?>> reads) {
+        return threads.read(index -> begin(threads, reads, index))
                 .flatMap(rest -> rest)
                 // Hides a cancellation from the round, which has to close its view.
                 .cache()
@@ -99,10 +144,10 @@ final class BlockingQueries<Q, R> {
     }
 
     /** On the state thread. */
-    private Mono<List<Runnable>> begin(List<PendingRead.Query<?, ?>> reads, long index) {
+    private Mono<List<Runnable>> begin(BlockingThreads threads, List<PendingRead.Query<?, ?>> reads, long index) {
         Optional<QueryView<Q, R>> opened;
         try {
-            opened = Objects.requireNonNull(machine.openView(), "it returned null");
+            opened = Objects.requireNonNull(((BlockingStateMachine<?, Q, R>) machine).openView(), "it returned null");
         } catch (Throwable thrown) {
             return Mono.just(evaluate(reads, index, query -> {
                 throw new IllegalStateException("The state machine could not open a view: " + thrown, thrown);
@@ -121,12 +166,13 @@ final class BlockingQueries<Q, R> {
 
     /** Runs as many of the queries as there is time for, and returns what ends each of these reads. */
     private List<Runnable> evaluate(List<PendingRead.Query<?, ?>> reads, long index, Function<Q, R> state) {
-        source = state;
+        source.set(state);
         long begunAt = group.time().nanos();
         List<Runnable> ends = new ArrayList<>();
         do {
             ends.add(reads.get(ends.size()).evaluate(index));
         } while (ends.size() < reads.size() && group.time().nanos() - begunAt < BlockingThreads.TURN_NANOS);
+        source.remove();
         return ends;
     }
 
@@ -147,7 +193,9 @@ final class BlockingQueries<Q, R> {
 
     private PendingRead take() {
         PendingRead read = waiting.remove();
-        threads.reads().done(addedCount - waiting.size());
+        if (blocking != null) {
+            blocking.reads().done(addedCount - waiting.size());
+        }
         return read;
     }
 
