@@ -9,16 +9,25 @@ import reactor.core.publisher.Mono;
 public final class PeerRetry {
 
     private static final int QUESTIONS_IN_FLIGHT = 16;
+
+    /** In election timeouts. */
+    private static final int QUESTION_TIMEOUTS = 4;
+
     private static final int DOUBLINGS = 10;
 
     private PeerRetry() {}
 
-    /** Asks, and again after each heartbeat interval without an answer. The first answer or failure counts. */
+    /**
+     * Asks, and again after each heartbeat interval without an answer. The first answer or failure counts. A repeated
+     * question is given up after a while, because lost ones would otherwise take the room of all later ones.
+     */
     public static <T> Mono<T> askAgain(GroupContext group, Mono<T> question) {
+        Duration lifetime = group.timing().electionTimeoutMax().multipliedBy(QUESTION_TIMEOUTS);
         return Flux.interval(group.timing().heartbeat(), group.loop())
                 .onBackpressureDrop()
-                .startWith(0L)
-                .flatMap(attempt -> question, QUESTIONS_IN_FLIGHT)
+                .map(tick -> question.take(lifetime, group.loop()))
+                .startWith(question)
+                .flatMap(asked -> asked, QUESTIONS_IN_FLIGHT)
                 .next();
     }
 
