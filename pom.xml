@@ -53,28 +53,28 @@
 
         <!-- On the class path of users. -->
         <jspecify.version>1.0.1</jspecify.version>
-        <micrometer.version>1.18.0</micrometer.version>
-        <netty.version>4.2.21.Final</netty.version>
+        <micrometer.version>1.18.1</micrometer.version>
+        <netty.version>4.2.22.Final</netty.version>
         <pcollections.version>5.0.0</pcollections.version>
-        <reactor.version>2026.0.0</reactor.version>
-        <rocksdb.version>11.8.1</rocksdb.version>
+        <reactor.version>2026.0.1</reactor.version>
+        <rocksdb.version>11.14.0</rocksdb.version>
         <rsocket.version>1.1.5</rsocket.version>
         <slf4j.version>2.0.20</slf4j.version>
 
         <!-- For tests and examples. -->
-        <archunit.version>1.5.0</archunit.version>
+        <archunit.version>1.5.1</archunit.version>
         <h2.version>2.5.252</h2.version>
         <assertj.version>3.27.7</assertj.version>
         <blockhound.version>1.0.18.RELEASE</blockhound.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
-        <jackson.version>3.3.0</jackson.version>
+        <jackson.version>3.3.1</jackson.version>
         <java-diff-utils.version>4.18</java-diff-utils.version>
         <jmh.version>1.37</jmh.version>
         <junit.version>6.1.3</junit.version>
-        <logback.version>1.6.8</logback.version>
+        <logback.version>1.6.10</logback.version>
         <picocli.version>4.7.7</picocli.version>
-        <selenium.version>4.53.0</selenium.version>
-        <spring.version>7.1.0</spring.version>
+        <selenium.version>4.55.0</selenium.version>
+        <spring.version>7.1.1</spring.version>
         <sqlite.version>3.54.1.0</sqlite.version>
 
         <!-- For the checks of the build. -->

@@ -18,7 +18,7 @@
         <sources.phase>none</sources.phase>
         <!-- Otherwise a second build would take the finished sequences.jar for the plain one. -->
         <maven.jar.forceCreation>true</maven.jar.forceCreation>
-        <spring-boot.version>4.2.0</spring-boot.version>
+        <spring-boot.version>4.2.1</spring-boot.version>
         <!-- Spring sets these fields of tests. -->
         <errorprone.options>-XepOpt:NullAway:ExcludedFieldAnnotations=org.springframework.beans.factory.annotation.Autowired</errorprone.options>
     </properties>

@@ -28,6 +28,7 @@ final class DatabaseOptions implements AutoCloseable {
 
     private final LRUCache cache;
     private final BloomFilter filter = new BloomFilter(10);
+
     private final Options options = new Options();
 
     private volatile Consumer<String> onError = message -> {};
@@ -46,6 +47,9 @@ final class DatabaseOptions implements AutoCloseable {
         cache = new LRUCache(memoryBytes / 4, 2, false, 0.5);
         options.setTableFormatConfig(new BlockBasedTableConfig()
                         .setFormatVersion(FORMAT_VERSION)
+                        // Otherwise index blocks get a flag that an earlier RocksDB takes for damage, whatever the
+                        // format version.
+                        .setUniformCvThreshold(-1)
                         .setBlockCache(cache)
                         .setFilterPolicy(filter)
                         .setCacheIndexAndFilterBlocks(true)
@@ -92,6 +96,7 @@ final class DatabaseOptions implements AutoCloseable {
         options.close();
         errors.close();
         filter.close();
+
         cache.close();
     }
 }

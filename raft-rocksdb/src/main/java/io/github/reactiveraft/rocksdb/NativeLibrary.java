@@ -17,13 +17,18 @@ final class NativeLibrary {
 
     private static final Logger LOG = LoggerFactory.getLogger(NativeLibrary.class);
 
+    private static final String DIRECTORY_VARIABLE = "ROCKSDB_SHAREDLIB_DIR";
+
     private NativeLibrary() {}
 
     /** Does nothing if it is loaded already. */
     static synchronized void load() {
         try {
             if (RocksDB.rocksdbVersion() == null) {
-                Path directory = Files.createTempDirectory("raft-rocksdb-");
+                String parent = System.getenv(DIRECTORY_VARIABLE);
+                Path directory = parent == null || parent.isBlank()
+                        ? Files.createTempDirectory("raft-rocksdb-")
+                        : Files.createTempDirectory(Path.of(parent), "raft-rocksdb-");
                 try {
                     NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
                 } finally {
@@ -37,7 +42,8 @@ final class NativeLibrary {
                     "The native library of RocksDB cannot be loaded: " + e
                             + ". Check that rocksdbjni is among the dependencies and has it for this platform,"
                             + " that libstdc++ is installed, and that"
-                            + " -Djava.io.tmpdir names a writable directory that is not mounted noexec. The data is unharmed",
+                            + " " + DIRECTORY_VARIABLE
+                            + ", or else -Djava.io.tmpdir, names a writable directory that is not mounted noexec. The data is unharmed",
                     e);
         }
     }

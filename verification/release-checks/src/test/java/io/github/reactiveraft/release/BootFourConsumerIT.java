@@ -18,7 +18,7 @@ class BootFourConsumerIT {
 
     @Test
     void runsItsTestsAndTakesItsRoleAtRunTime() throws IOException {
-        ConsumerProject project = ConsumerProject.ofSpringBoot(directory, "4.2.0");
+        ConsumerProject project = ConsumerProject.ofSpringBoot(directory, "4.2.1");
 
         project.build(6, "spring-boot:process-aot");
 
@@ -39,7 +39,7 @@ class BootFourConsumerIT {
     @Test
     @Tag("sweep")
     void serviceWorksAheadOfTime() throws IOException {
-        ConsumerProject project = ConsumerProject.ofSpringBoot(directory, "4.2.0");
+        ConsumerProject project = ConsumerProject.ofSpringBoot(directory, "4.2.1");
 
         project.build(6, "spring-boot:process-aot", "-Dstart-class=stock.Stock");
 
