@@ -78,6 +78,16 @@ tests:
         exp_samples: [{labels: "{}", value: 1}]
   - interval: 1m
     input_series:
+      - series: raft_degraded_tasks{raft_cluster="c",node="n1"}
+        values: 0x20 1x20
+    alert_rule_test:
+      - {alertname: RaftTaskKeepsFailing, eval_time: 20m, exp_alerts: []}
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="RaftTaskKeepsFailing",alertstate="firing"})
+        eval_time: 35m
+        exp_samples: [{labels: "{}", value: 1}]
+  - interval: 1m
+    input_series:
       # Two weeks and 20 minutes after the start.
       - series: raft_tls_expiry{raft_cluster="c",node="n1"}
         values: 1210800x40

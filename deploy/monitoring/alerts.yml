@@ -44,6 +44,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.node }} refuses requests: send less at a time, or find what is slow"
+      - alert: RaftTaskKeepsFailing
+        expr: raft_degraded_tasks > 0 or raft_host_degraded_tasks > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A task of {{ $labels.node }} keeps failing in the background: its diagnosis and its log say which"
       - alert: RaftCertificateExpires
         expr: raft_tls_expiry - time() < 14 * 86400
         for: 5m

@@ -1,5 +1,7 @@
 package io.github.reactiveraft.api;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The codecs of a state machine: all that a client in another process needs of it.
  *
@@ -43,5 +45,14 @@ public interface Codecs<C, Q, R> {
      */
     default String topicOf(R change) {
         return "";
+    }
+
+    /**
+     * The place of a change within its topic, so that a member can leave it out for watchers of other ranges of keys,
+     * as it does for the tables of a service. Keys are compared as unsigned bytes. Null, the default, reaches all
+     * watchers.
+     */
+    default byte @Nullable [] keyOf(R change) {
+        return null;
     }
 }

@@ -108,7 +108,10 @@ public record Diagnosis(Cause cause, List<NodeId> members, String sentence) {
         STALLED_LATELY,
         /** The members are looking for a leader, which takes a moment. */
         ELECTION,
-        /** There is no leader though a majority answers, and the node cannot see why. */
+        /**
+         * No other cause fits. The sentence names a task that keeps failing in the background, such as taking
+         * snapshots; or there is no leader though a majority answers, and the node cannot see why.
+         */
         UNEXPLAINED,
         /** The clock of a member is wrong by more than a minute. */
         CLOCK,

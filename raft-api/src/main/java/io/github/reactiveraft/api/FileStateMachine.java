@@ -3,6 +3,7 @@ package io.github.reactiveraft.api;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -42,6 +43,22 @@ public interface FileStateMachine<C, Q, R> extends BlockingStateMachine<C, Q, R>
      *     has up to 255 ASCII letters, digits and characters of {@code ._-+=}
      */
     void checkpoint(Path directory) throws IOException;
+
+    /**
+     * Checks a checkpoint by the store's own checksums before it becomes a snapshot, which other members will trust.
+     * Called on a thread of its own, while commands go on. It must not change the files. By default it does nothing.
+     *
+     * @param newFiles the names of those that no earlier snapshot had
+     */
+    default void verify(Path checkpoint, List<String> newFiles) throws IOException {}
+
+    /**
+     * Returns true once after work that a start should not repeat, such as building an index. The node then takes a
+     * snapshot. Called on any thread after commands were applied; must not block.
+     */
+    default boolean takeWishForCheckpoint() {
+        return false;
+    }
 
     /**
      * Whether the store never changes the file of this name, though it may delete it, and notices damage when it reads

@@ -30,6 +30,11 @@ public interface NodeMetrics extends Disposable {
     /** The watches that this node serves. */
     int watcherCount();
 
+    /** How many tasks keep failing in the background, such as taking snapshots. The diagnosis names them. */
+    default int failingTaskCount() {
+        return 0;
+    }
+
     /**
      * Entries that wait.
      *

@@ -1,6 +1,9 @@
 package io.github.reactiveraft.api;
 
 import java.util.Optional;
+import java.util.function.Supplier;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -160,6 +163,18 @@ public interface RaftNode<C, Q, R> extends RaftClient<C, Q, R> {
      */
     @Override
     Mono<Void> close();
+
+    /**
+     * Lets the {@link #diagnosis} and the meters show when a task of yours keeps failing, such as saving backups. The
+     * node stays ready. This default, for implementations other than the framework's own, does nothing.
+     *
+     * @param problem empty, or what follows the node's name in a sentence, as in "cannot save backups: free some
+     *     space". It is called on any thread, and must not block
+     * @return ends the monitoring
+     */
+    default Disposable monitor(Supplier<Optional<String>> problem) {
+        return Disposables.single();
+    }
 
     /** @deprecated Use {@link RaftAdmin#diagnose()}. */
     @Deprecated(since = "0.3")

@@ -8,7 +8,7 @@ package io.github.reactiveraft.api;
  * @param byteCount or this many bytes of them, 1 to {@link Long#MAX_VALUE}, default 64 MiB; the log on disk takes about
  *     twice as much
  * @param trailingCount how many entries before a snapshot are kept, from 0, default 10,000, so that followers that are
- *     slightly behind need not fetch the snapshot
+ *     slightly behind need not fetch the snapshot; but no more than {@code byteCount}, or than 64 MiB if that is more
  */
 public record SnapshotPolicy(long entryCount, long byteCount, long trailingCount) {
 

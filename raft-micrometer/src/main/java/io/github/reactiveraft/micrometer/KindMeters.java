@@ -33,6 +33,10 @@ final class KindMeters {
                 () -> each(NodeMetrics::applyLag).max().orElse(0));
         meters.gauge("raft.host.sessions", "Client sessions in the states", sum(NodeMetrics::sessionCount));
         meters.gauge("raft.host.watchers", "Watches that this host serves", sum(NodeMetrics::watcherCount));
+        meters.gauge(
+                "raft.host.degraded.tasks",
+                "Tasks of replicas that keep failing in the background",
+                sum(NodeMetrics::failingTaskCount));
         addQueue(meters, "unwritten", NodeMetrics::unwritten);
         addQueue(meters, "uncommitted", NodeMetrics::uncommitted);
     }

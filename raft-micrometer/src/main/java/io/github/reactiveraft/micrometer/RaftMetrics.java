@@ -101,6 +101,7 @@ public final class RaftMetrics implements MeterBinder, AutoCloseable {
                 "raft.quorum.silence", "Time since a majority answered, or a leader was heard", metrics::quorumSilence);
         meters.gauge("raft.sessions", "Client sessions in the state", metrics::sessionCount);
         meters.gauge("raft.watchers", "Watches that this node serves", metrics::watcherCount);
+        meters.gauge("raft.degraded.tasks", "Tasks that keep failing in the background", metrics::failingTaskCount);
         addQueue(meters, "unwritten", metrics::unwritten);
         addQueue(meters, "uncommitted", metrics::uncommitted);
     }

@@ -31,7 +31,7 @@ final class Database extends DatabaseReader implements KeyValueStore {
     private final WriteOptions writes = new WriteOptions().setDisableWAL(true);
 
     private Database(RocksDB db, Path directory, DatabaseOptions options, RowCache cache) {
-        super(db, directory, cache, null);
+        super(db, directory, cache, new RangeCompactor(), null);
         this.options = options;
         options.onError(message ->
                 new Thread(() -> whileOpen(open -> stopIfBroken(open, message)), "raft-rocksdb-error").start());
@@ -113,7 +113,7 @@ final class Database extends DatabaseReader implements KeyValueStore {
 
     /** The present content, until the reader is closed. */
     DatabaseReader freeze() {
-        DatabaseReader reader = new DatabaseReader(db(), directory, cache, db().getSnapshot()) {
+        DatabaseReader reader = new DatabaseReader(db(), directory, cache, compactor, db().getSnapshot()) {
             @Override
             void close() {
                 super.close();
@@ -154,6 +154,7 @@ final class Database extends DatabaseReader implements KeyValueStore {
         RocksDB open = db();
         frozen.forEach(DatabaseReader::close);
         super.close();
+        compactor.close(open);
         open.close();
         writes.close();
         options.close();

@@ -30,6 +30,7 @@ class DatabaseReader implements KeyValues {
 
     final Path directory;
     final RowCache cache;
+    final RangeCompactor compactor;
     private final RocksDB db;
     private final @Nullable Snapshot moment;
     private final long version;
@@ -41,7 +42,8 @@ class DatabaseReader implements KeyValues {
 
     private volatile boolean isClosed;
 
-    DatabaseReader(RocksDB db, Path directory, RowCache cache, @Nullable Snapshot moment) {
+    DatabaseReader(RocksDB db, Path directory, RowCache cache, RangeCompactor compactor, @Nullable Snapshot moment) {
+        this.compactor = compactor;
         this.db = db;
         this.directory = directory;
         this.cache = cache;
@@ -164,6 +166,7 @@ class DatabaseReader implements KeyValues {
         private final boolean isDescending;
         private @Nullable KeyRange rest;
         private int count = 1;
+        private boolean isSlow;
 
         Pages(KeyRange range, boolean isDescending) {
             this.rest = range;
@@ -173,19 +176,36 @@ class DatabaseReader implements KeyValues {
         @Override
         protected Map.@Nullable Entry<byte[], byte[]> pull() {
             if (page.isEmpty() && rest != null && rest.contains(rest.from())) {
-                rest = read(rest);
+                KeyRange wanted = rest;
+                rest = read(wanted, RangeCompactor.MANY_REMOVED);
+                if (isSlow) {
+                    page.clear();
+                    rest = read(wanted, 0);
+                    isSlow = false;
+                    byte[] reached = rest == null ? null : page.getLast().getKey();
+                    byte[] end = wanted.before().orElse(null);
+                    whileOpen(open -> compactor.slowScan(
+                            open,
+                            isDescending && reached != null ? reached : wanted.from(),
+                            isDescending || reached == null ? end : reached));
+                }
                 count = Math.min(MAX_PAGE_COUNT, 8 * count);
             }
             return page.poll();
         }
 
-        /** Returns what is left of the range, or null. */
-        private @Nullable KeyRange read(KeyRange range) {
+        /**
+         * Returns what is left of the range, or null.
+         *
+         * @param maxRemoved it gives up after stepping over so many keys at once; 0 for no limit
+         */
+        private @Nullable KeyRange read(KeyRange range, int maxRemoved) {
             long stamp = inUse.readLock();
             try (Slice from = new Slice(range.from());
                     Slice before = range.before().map(Slice::new).orElse(null);
                     ReadOptions options = new ReadOptions();
-                    RocksIterator entries = db().newIterator(bounded(options, from, before))) {
+                    RocksIterator entries =
+                            db().newIterator(bounded(options.setMaxSkippableInternalKeys(maxRemoved), from, before))) {
                 if (isDescending) {
                     entries.seekToLast();
                 } else {
@@ -204,6 +224,10 @@ class DatabaseReader implements KeyValues {
                 entries.status();
                 return null;
             } catch (RocksDBException e) {
+                if (maxRemoved > 0 && e.getStatus() != null && e.getStatus().getCode() == Status.Code.Incomplete) {
+                    isSlow = true;
+                    return null;
+                }
                 throw failed(e);
             } finally {
                 inUse.unlockRead(stamp);

@@ -2,32 +2,35 @@ package io.github.reactiveraft.rocksdb;
 
 import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.CheckpointCodec;
-import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.FileStateMachine;
+import io.github.reactiveraft.api.ForwardingStateMachine;
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.QueryView;
 import io.github.reactiveraft.api.StateMachine;
-import io.github.reactiveraft.api.Wakeup;
 import io.github.reactiveraft.tables.internal.store.StoredState;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /**
  * A state machine with its rows in a database. A handler can catch a failure of the database, which other members do
  * not have. So each call asks afterwards whether there was one.
  */
-final class RocksDbMachine<C, Q, R> implements FileStateMachine<C, Q, R> {
+final class RocksDbMachine<C, Q, R> extends ForwardingStateMachine<C, Q, R> implements FileStateMachine<C, Q, R> {
 
-    private final StateMachine<C, Q, R> machine;
     private final StoredState<Q, R> state;
     private final long memoryBytes;
     private @Nullable Database database;
 
     RocksDbMachine(StateMachine<C, Q, R> machine, StoredState<Q, R> state, long memoryBytes) {
-        this.machine = machine;
+        super(machine);
         this.state = state;
         this.memoryBytes = memoryBytes;
     }
@@ -51,7 +54,7 @@ final class RocksDbMachine<C, Q, R> implements FileStateMachine<C, Q, R> {
 
     @Override
     public R apply(C command, ApplyContext<R> context) {
-        return database().ifSound(machine.apply(command, context));
+        return database().ifSound(super.apply(command, context));
     }
 
     @Override
@@ -85,6 +88,26 @@ final class RocksDbMachine<C, Q, R> implements FileStateMachine<C, Q, R> {
     }
 
     @Override
+    public void verify(Path checkpoint, List<String> newFiles) throws IOException {
+        CheckpointVerifier.verify(checkpoint, newFiles);
+    }
+
+    @Override
+    public boolean takeWishForCheckpoint() {
+        return state.takeWishForCheckpoint();
+    }
+
+    @Override
+    public Publisher<ByteBuffer> snapshot() {
+        return FileStateMachine.super.snapshot();
+    }
+
+    @Override
+    public Mono<Void> restore(Flux<ByteBuffer> chunks) {
+        return FileStateMachine.super.restore(chunks);
+    }
+
+    @Override
     public boolean isImmutable(String fileName) {
         return fileName.endsWith(".sst");
     }
@@ -101,64 +124,9 @@ final class RocksDbMachine<C, Q, R> implements FileStateMachine<C, Q, R> {
     }
 
     @Override
-    public Codec<C> commandCodec() {
-        return machine.commandCodec();
-    }
-
-    @Override
-    public Codec<Q> queryCodec() {
-        return machine.queryCodec();
-    }
-
-    @Override
-    public Codec<R> resultCodec() {
-        return machine.resultCodec();
-    }
-
-    @Override
-    public String topicOf(R change) {
-        return machine.topicOf(change);
-    }
-
-    @Override
-    public long digest() {
-        return machine.digest();
-    }
-
-    @Override
-    public int commandVersion() {
-        return machine.commandVersion();
-    }
-
-    @Override
-    public int commandVersionAt(int featureLevel) {
-        return machine.commandVersionAt(featureLevel);
-    }
-
-    @Override
-    public int commandVersionOf(C command) {
-        return machine.commandVersionOf(command);
-    }
-
-    @Override
-    public Optional<Wakeup<C>> nextWakeup() {
-        return machine.nextWakeup();
-    }
-
-    @Override
-    public Optional<C> upgradeCommand() {
-        return machine.upgradeCommand();
-    }
-
-    @Override
     public Optional<LeaderExecution> leaderExecution() {
-        return machine.leaderExecution()
+        return super.leaderExecution()
                 .map(execution ->
                         new RocksDbExecution(execution, state, () -> database().freeze()));
-    }
-
-    @Override
-    public void validate(C command) {
-        machine.validate(command);
     }
 }

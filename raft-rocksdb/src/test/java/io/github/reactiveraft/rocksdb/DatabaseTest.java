@@ -19,6 +19,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DatabaseTest {
 
@@ -150,5 +152,24 @@ class DatabaseTest {
                 .forEachRemaining(
                         entry -> keys.add(ByteBuffer.wrap(entry.getKey()).getInt()));
         return keys;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"*.sst, 3", "MANIFEST-*, 2"})
+    void aDamagedCheckpointIsNoSnapshot(String glob, int part, @TempDir Path checkpoint) throws IOException {
+        Database database = filled();
+        database.checkpoint(checkpoint);
+        database.close();
+        List<String> names = List.of(checkpoint.toFile().list());
+        CheckpointVerifier.verify(checkpoint, names);
+
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(checkpoint, glob)) {
+            Path file = files.iterator().next();
+            byte[] bytes = Files.readAllBytes(file);
+            bytes[bytes.length / part] ^= 1;
+            Files.write(file, bytes);
+        }
+
+        assertThatThrownBy(() -> CheckpointVerifier.verify(checkpoint, names)).hasMessageContaining("is damaged");
     }
 }

@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Option;
@@ -67,9 +69,12 @@ final class ScheduledBackups {
     Disposable start(RaftNode<?, ?, ?> node, MeterRegistry registry, Tags tags, Scheduler timers) {
         Counter saved = registry.counter("raft.backups", tags.and("outcome", "saved"));
         Counter failed = registry.counter("raft.backups", tags.and("outcome", "failed"));
+        AtomicReference<Optional<String>> problem = new AtomicReference<>(Optional.empty());
+        node.monitor(problem::get);
         Flux<Backup> schedule = Backups.schedule(
                 node.admin().takeBackup(), node.clusterIds(), directory, interval, keepCount, failure -> {
                     failed.increment();
+                    problem.set(Optional.of("has failed to save its latest backup: " + failure.getMessage()));
                     LOG.warn("No backup this time, the next is due in {}: {}", interval, failure.getMessage());
                 });
         // An attempt before the other members are up would fail, and cost a whole interval.
@@ -79,10 +84,12 @@ final class ScheduledBackups {
                 .subscribe(
                         backup -> {
                             saved.increment();
+                            problem.set(Optional.empty());
                             LOG.info("Saved the backup {}", backup.file());
                         },
                         failure -> {
                             failed.increment();
+                            problem.set(Optional.of("saves no backups until it is restarted: " + failure.getMessage()));
                             LOG.error("No more backups until the node is restarted: {}", failure.getMessage());
                         });
     }

@@ -85,6 +85,15 @@ public interface LogStorage {
      */
     default void settled() {}
 
+    /**
+     * Durably records that the state which this data gives differs from that of the majority. No later {@link #open}
+     * succeeds until an operator has repaired it. By default it does nothing, so a restart serves the wrong state until
+     * the next comparison.
+     *
+     * @throws StorageException if it cannot be made durable; only {@link #close} may follow
+     */
+    default void markDiverged() {}
+
     /** The snapshots that belong to this log. */
     SnapshotStorage snapshots();
 

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.api.spi;
 
 import io.github.reactiveraft.api.NodeId;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -90,6 +91,14 @@ public interface RaftTransport {
      */
     default boolean carriesMessages() {
         return false;
+    }
+
+    /**
+     * What keeps failing in the background, for {@link io.github.reactiveraft.api.RaftNode#monitor}. Empty by default.
+     * From any thread, also before the start; must not block.
+     */
+    default Optional<String> problem() {
+        return Optional.empty();
     }
 
     /**

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param allowedLevel the highest feature level that it lets the cluster switch to
  * @param initialMembers with whom it would bootstrap a cluster; empty if it has data, or only joins
  * @param receiver what its membership says of the node that gets this handshake
+ * @param progress how far a cluster has got since its restore
  */
 public record Handshake(
         @Nullable ClusterIdentity cluster,
@@ -26,11 +27,33 @@ public record Handshake(
         int supportedLevel,
         int allowedLevel,
         SortedSet<NodeId> initialMembers,
-        Listing receiver) {
+        Listing receiver,
+        Progress progress) {
 
     /** Stands for a node that does not know handshakes, because it runs release 0.1 or 0.2. */
     public static final Handshake UNSUPPORTED =
             new Handshake(null, false, false, 0, 0, Collections.emptySortedSet(), new Listing(0, false, false, 0));
+
+    /** Decides which of several restores of one cluster goes on. */
+    public enum Progress {
+        /** It is the only voter, and has not led yet; or it was not restored, or runs release 0.3. */
+        UNUSED,
+        /** It is the only voter, and has led. */
+        ALONE,
+        /** It has other voters. */
+        GROWN
+    }
+
+    public Handshake(
+            @Nullable ClusterIdentity cluster,
+            boolean isBound,
+            boolean hasData,
+            int supportedLevel,
+            int allowedLevel,
+            SortedSet<NodeId> initialMembers,
+            Listing receiver) {
+        this(cluster, isBound, hasData, supportedLevel, allowedLevel, initialMembers, receiver, Progress.UNUSED);
+    }
 
     public Handshake {
         initialMembers = Collections.unmodifiableSortedSet(new TreeSet<>(initialMembers));

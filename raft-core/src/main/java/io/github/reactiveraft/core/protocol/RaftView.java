@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.EntryId;
+import io.github.reactiveraft.api.model.Era;
 import io.github.reactiveraft.api.model.Incarnation;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
@@ -135,7 +136,26 @@ public record RaftView(
                 options.supportedLevel(),
                 options.allowedLevel(),
                 isEmpty() ? membership().voters() : Collections.emptySortedSet(),
-                listing(peer));
+                listing(peer),
+                progress());
+    }
+
+    /** How far the cluster has got since its restore. */
+    public Handshake.Progress progress() {
+        ClusterIdentity cluster = binding.bound();
+        if (cluster == null || !cluster.isRestored()) {
+            return Handshake.Progress.UNUSED;
+        }
+        if (membership().isJoint()
+                || membership().voters().size() > 1
+                || !membership().hasVoter(self)) {
+            return Handshake.Progress.GROWN;
+        }
+        // A snapshot may have replaced all entries, but then it is of a later term than the restore.
+        return log.runs().isEmpty()
+                        && Era.of(term).firstTerm() == log.lastEntry().term()
+                ? Handshake.Progress.UNUSED
+                : Handshake.Progress.ALONE;
     }
 
     /** How the latest membership lists a node. */

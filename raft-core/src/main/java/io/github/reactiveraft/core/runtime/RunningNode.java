@@ -24,6 +24,7 @@ import io.github.reactiveraft.api.session.SubscriberHooks;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
+import io.github.reactiveraft.core.runtime.internal.group.FailingTasks;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.MachineThreads;
 import io.github.reactiveraft.core.runtime.internal.identity.ClusterOptions;
@@ -33,9 +34,12 @@ import io.github.reactiveraft.core.runtime.internal.node.GroupControl;
 import io.github.reactiveraft.core.runtime.internal.node.NodeAdmin;
 import io.github.reactiveraft.core.runtime.internal.node.NodeHost;
 import io.github.reactiveraft.core.runtime.internal.node.NodeRuntime;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.reactivestreams.Publisher;
 import org.slf4j.LoggerFactory;
+import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -47,6 +51,7 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
     private final NodeHost<C, Q, R> host;
     private final NodeRuntime<C, Q, R> runtime;
     private final ClientFrontend<C, Q, R> frontend;
+    private final FailingTasks failing;
 
     /** Builds a node from what its storage held; nothing runs yet. Blocks, because it reads the cluster id. */
     public RunningNode(NodeParts parts, Recovered recovered, StateMachine<C, Q, R> machine) {
@@ -72,6 +77,7 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
             GroupContext context) {
         id = parts.self();
         codecs = machine;
+        failing = context.failing();
         host = new NodeHost<>(parts, recovered, binding, machine, context, LoggerFactory.getILoggerFactory());
         runtime = host.group();
         frontend = runtime.frontend();
@@ -176,6 +182,11 @@ public final class RunningNode<C, Q, R> implements RaftNode<C, Q, R> {
     @Override
     public Optional<NodeMetrics> measure(NodeMetrics.Listener listener) {
         return Optional.of(runtime.measure(listener));
+    }
+
+    @Override
+    public Disposable monitor(Supplier<Optional<String>> problem) {
+        return failing.monitor(Objects.requireNonNull(problem, "problem"));
     }
 
     @Override

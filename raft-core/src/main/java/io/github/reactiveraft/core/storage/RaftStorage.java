@@ -125,6 +125,21 @@ public final class RaftStorage {
         return EntryStream.of(disk, fromIndex, upToIndex);
     }
 
+    /**
+     * Makes room on a full disk, while no node runs here: checks everything, and deletes the older snapshot and the log
+     * that only it needs. Until the next snapshot, the node cannot replace a damaged one by itself. Blocks.
+     *
+     * @throws io.github.reactiveraft.api.spi.StorageException if the directory is in use or damaged; then nothing was
+     *     deleted
+     */
+    public void compact() {
+        try (DirectoryInspector inspector = DirectoryInspector.open(disk)) {
+            inspector.compact(disk);
+        } catch (IOException e) {
+            throw StorageErrors.unreadable(disk.locate(""), e);
+        }
+    }
+
     @Override
     public String toString() {
         return "RaftStorage in " + disk.locate("");

@@ -12,6 +12,7 @@ import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.api.spi.RequestHandler;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.files.MachineFiles;
+import io.github.reactiveraft.core.runtime.internal.group.FailingTasks;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupHost;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
@@ -84,7 +85,8 @@ public final class Bench {
                 new MachineFiles(),
                 GroupHost.ALONE,
                 new MachineUse(),
-                Schedulers.immediate());
+                Schedulers.immediate(),
+                new FailingTasks("n1", time));
     }
 
     public GroupStorage groupStorage() {

@@ -46,6 +46,11 @@ abstract class ForwardingStorage implements LogStorage {
     }
 
     @Override
+    public void markDiverged() {
+        storage.markDiverged();
+    }
+
+    @Override
     public void supersede() {
         storage.supersede();
     }

@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.QueryView;
 import io.github.reactiveraft.test.replicas.ComparedMachine;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,18 @@ final class ObservedFileMachine<C, Q, R> extends ObservedBlockingMachine<C, Q, R
             failures.accept(new IllegalStateException("The state machine failed in its checkpoint: " + thrown, thrown));
             throw thrown;
         }
+    }
+
+    @Override
+    public void verify(Path checkpoint, List<String> newFiles) throws IOException {
+        if (packed == null) {
+            store.verify(checkpoint, newFiles);
+        }
+    }
+
+    @Override
+    public boolean takeWishForCheckpoint() {
+        return store.takeWishForCheckpoint();
     }
 
     @Override

@@ -347,4 +347,26 @@ class RestoredClusterTest {
         start("new", "n3", THREE);
         assertThat(entries("n3", index)).containsExactly(1L, 3L);
     }
+
+    @Test
+    void backupThatIsRestoredOnEveryMemberServesOnOnlyOne() {
+        startAll("old", "n1");
+        write(1);
+        Backup backup = await(Backups.save(client.admin().takeBackup(), root.resolve("backup"), NONE));
+        stopAll();
+        for (String name : THREE) {
+            Backups.restore(backup, NodeId.of(name), Members.of(THREE), root.resolve("new" + name), NONE);
+        }
+
+        start("new", "n2", THREE);
+        await(node("n2").submit(2L));
+        start("new", "n1", THREE);
+        start("new", "n3", THREE);
+
+        for (String name : List.of("n1", "n3")) {
+            assertThat(awaitOtherCluster(name).sentence()).contains("was also restored", "has taken no writes");
+            assertThat(node(name).status().leader()).isEmpty();
+        }
+        await(node("n2").submit(3L));
+    }
 }

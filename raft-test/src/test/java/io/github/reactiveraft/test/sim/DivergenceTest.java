@@ -1,6 +1,7 @@
 package io.github.reactiveraft.test.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
@@ -166,6 +167,7 @@ class DivergenceTest {
         cluster.advance(LONG);
 
         assertThat(stopped).isEmpty();
+        assertThat(cluster.node(0).orElseThrow().diagnosis().sentence()).contains("no majority agrees");
     }
 
     @Test
@@ -210,7 +212,20 @@ class DivergenceTest {
     }
 
     @Test
-    void restartMakesTheStateAnewFromTheLog() {
+    void memberThatHasDifferedDoesNotStartAgainByItself() {
+        SimCluster<Long, String, Long> cluster = withAWrongSnapshot();
+        int astray = cluster.number(stopped.firstKey());
+
+        cluster.crash(astray);
+        stopped.clear();
+        cluster.boot(astray);
+        cluster.advance(SOON);
+
+        assertThat(stopped.get(cluster.id(astray))).hasMessageContaining("was not that of the majority");
+    }
+
+    @Test
+    void repairMakesTheStateAnewFromTheLog() {
         SimCluster<Long, String, Long> cluster = started(1, spec -> {}, 0L, 1L, 0L);
         spoil(cluster);
         cluster.advance(SOON);
@@ -275,6 +290,7 @@ class DivergenceTest {
 
     private void restart(SimCluster<Long, String, Long> cluster, int node) {
         cluster.crash(node);
+        assertThatCode(() -> cluster.disk(node).disk().delete("diverged")).doesNotThrowAnyException();
         stopped.clear();
         cluster.boot(node);
         cluster.connect(node);

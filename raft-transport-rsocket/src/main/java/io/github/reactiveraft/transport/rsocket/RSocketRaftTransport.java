@@ -142,6 +142,11 @@ public final class RSocketRaftTransport implements HostTransport {
                 Optional.ofNullable(Objects.requireNonNull(phase.get()).running).map(RunningTransport::gatekeeper));
     }
 
+    @Override
+    public Optional<String> problem() {
+        return security().reloadFailure().map(why -> "keeps its former certificate and CAs. " + why);
+    }
+
     /** Customizes accepted connections; applied after the settings of this transport. */
     public RSocketRaftTransport server(UnaryOperator<TcpServer> customizer) {
         return new RSocketRaftTransport(settings.withServer(customizer));

@@ -1,7 +1,9 @@
 package io.github.reactiveraft.core.runtime.internal.client;
 
+import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.session.TopicRange;
 import io.github.reactiveraft.api.spi.TopicEvent;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -15,6 +17,7 @@ import reactor.core.publisher.FluxSink;
 final class TopicCursor<R> {
 
     private final String topic;
+    private final @Nullable TopicRange range;
     private final ChangeRing<R> ring;
     private final TopicIndex<R> index;
     private final Executor loop;
@@ -27,6 +30,9 @@ final class TopicCursor<R> {
     /** Where the search for the next change begins. */
     private long place;
 
+    /** Whether the ring has no later change for this watcher, so that it need not search. */
+    private boolean isAtEnd;
+
     private boolean isBetweenSlices;
     private boolean isBookmarkDue;
     private boolean hasEmitted;
@@ -35,18 +41,38 @@ final class TopicCursor<R> {
     /** @param after all later changes are in the ring or yet to come */
     TopicCursor(
             String topic,
+            @Nullable TopicRange range,
             WatchPosition after,
             ChangeRing<R> ring,
             TopicIndex<R> index,
             Executor loop,
             FluxSink<TopicEvent<R>> sink) {
         this.topic = topic;
+        this.range = range;
         this.ring = ring;
         this.index = index;
         this.loop = loop;
         this.sink = sink;
         this.last = after;
         this.place = ring.placeOf(after.nextIndex());
+    }
+
+    @Nullable
+    TopicRange range() {
+        return range;
+    }
+
+    boolean wants(TopicIndex.Entry entry) {
+        return range == null || entry.key() == null || range.contains(entry.key());
+    }
+
+    /** The ring has got a change that this watcher wants. */
+    void added(TopicIndex.Entry entry) {
+        if (isAtEnd) {
+            isAtEnd = false;
+            place = Math.max(place, entry.place());
+        }
+        emit();
     }
 
     /** The watcher wants more; from any thread. */
@@ -83,18 +109,32 @@ final class TopicCursor<R> {
                 requested();
             } else {
                 place = next.place() + 1;
-                send(TopicEvent.of(ring.at(next.place())));
+                send(TopicEvent.of(marked(ring.at(next.place()))));
             }
         }
     }
 
     private TopicIndex.@Nullable Entry next() {
-        TopicIndex.Entry next = index.next(topic, place);
-        while (next != null && !isBefore(next.position())) {
+        TopicIndex.Entry next = isAtEnd ? null : index.next(topic, place);
+        while (next != null && !(isBefore(next.position()) && wants(next))) {
             place = next.place() + 1;
             next = index.next(topic, place);
         }
+        isAtEnd = next == null;
         return next;
+    }
+
+    /** The watcher of a range learns which of its changes is the last one of an entry. */
+    private Change<R> marked(Change<R> change) {
+        TopicIndex.Entry following = range == null ? null : next();
+        if (range == null || (following != null && following.position().index() == change.index())) {
+            return change;
+        }
+        WatchPosition at = change.position();
+        return new Change<>(
+                change.index(),
+                change.value(),
+                new WatchPosition(at.index(), at.total(), at.total(), at.term(), at.timestamp()));
     }
 
     private void emitBookmark() {

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Where in the {@link ChangeRing} the changes of each topic are. Empty if none has a topic. On the loop only. */
@@ -22,19 +21,24 @@ final class TopicIndex<R> {
     /** Stands for the topic where {@code topicOf} failed. No real topic is empty. */
     private static final String UNKNOWN = "";
 
-    private final Function<R, String> topicOf;
+    private final ChangeTopics<R> topics;
     private final Deque<Entry> oldestFirst = new ArrayDeque<>();
     private final Map<String, OfTopic> byTopic = new LinkedHashMap<>();
 
-    /** @param failure why the topic is unknown; such a change concerns the watchers of all topics */
+    /**
+     * @param key null if the change concerns all ranges of its topic
+     * @param failure why the topic is unknown; such a change concerns the watchers of all topics
+     */
+    @SuppressWarnings("ArrayRecordComponent") // Entries are never compared.
     record Entry(
             String topic,
+            byte @Nullable [] key,
             long place,
             WatchPosition position,
             @Nullable String failure) {
 
         long bytes() {
-            return (long) OVERHEAD + (failure == null ? topic : failure).length();
+            return (long) OVERHEAD + (failure == null ? topic : failure).length() + (key == null ? 0 : key.length);
         }
     }
 
@@ -51,8 +55,8 @@ final class TopicIndex<R> {
             this.topic = topic;
         }
 
-        Entry add(long place, WatchPosition position, @Nullable String failure) {
-            Entry entry = new Entry(topic, place, position, failure);
+        Entry add(byte @Nullable [] key, long place, WatchPosition position, @Nullable String failure) {
+            Entry entry = new Entry(topic, key, place, position, failure);
             slots.add(entry);
             return entry;
         }
@@ -85,8 +89,8 @@ final class TopicIndex<R> {
         }
     }
 
-    TopicIndex(Function<R, String> topicOf) {
-        this.topicOf = topicOf;
+    TopicIndex(ChangeTopics<R> topics) {
+        this.topics = topics;
     }
 
     /** Adds the changes of one command, and returns the entries of those that may have a topic. */
@@ -113,13 +117,15 @@ final class TopicIndex<R> {
 
     private @Nullable Entry add(Change<R> change, long place) {
         String topic;
+        byte[] key;
         try {
-            topic = Objects.requireNonNull(topicOf.apply(change.value()), "it returned null");
+            topic = Objects.requireNonNull(topics.topicOf(change.value()), "it returned null");
+            key = topic.isEmpty() ? null : topics.keyOf(change.value());
         } catch (Throwable thrown) {
-            return of(UNKNOWN).add(place, change.position(), thrown.toString());
+            return of(UNKNOWN).add(null, place, change.position(), thrown.toString());
         }
         boolean isWatchable = !topic.isEmpty() && topic.length() <= Codecs.MAX_TOPIC_LENGTH;
-        return isWatchable ? of(topic).add(place, change.position(), null) : null;
+        return isWatchable ? of(topic).add(key, place, change.position(), null) : null;
     }
 
     private OfTopic of(String topic) {

@@ -3,8 +3,8 @@ package io.github.reactiveraft.core.runtime.internal.client;
 import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.session.TopicRange;
 import io.github.reactiveraft.api.spi.TopicEvent;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import reactor.core.Disposable;
 import reactor.core.publisher.FluxSink;
@@ -40,7 +40,7 @@ final class TopicWatchers<R> {
     private final Scheduler timers;
     private final Supplier<RaftException> compacted;
     private final Set<TopicCursor<R>> all = new LinkedHashSet<>();
-    private final Map<String, Set<TopicCursor<R>>> byTopic = new LinkedHashMap<>();
+    private final Map<String, CursorsOfTopic<R>> byTopic = new LinkedHashMap<>();
     /** The remote watchers with their timers; the first one gets the next bookmark. */
     private final Map<TopicCursor<R>, Disposable> remote = new LinkedHashMap<>();
 
@@ -49,12 +49,12 @@ final class TopicWatchers<R> {
 
     TopicWatchers(
             ChangeRing<R> ring,
-            Function<R, String> topicOf,
+            ChangeTopics<R> changeTopics,
             Executor loop,
             Scheduler timers,
             Supplier<RaftException> compacted) {
         this.ring = ring;
-        this.index = new TopicIndex<>(topicOf);
+        this.index = new TopicIndex<>(changeTopics);
         this.loop = loop;
         this.timers = timers;
         this.compacted = compacted;
@@ -65,10 +65,12 @@ final class TopicWatchers<R> {
         return count;
     }
 
-    void enter(String topic, WatchPosition after, boolean withBookmarks, FluxSink<TopicEvent<R>> sink) {
-        TopicCursor<R> cursor = new TopicCursor<>(topic, after, ring, index, loop, sink);
+    /** @param name of a topic, or of a {@link TopicRange} */
+    void enter(String name, WatchPosition after, boolean withBookmarks, FluxSink<TopicEvent<R>> sink) {
+        String topic = TopicRange.topicOf(name);
+        TopicCursor<R> cursor = new TopicCursor<>(topic, TopicRange.parse(name), after, ring, index, loop, sink);
         all.add(cursor);
-        byTopic.computeIfAbsent(topic, first -> new LinkedHashSet<>()).add(cursor);
+        byTopic.computeIfAbsent(topic, first -> new CursorsOfTopic<>()).add(cursor);
         count = all.size();
         if (withBookmarks) {
             Runnable tick = () -> loop.execute(cursor::bookmark);
@@ -80,9 +82,7 @@ final class TopicWatchers<R> {
     }
 
     private void leave(String topic, TopicCursor<R> cursor) {
-        Set<TopicCursor<R>> ofTopic = Objects.requireNonNull(byTopic.get(topic));
-        ofTopic.remove(cursor);
-        if (ofTopic.isEmpty()) {
+        if (Objects.requireNonNull(byTopic.get(topic)).remove(cursor)) {
             byTopic.remove(topic);
         }
         Disposable timer = remote.remove(cursor);
@@ -102,7 +102,8 @@ final class TopicWatchers<R> {
     void added(List<TopicIndex.Entry> entries, long bytes) {
         forgetDropped();
         for (int i = 0; i < entries.size(); i++) {
-            watchersOf(entries.get(i)).forEach(TopicCursor::emit);
+            TopicIndex.Entry entry = entries.get(i);
+            forWatchersOf(entry, cursor -> cursor.added(entry));
         }
         if (!remote.isEmpty()) {
             bookmarkInTurn(bytes);
@@ -112,16 +113,22 @@ final class TopicWatchers<R> {
     private void forgetDropped() {
         long first = ring.firstPlace();
         for (TopicIndex.Entry gone = index.pollBefore(first); gone != null; gone = index.pollBefore(first)) {
-            for (TopicCursor<R> cursor : watchersOf(gone)) {
-                if (cursor.isBefore(gone.position())) {
+            WatchPosition position = gone.position();
+            forWatchersOf(gone, cursor -> {
+                if (cursor.isBefore(position)) {
                     cursor.end(compacted.get());
                 }
-            }
+            });
         }
     }
 
-    private Set<TopicCursor<R>> watchersOf(TopicIndex.Entry entry) {
-        return entry.failure() != null ? all : byTopic.getOrDefault(entry.topic(), Collections.emptySet());
+    private void forWatchersOf(TopicIndex.Entry entry, Consumer<TopicCursor<R>> action) {
+        CursorsOfTopic<R> ofTopic = byTopic.get(entry.topic());
+        if (entry.failure() != null) {
+            all.forEach(action);
+        } else if (ofTopic != null) {
+            ofTopic.forEachOf(entry, action);
+        }
     }
 
     /** In turn, because bookmarks for thousands at once would hold up the loop. */

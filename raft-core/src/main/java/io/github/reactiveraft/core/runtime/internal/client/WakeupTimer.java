@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.Wakeup;
 import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.internal.group.FailingTasks;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,6 +36,7 @@ public final class WakeupTimer<C> {
     private final LongSupplier logTime;
     private final Function<C, Mono<Long>> propose;
     private final ReadIndexRequests reads;
+    private final FailingTasks.Task submitting;
     private final Sinks.Many<Due> moments = Sinks.many().multicast().directBestEffort();
 
     private Optional<Wakeup<C>> next = Optional.empty();
@@ -43,7 +45,6 @@ public final class WakeupTimer<C> {
     private long settledTerm;
 
     private boolean isProposing;
-    private boolean hasWarned;
 
     private record Due(long term, Instant at) {
         static final Due NEVER = new Due(0, Instant.MAX);
@@ -62,6 +63,7 @@ public final class WakeupTimer<C> {
         this.logTime = logTime;
         this.propose = propose;
         this.reads = reads;
+        this.submitting = group.failing().retriedTask();
     }
 
     /** Entries were applied, the last of which has this term. */
@@ -132,9 +134,8 @@ public final class WakeupTimer<C> {
     }
 
     private void report(Throwable failure) {
-        if (failure instanceof RaftException.Rejected && !hasWarned) {
-            hasWarned = true;
-            LOG.warn("node={} cannot submit the command of nextWakeup(): {}", group.logName(), failure.getMessage());
+        if (failure instanceof RaftException.Rejected) {
+            submitting.failed("cannot submit the command of nextWakeup(): " + failure.getMessage(), null);
         } else {
             LOG.debug("node={} wakeup failed: {}", group.logName(), failure.getMessage());
         }

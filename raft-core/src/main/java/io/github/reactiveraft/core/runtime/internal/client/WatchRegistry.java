@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +60,7 @@ public final class WatchRegistry<R> {
             ChangeRing<R> ring,
             Executor loop,
             Mono<Void> caughtUp,
-            Function<R, String> topicOf,
+            ChangeTopics<R> changeTopics,
             Scheduler timers,
             StartPoint start) {
         this.self = self;
@@ -69,7 +68,7 @@ public final class WatchRegistry<R> {
         this.ring = ring;
         this.loop = loop;
         this.caughtUp = caughtUp;
-        this.topics = new TopicWatchers<>(ring, topicOf, loop, timers, this::compacted);
+        this.topics = new TopicWatchers<>(ring, changeTopics, loop, timers, this::compacted);
         this.lastApplied = ring.lastIndex();
     }
 

@@ -135,6 +135,11 @@ public final class SnapshotMembersGuard implements LogStorage {
     }
 
     @Override
+    public void markDiverged() {
+        storage.markDiverged();
+    }
+
+    @Override
     public void supersede() {
         storage.supersede();
     }

@@ -32,6 +32,7 @@ public final class InboundRequestTracker implements StepObserver {
     private @Nullable NodeId leader;
     private long term;
     private int lateCount;
+    private boolean wasLeading;
 
     /** @param next sees every step, too */
     public InboundRequestTracker(GroupContext group, PeerClients peers, StepObserver next) {
@@ -43,6 +44,10 @@ public final class InboundRequestTracker implements StepObserver {
 
     @Override
     public void onStep(Event event, List<Effect> effects, RaftView view) {
+        if (wasLeading && view.role() != Role.LEADER) {
+            leaderHeardAt = group.time().nanos();
+        }
+        wasLeading = view.role() == Role.LEADER;
         Sender from = sender(event);
         if (from != null) {
             PeerClient peer = peers.known(from.node());

@@ -76,11 +76,24 @@ public final class NodeDiagnosis {
         this.contacts = contacts;
         this.problems = problems;
         this.pulse = new LoopDelayMonitor(group);
+        group.failing().monitor(transport::problem);
     }
 
     /** From any thread; never blocks. */
     public Diagnosis diagnose() {
         RaftStatus status = problems.status().get();
+        Diagnosis found = diagnose(status);
+        List<String> failing = status.hasEnded() ? List.of() : group.failing().problems();
+        if (failing.isEmpty()) {
+            return found;
+        }
+        String sentence = group.self() + " " + String.join(". It also ", failing);
+        return found.isHealthy()
+                ? new Diagnosis(Diagnosis.Cause.UNEXPLAINED, List.of(group.self()), sentence)
+                : new Diagnosis(found.cause(), found.members(), found.sentence() + ". Besides, " + sentence);
+    }
+
+    private Diagnosis diagnose(RaftStatus status) {
         Diagnosis identity = status.hasEnded() ? null : problems.identity().get();
         if (identity == null) {
             NodeFacts facts = facts(status, message(problems.lostData().get()));

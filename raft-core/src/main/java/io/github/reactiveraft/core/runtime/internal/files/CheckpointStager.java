@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.files;
 
+import io.github.reactiveraft.api.FileStateMachine;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.internal.files.FileManifest;
 import io.github.reactiveraft.core.internal.files.FileSnapshotWriter;
@@ -15,7 +16,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -28,7 +28,7 @@ final class CheckpointStager {
     private final StoreDirectory directory;
     private final FileThread thread;
     private final IoLane io;
-    private final Predicate<String> isImmutable;
+    private final FileStateMachine<?, ?, ?> machine;
 
     // On the thread of the directory only.
     private final SortedMap<String, ManifestEntry> known = new TreeMap<>();
@@ -36,11 +36,11 @@ final class CheckpointStager {
 
     private record Found(Path path, ManifestEntry entry, boolean isKnown) {}
 
-    CheckpointStager(StoreDirectory directory, Predicate<String> isImmutable) {
+    CheckpointStager(StoreDirectory directory, FileStateMachine<?, ?, ?> machine) {
         this.directory = directory;
         this.thread = directory.thread();
         this.io = directory.io();
-        this.isImmutable = isImmutable;
+        this.machine = machine;
         this.previous = directory.next("previous");
     }
 
@@ -50,6 +50,7 @@ final class CheckpointStager {
                 .flatMapIterable(files -> files)
                 .concatMap(this::describe)
                 .collectList()
+                .delayUntil(files -> verify(checkpoint, files))
                 .flatMap(files -> {
                     FileManifest manifest =
                             new FileManifest(files.stream().map(Found::entry).toList());
@@ -59,6 +60,15 @@ final class CheckpointStager {
                                     .onErrorResume(
                                             failure -> io.run(writer::discard).then(Mono.error(failure))));
                 });
+    }
+
+    /** After the checksums were taken, so that no damage from before can pass for sound with them. */
+    private Mono<Void> verify(Path checkpoint, List<Found> files) {
+        List<String> names = files.stream()
+                .filter(file -> !file.isKnown())
+                .map(file -> file.entry().name())
+                .toList();
+        return thread.run(checkpoint, () -> machine.verify(checkpoint, names));
     }
 
     private Mono<Found> describe(Path file) {
@@ -116,7 +126,7 @@ final class CheckpointStager {
                     previous = Files.createDirectory(directory.next("previous"));
                     known.clear();
                     for (ManifestEntry file : manifest.files()) {
-                        if (isImmutable.test(file.name())
+                        if (machine.isImmutable(file.name())
                                 && HardLinks.tryCreate(previous.resolve(file.name()), source.resolve(file.name()))) {
                             known.put(file.name(), file);
                         }

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +38,7 @@ public final class FileStore {
     private final Scheduler stateScheduler;
     private final FileThread state;
     private final Path live;
-    private volatile boolean isConverted;
+    private final AtomicBoolean isConverted = new AtomicBoolean();
 
     // On the state thread only.
     private boolean isOpen;
@@ -50,7 +51,7 @@ public final class FileStore {
         this.machine = machine;
         this.codec = codec;
         this.directory = directory;
-        this.stager = new CheckpointStager(directory, machine::isImmutable);
+        this.stager = new CheckpointStager(directory, machine);
         this.stateScheduler = state;
         this.state = new FileThread(state);
         this.live = directory.root().resolve("live");
@@ -72,7 +73,7 @@ public final class FileStore {
 
     /** Replaces the state by that of a snapshot of files. */
     public Mono<Void> restore(FileSnapshotReader snapshot) {
-        isConverted = false;
+        isConverted.set(false);
         return replace(directory
                 .extract(snapshot, live, machine::isImmutable)
                 .then(stager.remember(live, snapshot.manifest())));
@@ -83,7 +84,7 @@ public final class FileStore {
      * them.
      */
     public Mono<Void> restore(Flux<ByteBuffer> chunks) {
-        isConverted = true;
+        isConverted.set(true);
         LOG.info("Converting a snapshot into the files of {}, which reads the whole state", live);
         return replace(directory
                 .thread()
@@ -92,9 +93,14 @@ public final class FileStore {
                 .onErrorMap(UncheckedIOException.class, failure -> FileThread.failure(live, failure)));
     }
 
-    /** Whether the latest restore had to convert a stream, as each start will until there is a snapshot of files. */
-    public boolean isConverted() {
-        return isConverted;
+    /**
+     * Whether each start would repeat long work until there is another snapshot. It is true once for such work.
+     *
+     * @param keepsFiles whether that snapshot would be one of files
+     */
+    public boolean takeWishForCheckpoint(boolean keepsFiles) {
+        boolean isWished = machine.takeWishForCheckpoint();
+        return (keepsFiles && isConverted.getAndSet(false)) || isWished;
     }
 
     /**

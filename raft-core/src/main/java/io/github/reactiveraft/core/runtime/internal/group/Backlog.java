@@ -6,8 +6,8 @@ import io.github.reactiveraft.api.spi.NodeTime;
 public final class Backlog {
 
     private final NodeTime time;
-    private long added;
-    private long done;
+    private volatile long added;
+    private volatile long done;
 
     /** The piece whose wait is being timed. */
     private long timed;
@@ -43,6 +43,10 @@ public final class Backlog {
         lastWaitNanos = waitedNanos;
         timed = added;
         timedSince = time.nanos();
+    }
+
+    long count() {
+        return added - done;
     }
 
     long waitNanos() {

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -47,6 +48,8 @@ public final class BlockingThreads implements MachineThreads {
     /** On the state thread only. */
     private long index;
 
+    private volatile boolean isRestoring;
+
     /** Each of the schedulers runs one task at a time, in order. */
     public BlockingThreads(Scheduler loop, Scheduler state, Scheduler queries, NodeTime time) {
         this.loop = loop;
@@ -63,6 +66,7 @@ public final class BlockingThreads implements MachineThreads {
     public Mono<Long> change(LongSupplier work) {
         return state.call(() -> {
                     index = UNDEFINED;
+                    isRestoring = false;
                     long reached = work.getAsLong();
                     askQuestions();
                     index = reached;
@@ -128,7 +132,10 @@ public final class BlockingThreads implements MachineThreads {
                 .concatMap(signal -> state.call(() -> signal), 0)
                 .<ByteBuffer>dematerialize()
                 .subscribeOn(stateScheduler);
-        return state.run(() -> index = UNDEFINED)
+        return state.run(() -> {
+                    index = UNDEFINED;
+                    isRestoring = true;
+                })
                 .then(queries.run(() -> {}))
                 .then(Mono.defer(() -> restorer.apply(onStateThread)).cancelOn(stateScheduler));
     }
@@ -148,6 +155,12 @@ public final class BlockingThreads implements MachineThreads {
     @Override
     public Duration delay() {
         return Duration.ofNanos(Math.max(commands.waitNanos(), reads.waitNanos()));
+    }
+
+    /** The commands that wait; null while they wait for a snapshot to be restored. */
+    @Nullable
+    Backlog commandsUnlessRestoring() {
+        return isRestoring ? null : commands;
     }
 
     /** The state thread hands views to the query thread, and a restore goes the other way. */

@@ -24,6 +24,7 @@ import reactor.core.scheduler.Scheduler;
  * @param host what it shares with other groups
  * @param use keeps other nodes from the state machine
  * @param handlers where a leader executes commands; a task that is disposed may be interrupted, and may never end
+ * @param failing what keeps failing in the background
  */
 public record GroupContext(
         RaftSettings settings,
@@ -35,7 +36,8 @@ public record GroupContext(
         MachineFiles files,
         GroupHost host,
         MachineUse use,
-        Scheduler handlers) {
+        Scheduler handlers,
+        FailingTasks failing) {
 
     public static GroupContext of(NodeParts parts, MachineThreads threads) {
         return of(parts, threads, GroupHost.ALONE, new MachineUse(), HandlerThreads.within(parts.io()));
@@ -53,7 +55,8 @@ public record GroupContext(
                 new MachineFiles(),
                 host,
                 use,
-                handlers);
+                handlers,
+                new FailingTasks(logName(parts.settings(), host), parts.time()));
     }
 
     /**
@@ -74,7 +77,8 @@ public record GroupContext(
     }
 
     public GroupContext with(Scheduler otherLoop, NodeTime otherTime) {
-        return new GroupContext(settings, otherLoop, otherTime, random, observer, threads, files, host, use, handlers);
+        return new GroupContext(
+                settings, otherLoop, otherTime, random, observer, threads, files, host, use, handlers, failing);
     }
 
     /** A new limit for waiting requests. On a host, the objects around a request count as 256 bytes of its memory. */
@@ -90,7 +94,13 @@ public record GroupContext(
 
     /** What follows {@code node=} in a log line. */
     public String logName() {
-        return host.isShared() ? self() + " group=" + settings.group() : self().value();
+        return logName(settings, host);
+    }
+
+    private static String logName(RaftSettings settings, GroupHost host) {
+        return host.isShared()
+                ? settings.node() + " group=" + settings.group()
+                : settings.node().value();
     }
 
     public NodeId self() {

@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.Diagnosis.Cause;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.core.protocol.BootstrapRules;
+import io.github.reactiveraft.core.protocol.Handshake;
 import io.github.reactiveraft.core.protocol.Handshake.Listing;
 import io.github.reactiveraft.core.protocol.LatestHandshakes.Received;
 import io.github.reactiveraft.core.protocol.RaftView;
@@ -30,20 +31,67 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
     static @Nullable IdentityProblem of(RaftView view, boolean readmitsEmptyMembers) {
         ClusterIdentity cluster = view.binding().bound();
         if (cluster != null) {
-            IdentityProblem rival = hasJustBeenRestored(view) ? ofRestored(view, cluster) : null;
+            IdentityProblem sibling = ofSibling(view, cluster);
+            IdentityProblem rival = sibling == null && hasJustBeenRestored(view) ? ofRestored(view, cluster) : sibling;
             return rival != null ? rival : ofBound(view, cluster, readmitsEmptyMembers);
         }
         return view.isEmpty() ? ofEmpty(view, readmitsEmptyMembers) : null;
     }
 
-    /** Whether the node alone has been restored or recovered for several members, and has never led since. */
+    /** Whether the node alone has been restored or recovered, and has never led since. */
     static boolean hasJustBeenRestored(RaftView view) {
         ClusterIdentity cluster = view.binding().bound();
         return cluster != null
                 && cluster.isRestored()
-                && view.membership().target() != null
                 && view.membership().voters().size() == 1
                 && view.log().runs().isEmpty();
+    }
+
+    /**
+     * The same cluster was restored or recovered on several nodes, and each has begun a cluster of its own. The one
+     * that has got furthest goes on, and among equals that with the first name.
+     */
+    private static @Nullable IdentityProblem ofSibling(RaftView view, ClusterIdentity cluster) {
+        if (!isRestoredAlone(view)) {
+            return null;
+        }
+        Comparator<Received> furthest = Comparator.comparing(
+                        (Received received) -> received.handshake().progress())
+                .thenComparing(received -> received.from().node(), Comparator.reverseOrder());
+        Received rival = view.binding().handshakes().latest().stream()
+                .filter(received -> isSibling(received.handshake().cluster(), cluster))
+                .max(furthest)
+                .orElse(null);
+        int ahead = rival == null ? -1 : rival.handshake().progress().compareTo(view.progress());
+        if (rival == null || ahead < 0 || (ahead == 0 && rival.from().node().compareTo(view.self()) > 0)) {
+            return null;
+        }
+        return problem(
+                view,
+                Cause.OTHER_CLUSTER,
+                true,
+                " does not serve, because the same cluster was also restored or recovered on "
+                        + rival.from().node()
+                        + ", and each restore begins a cluster of its own. "
+                        + (view.progress() == Handshake.Progress.UNUSED
+                                ? "It has taken no writes"
+                                : "It has led since, and may have writes of its own")
+                        + ": move the directory of " + view.self()
+                        + " aside, start it empty, and check with 'raft members' that it is added there. To keep "
+                        + view.self() + " instead, do that with the other nodes, and restart it");
+    }
+
+    /** Whether the node is the only voter of a restored cluster. */
+    static boolean isRestoredAlone(RaftView view) {
+        ClusterIdentity cluster = view.binding().bound();
+        return cluster != null && cluster.isRestored() && view.progress() != Handshake.Progress.GROWN;
+    }
+
+    private static boolean isSibling(@Nullable ClusterIdentity other, ClusterIdentity own) {
+        return other != null
+                && other.isRestored()
+                && !other.equals(own)
+                && other.parent().equals(own.parent());
     }
 
     /**
@@ -165,7 +213,8 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
                     view,
                     Cause.NOT_ADDED,
                     false,
-                    " waits to be added to " + cluster + ": name it among the members there");
+                    " waits to be added to " + cluster
+                            + ": run 'raft members --add' on that cluster; listing it in the settings is not enough");
         }
         if (listing.directory() == 0 || listing.directory() == view.binding().directory()) {
             return problem(

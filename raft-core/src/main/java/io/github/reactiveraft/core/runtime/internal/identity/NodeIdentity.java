@@ -5,16 +5,19 @@ import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.LatestHandshakes;
 import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.internal.group.FailingTasks;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
+import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -38,6 +41,7 @@ public final class NodeIdentity {
     private final PeerClients peers;
     private final StatusPublisher publisher;
     private final PeriodicHandshakes rounds;
+    private final FailingTasks.Task beingAlone;
 
     /** The clusters of strangers that were reported, by name; on the loop only. */
     private final SortedMap<NodeId, ClusterIdentity> strangers = new TreeMap<>();
@@ -57,7 +61,13 @@ public final class NodeIdentity {
         this.loop = loop;
         this.peers = peers;
         this.publisher = publisher;
-        this.rounds = new PeriodicHandshakes(group.pausable(), loop, peers);
+        this.beingAlone = group.failing().retriedTask();
+        this.rounds = new PeriodicHandshakes(
+                group.pausable(),
+                loop,
+                peers,
+                () -> !group.host().isShared()
+                        && (IdentityProblem.isRestoredAlone(loop.view()) || !rivals().isEmpty()));
     }
 
     /** Runs as long as the node, and tells the core when the storage has the id. */
@@ -65,10 +75,26 @@ public final class NodeIdentity {
         Mono<Event> bound = loop.milestones()
                 .filter(view -> view.binding().stage() == ClusterBindingState.Stage.WRITING)
                 .next()
+                .doOnNext(this::warnOfAbsentMembers)
                 .mapNotNull(view -> view.binding().cluster())
                 .flatMap(this::write);
-        Mono<Void> reports = loop.milestones().doOnNext(this::report).then();
+        Mono<Void> reports = loop.milestones()
+                .doOnNext(this::report)
+                .then()
+                .and(rounds.answered().doOnNext(this::reportRival));
         return Flux.merge(bound, rounds.run().and(reports).then(Mono.empty()));
+    }
+
+    private void warnOfAbsentMembers(RaftView view) {
+        List<NodeId> absent = view.membership().voters().stream()
+                .filter(node -> view.membership().dataOf(node) == 0)
+                .toList();
+        if (view.role() == Role.LEADER && view.memberships().index() == 1 && !absent.isEmpty()) {
+            logger.warn(
+                    "node={} has bootstrapped a new cluster without an answer from {}. If they have data, there are two clusters now. The setting strict-bootstrap prevents that",
+                    group.logName(),
+                    absent);
+        }
     }
 
     private Mono<Event> write(ClusterIdentity cluster) {
@@ -100,6 +126,11 @@ public final class NodeIdentity {
                 logger.info("node={} no longer has the problem that it has warned of", group.logName());
             }
             reported = lasting;
+            if (lasting != null
+                    && lasting.diagnosis().cause() == Diagnosis.Cause.OTHER_CLUSTER
+                    && view.role() == Role.LEADER) {
+                loop.emit(new Event.QuorumLost(view.epoch()));
+            }
             publisher.identityProblem(
                     lasting == null
                             ? null
@@ -128,6 +159,25 @@ public final class NodeIdentity {
         }
         strangers.clear();
         strangers.putAll(now);
+    }
+
+    /** Those of the configured members that run another cluster. The diagnosis names the present members anyway. */
+    private List<NodeId> rivals() {
+        return strangers.keySet().stream()
+                .filter(node -> group.settings().members().contains(node)
+                        && !loop.view().membership().hasMember(node))
+                .toList();
+    }
+
+    private void reportRival(NodeId answered) {
+        if (rivals().contains(answered)) {
+            beingAlone.failed(
+                    "has " + rivals()
+                            + " among its configured members, which run another cluster of the same name: decide which cluster to keep, move the directories of the other one aside, and add its nodes empty",
+                    null);
+        } else if (rivals().isEmpty()) {
+            beingAlone.succeeded();
+        }
     }
 
     private @Nullable IdentityProblem problem(RaftView view) {

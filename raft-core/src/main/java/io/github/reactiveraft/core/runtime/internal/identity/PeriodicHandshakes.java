@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,9 +41,13 @@ final class PeriodicHandshakes {
     private final SortedSet<NodeId> underWay = new TreeSet<>();
     private final Sinks.Many<PeerClient> wanted = Sinks.many().multicast().directBestEffort();
 
+    private final BooleanSupplier watchesRivals;
+    private final Sinks.Many<NodeId> answered = Sinks.many().multicast().directBestEffort();
     private boolean hasAskedAll;
 
-    PeriodicHandshakes(GroupContext group, RaftLoop loop, PeerClients peers) {
+    /** @param watchesRivals whether to ask all members and seeds although there is a leader */
+    PeriodicHandshakes(GroupContext group, RaftLoop loop, PeerClients peers, BooleanSupplier watchesRivals) {
+        this.watchesRivals = watchesRivals;
         this.group = group;
         this.loop = loop;
         this.peers = peers;
@@ -53,7 +58,8 @@ final class PeriodicHandshakes {
         Flux<PeerClient> ticks = Flux.interval(group.timing().electionTimeoutMax(), group.loop())
                 .onBackpressureDrop()
                 .doOnNext(tick -> peers.prune())
-                .concatMapIterable(tick -> loop.view().leader() == null ? everybody() : due());
+                .concatMapIterable(
+                        tick -> loop.view().leader() == null || watchesRivals.getAsBoolean() ? everybody() : due());
         Flux<PeerClient> changes = loop.milestones()
                 .distinctUntilChanged(view ->
                         List.of(view.memberships().index(), view.binding().stage(), Optional.ofNullable(view.leader())))
@@ -114,6 +120,11 @@ final class PeriodicHandshakes {
         return hasAskedAll || everybody().stream().map(PeerClient::id).allMatch(heard::contains);
     }
 
+    /** Each node that has answered a handshake. */
+    Flux<NodeId> answered() {
+        return answered.asFlux();
+    }
+
     private Mono<PeerReply> exchange(PeerClient peer) {
         if (!underWay.add(peer.id())) {
             return Mono.empty();
@@ -123,6 +134,7 @@ final class PeriodicHandshakes {
 
     private Mono<PeerReply> handshake(PeerClient peer) {
         return peer.handshake(group.timing().electionTimeoutMax())
+                .doOnNext(reply -> answered.emitNext(peer.id(), FAIL_FAST))
                 .doOnError(failure -> LOG.debug("No handshake from {}: {}", peer.id(), failure.toString()))
                 .onErrorComplete();
     }

@@ -1,5 +1,7 @@
 package io.github.reactiveraft.core.runtime.internal.log;
 
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.EntryType;
@@ -25,8 +27,6 @@ import org.slf4j.LoggerFactory;
 public final class EntryTimestamps implements StepObserver {
 
     private static final Logger LOG = LoggerFactory.getLogger(EntryTimestamps.class);
-
-    private static final long FAR_MILLIS = Duration.ofMinutes(1).toMillis();
 
     /** Warns at most once in this time, as somebody may set a clock back and forth. */
     private static final long QUIET_NANOS = Duration.ofHours(1).toNanos();
@@ -71,8 +71,8 @@ public final class EntryTimestamps implements StepObserver {
     }
 
     /** A member of the same cluster has just told its time. */
-    public void heard(LogClock.Reading other) {
-        logClock.follow(other, group.time().nanos());
+    public void heard(NodeId member, LogClock.Reading other) {
+        logClock.heard(member, other, group.time().nanos());
     }
 
     /** The current leader has told its time, in answer to a request at this monotonic time. */
@@ -86,6 +86,12 @@ public final class EntryTimestamps implements StepObserver {
             if (effect instanceof Persist write) {
                 written(event, write);
             }
+        }
+        if (view.role() == Role.LEADER) {
+            logClock.agree(
+                    group.self(),
+                    view.membership().voters().size() / 2 + 1,
+                    group.time().nanos());
         }
         start.onStep(event, view);
         group.observer().onStep(event, effects, view);
@@ -125,7 +131,7 @@ public final class EntryTimestamps implements StepObserver {
 
     private void compare(long timestamp, long wallMillis) {
         long ahead = timestamp - wallMillis;
-        boolean isFar = Math.abs(ahead) > FAR_MILLIS;
+        boolean isFar = Math.abs(ahead) > LogClock.FAR_MILLIS;
         aheadMillis = isFar ? ahead : 0;
         if (isFar && !hasWarned) {
             hasWarned = true;

@@ -1,6 +1,11 @@
 package io.github.reactiveraft.core.runtime.internal.log;
 
+import io.github.reactiveraft.api.NodeId;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -19,6 +24,12 @@ public final class LogClock {
 
     /** No cluster is stopped for longer: a wall clock that says so is wrong. */
     private static final long LONGEST_STOP = Duration.ofDays(3_650).toMillis();
+
+    /** Wall clocks that differ by more than this cannot both be right. */
+    static final long FAR_MILLIS = Duration.ofMinutes(1).toMillis();
+
+    /** While the time is uncertain: for each member, its own time in milliseconds at the monotonic time 0. */
+    private final Map<NodeId, Long> opinions = new TreeMap<>();
 
     /** In nanoseconds since the epoch, as of {@link #updatedAt}. */
     private long time;
@@ -87,6 +98,37 @@ public final class LogClock {
         return isEmpty ? -1 : isUncertain ? TimeUnit.NANOSECONDS.toMillis(nanos - runningSince) : Long.MAX_VALUE;
     }
 
+    /** Another member has told its time. If that too comes from a wall clock, and is far off, it is only an opinion. */
+    void heard(NodeId member, Reading other, long nanos) {
+        if (isUncertain && !isEmpty && other.ageMillis() >= 0 && other.ageMillis() != Long.MAX_VALUE) {
+            opinions.put(member, other.millis() - TimeUnit.NANOSECONDS.toMillis(nanos));
+            if (Math.abs(other.millis() - reading(nanos).millis()) > FAR_MILLIS) {
+                return;
+            }
+        }
+        follow(other, nanos);
+    }
+
+    /**
+     * Before a leader uses an uncertain time, takes the latest one that a majority has reached, or the earliest one
+     * that it knows. So one wall clock that is ahead cannot expire anything.
+     */
+    void agree(NodeId self, int majority, long nanos) {
+        if (!isUncertain || opinions.isEmpty()) {
+            return;
+        }
+        long passed = TimeUnit.NANOSECONDS.toMillis(nanos);
+        long present = reading(nanos).millis();
+        opinions.putIfAbsent(self, present - passed);
+        List<Long> latestFirst =
+                opinions.values().stream().sorted(Comparator.reverseOrder()).toList();
+        long agreed = latestFirst.get(Math.min(majority, latestFirst.size()) - 1) + passed;
+        if (Math.abs(agreed - present) > FAR_MILLIS) {
+            time = toNanos(Math.max(agreed, lastTimestamp));
+            updatedAt = nanos;
+        }
+    }
+
     /**
      * Takes over the time of a member that has kept it for longer: wall clocks need not agree, and that one has run on.
      * It may have been cut off, though, and not know the last entry.
@@ -119,6 +161,7 @@ public final class LogClock {
 
     /** This member leads, and a new entry got the latest result of {@link #now}. */
     void used() {
+        opinions.clear();
         isEmpty = false;
         isUncertain = false;
     }

@@ -2,6 +2,7 @@ package io.github.reactiveraft.core.runtime.internal.monitor;
 
 import io.github.reactiveraft.api.NodeMetrics;
 import io.github.reactiveraft.core.runtime.internal.client.WatchRegistry;
+import io.github.reactiveraft.core.runtime.internal.group.Backlog;
 import io.github.reactiveraft.core.runtime.internal.log.LogWriter;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.state.Applier;
@@ -60,6 +61,11 @@ public final class ListenerMetrics implements NodeMetrics {
     @Override
     public int watcherCount() {
         return sources.watches().count();
+    }
+
+    @Override
+    public int failingTaskCount() {
+        return sources.meters().failingTaskCount();
     }
 
     @Override

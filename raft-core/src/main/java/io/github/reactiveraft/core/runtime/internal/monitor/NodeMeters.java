@@ -15,6 +15,7 @@ import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.StepObserver;
 import io.github.reactiveraft.core.runtime.internal.client.RequestObserver;
+import io.github.reactiveraft.core.runtime.internal.group.FailingTasks;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.Stopwatch;
 import java.util.List;
@@ -40,6 +41,7 @@ public final class NodeMeters implements StepObserver, RequestObserver {
 
     private final NodeId self;
     private final NodeTime time;
+    private final FailingTasks failing;
     private final StepObserver next;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isTimingRead = new AtomicBoolean();
@@ -53,6 +55,7 @@ public final class NodeMeters implements StepObserver, RequestObserver {
     public NodeMeters(GroupContext group, StepObserver next) {
         this.self = group.self();
         this.time = group.time();
+        this.failing = group.failing();
         this.next = next;
     }
 
@@ -89,6 +92,10 @@ public final class NodeMeters implements StepObserver, RequestObserver {
                 tell(Listener::electionStarted);
             }
         }
+    }
+
+    int failingTaskCount() {
+        return failing.problems().size();
     }
 
     Backlog uncommitted() {

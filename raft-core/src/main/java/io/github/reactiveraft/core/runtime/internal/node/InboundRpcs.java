@@ -31,6 +31,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -49,6 +50,7 @@ public final class InboundRpcs implements RequestHandler {
 
     private final BiConsumer<PreVote, Boolean> preVotes;
     private final BooleanSupplier isBehind;
+    private final IntPredicate admitsBytes;
     private final RequestHandler others;
     private final SortedMap<Long, MonoSink<RaftResponse>> waiting = new TreeMap<>();
     private final AtomicInteger waitingCount = new AtomicInteger();
@@ -65,7 +67,9 @@ public final class InboundRpcs implements RequestHandler {
             StatusPublisher publisher,
             BiConsumer<PreVote, Boolean> preVotes,
             BooleanSupplier isBehind,
+            IntPredicate admitsBytes,
             RequestHandler others) {
+        this.admitsBytes = admitsBytes;
         this.isBehind = isBehind;
 
         this.preVotes = preVotes;
@@ -167,13 +171,17 @@ public final class InboundRpcs implements RequestHandler {
     /** While the disk is full or has stalled, entries would only pile up, so the request is handled as a heartbeat. */
     private Mono<RaftResponse> append(Sender from, AppendEntries append) {
         StorageHealth storage = publisher.status().storage();
-        if (storage.isWritable() || append.entries().isEmpty()) {
+        if (append.entries().isEmpty()
+                || (storage.isWritable() && admitsBytes.test(append.entries().byteCount()))) {
             return step(rpcId -> new Event.AppendReceived(rpcId, from, append));
         }
+        Refused refusal = storage.isWritable()
+                ? new Refused(Refused.Reason.OVERLOADED, "its state machine is far behind")
+                : DiskRefusalMessage.of(storage);
         AppendEntries heartbeat = new AppendEntries(
                 append.term(), append.leader(), append.previous(), append.commitIndex(), EntryBatch.empty());
         return step(rpcId -> new Event.AppendReceived(rpcId, from, heartbeat))
-                .map(response -> response instanceof Appended ? DiskRefusalMessage.of(storage) : response);
+                .map(response -> response instanceof Appended ? refusal : response);
     }
 
     private Mono<RaftResponse> step(LongFunction<Event> event) {

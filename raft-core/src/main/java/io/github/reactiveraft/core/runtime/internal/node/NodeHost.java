@@ -1,6 +1,7 @@
 package io.github.reactiveraft.core.runtime.internal.node;
 
 import io.github.reactiveraft.api.BlockingStateMachine;
+import io.github.reactiveraft.api.ForwardingStateMachine;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.Recovered;
@@ -43,6 +44,10 @@ public final class NodeHost<C, Q, R> {
             throw new IllegalArgumentException(
                     "A BlockingStateMachine needs threads of its own: start it with RaftServer");
         }
+        if (innermost(machine) instanceof BlockingStateMachine && !(machine instanceof BlockingStateMachine)) {
+            throw new IllegalArgumentException(
+                    machine.getClass().getName() + " wraps a BlockingStateMachine, so it must be one too");
+        }
         logger = loggers.getLogger(NodeHost.class.getName());
         this.context = context;
         RaftSettings settings = parts.settings();
@@ -56,6 +61,10 @@ public final class NodeHost<C, Q, R> {
                 settings.limits().batchBytes());
         group = new NodeRuntime<>(
                 context, storage, transport, recovered, binding, machine, loggers, Mono.defer(this::stop));
+    }
+
+    private static StateMachine<?, ?, ?> innermost(StateMachine<?, ?, ?> machine) {
+        return machine instanceof ForwardingStateMachine<?, ?, ?> wrapper ? innermost(wrapper.wrapped()) : machine;
     }
 
     public NodeRuntime<C, Q, R> group() {

@@ -26,6 +26,7 @@ import io.github.reactiveraft.core.runtime.internal.client.LocalWatches;
 import io.github.reactiveraft.core.runtime.internal.client.StaleWatchGuard;
 import io.github.reactiveraft.core.runtime.internal.compat.LegacyIdentityChecks;
 import io.github.reactiveraft.core.runtime.internal.diagnosis.NodeDiagnosis;
+import io.github.reactiveraft.core.runtime.internal.group.ApplyBacklog;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.identity.NodeIdentity;
@@ -47,7 +48,6 @@ import io.github.reactiveraft.core.runtime.internal.peer.MissingTailProbe;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import io.github.reactiveraft.core.runtime.internal.peer.RepairEntrySource;
 import io.github.reactiveraft.core.runtime.internal.role.RoleFlows;
-import io.github.reactiveraft.core.runtime.internal.state.DivergenceDetector;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotFetcher;
 import java.util.Objects;
@@ -152,7 +152,13 @@ public final class NodeRuntime<C, Q, R> {
 
         var cluster = new NodeClientGateway.Cluster(members.requests().once(), survey, diagnosis, operators);
         clients = new NodeClientGateway<>(machine, frontend, state.watches, publisher, group, meters, cluster);
-        rpcs = new InboundRpcs(loop, publisher, roles.candidacy()::preVoted, group::isMachineBehind, router(log));
+        rpcs = new InboundRpcs(
+                loop,
+                publisher,
+                roles.candidacy()::preVoted,
+                group::isMachineBehind,
+                new ApplyBacklog(group)::admits,
+                router(log));
         effects = new EffectRunner(
                 group, loop, log, writer, disk, rpcs, roles, frontend, state.applier, state.taker, fetcher);
         control = new GroupControl(group, storage, loop, roles, log, state.watches, members.requests(), this::isReady);
@@ -230,13 +236,8 @@ public final class NodeRuntime<C, Q, R> {
         loop.follow(frontend.wakeups().run(members.firstVersion()), never -> {});
         loop.follow(upgrades.run(), submitted -> {});
         state.run(this::applied);
-        loop.follow(snapshots.verifier().sound(), sound -> {});
         loop.follow(fetcher.staged(), loop::emit);
         loop.follow(fetcher.withoutRoom(), disk::full);
-        loop.follow(group.files().damage().publishOn(group.loop()).flux(), never -> {});
-        loop.follow(
-                new DivergenceDetector(group, peers::members, loop::view).differences(state.digests.taken()),
-                warned -> {});
         loop.follow(frontend.reads().answers(), answered -> {});
         loop.follow(
                 new LogRepair(group, storage, peers::members, loop::view, recovered.stranded()).found(), loop::emit);
@@ -310,8 +311,7 @@ public final class NodeRuntime<C, Q, R> {
         loop.close();
         rpcs.close();
         state.watches.close(cause);
-        Mono<Void> last = cause instanceof RaftException.Fatal ? snapshots.checkAtNextStart() : Mono.empty();
-        loop.finish(last.then(release).doFinally(signal -> end(cause)));
+        loop.finish(state.prepareNextStart(cause).then(release).doFinally(signal -> end(cause)));
     }
 
     private void end(RaftException cause) {

@@ -3,11 +3,13 @@ package io.github.reactiveraft.core.runtime.internal.node;
 import io.github.reactiveraft.api.Health;
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.NodeMetrics;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.core.replicated.Applied;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.internal.client.ChangeRing;
+import io.github.reactiveraft.core.runtime.internal.client.ChangeTopics;
 import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
 import io.github.reactiveraft.core.runtime.internal.client.ExecutionStage;
 import io.github.reactiveraft.core.runtime.internal.client.LocalWatches;
@@ -18,16 +20,23 @@ import io.github.reactiveraft.core.runtime.internal.log.LogCache;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.loop.Stopwatch;
+import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import io.github.reactiveraft.core.runtime.internal.role.Followers;
 import io.github.reactiveraft.core.runtime.internal.state.Applier;
+import io.github.reactiveraft.core.runtime.internal.state.DivergenceDetector;
 import io.github.reactiveraft.core.runtime.internal.state.LogCompaction;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotRequests;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotTaker;
 import io.github.reactiveraft.core.runtime.internal.state.StateDigests;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
 
 /** Builds the parts around the state machine: they apply entries, tell watchers, and take snapshots. */
 final class StateParts<C, R> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StateParts.class);
 
     final WatchRegistry<R> watches;
     final LocalWatches<R> localWatches;
@@ -38,6 +47,9 @@ final class StateParts<C, R> {
     final SnapshotRequests snapshotRequests;
     final LogCompaction compaction;
     private final ExecutionStage<R> executions;
+    private final GroupContext group;
+    private final GroupStorage storage;
+    private final PeerClients peers;
     private final RaftLoop loop;
     private final ClientFrontend<C, ?, R> frontend;
     private final SnapshotCatalog snapshots;
@@ -53,6 +65,9 @@ final class StateParts<C, R> {
             Followers followers,
             ClientFrontend<C, ?, R> frontend,
             StatusPublisher publisher) {
+        this.group = group;
+        this.storage = storage;
+        this.peers = base.peers;
         this.frontend = frontend;
         this.snapshots = snapshots;
         this.followers = followers;
@@ -66,7 +81,7 @@ final class StateParts<C, R> {
                 changes,
                 loop::execute,
                 frontend.reads().caughtUp(),
-                machine::topicOf,
+                ChangeTopics.of(machine),
                 group.loop(),
                 base.logClock.start());
         localWatches = new LocalWatches<>(watches, machine::resultCodec);
@@ -96,6 +111,22 @@ final class StateParts<C, R> {
         });
         loop.follow(applier.silences(), never -> {});
         loop.follow(taker.taken(), loop::emit);
+        loop.follow(snapshots.verifier().sound(), sound -> {});
+        loop.follow(group.files().damage().publishOn(group.loop()).flux(), never -> {});
+        loop.follow(storage.lostFiles(group).flux(), never -> {});
+        loop.follow(
+                new DivergenceDetector(group, peers::members, loop::view).differences(digests.taken()), warned -> {});
+    }
+
+    /** The node stops. Keeps its next start from serving a state that is damaged or wrong. */
+    Mono<Void> prepareNextStart(RaftException cause) {
+        if (cause.getCause() instanceof DivergenceDetector.DivergedException) {
+            return storage.runOnIo(storage.log()::markDiverged)
+                    .doOnError(failure -> LOG.error(
+                            "node={} could not mark its data as wrong, so keep it stopped", group.logName(), failure))
+                    .onErrorComplete();
+        }
+        return cause instanceof RaftException.Fatal ? snapshots.checkAtNextStart() : Mono.empty();
     }
 
     /** A process that needs a restart is not live, though it may still serve. */

@@ -30,6 +30,8 @@ record HandshakeMessage(
     private static final int COMMITTED = 8;
     private static final int MEMBER = 16;
     private static final int LEADS = 32;
+    private static final int HAS_LED = 64;
+    private static final int HAS_GROWN = 128;
 
     /** More than the fields beside the names take. */
     private static final int FIELDS_BYTES = 512;
@@ -44,7 +46,9 @@ record HandshakeMessage(
                 | (handshake.hasData() ? HAS_DATA : 0)
                 | (receiver.isCommitted() ? COMMITTED : 0)
                 | (receiver.isMember() ? MEMBER : 0)
-                | (tenure == null ? 0 : LEADS);
+                | (tenure == null ? 0 : LEADS)
+                | (handshake.progress() == Handshake.Progress.ALONE ? HAS_LED : 0)
+                | (handshake.progress() == Handshake.Progress.GROWN ? HAS_GROWN : 0);
         ByteBuffer out = ByteBuffer.allocate(
                         FIELDS_BYTES + NAME_BYTES * handshake.initialMembers().size())
                 .put((byte) flags)
@@ -97,12 +101,20 @@ record HandshakeMessage(
                     supportedLevel,
                     allowedLevel,
                     initial,
-                    receiver);
+                    receiver,
+                    progress(flags));
             StartPoint.Tenure tenure = (flags & LEADS) == 0 ? null : new StartPoint.Tenure(in.getLong(), in.getLong());
             return new HandshakeMessage(handshake, address, logTime, tenure);
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("A handshake is cut off", e);
         }
+    }
+
+    private static Handshake.Progress progress(int flags) {
+        if ((flags & HAS_GROWN) != 0) {
+            return Handshake.Progress.GROWN;
+        }
+        return (flags & HAS_LED) != 0 ? Handshake.Progress.ALONE : Handshake.Progress.UNUSED;
     }
 
     private static String text(ByteBuffer in) {

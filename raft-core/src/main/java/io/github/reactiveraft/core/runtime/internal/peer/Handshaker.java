@@ -121,7 +121,7 @@ public final class Handshaker {
                     logTime.heardLeader(message.logTime(), askedAt);
                     logTime.start().onLeaderTime(message.logTime().millis(), message.tenure());
                 } else {
-                    logTime.heard(message.logTime());
+                    logTime.heard(peer, message.logTime());
                 }
             }
         } else if (PeerClient.isUnknown(response)) {

@@ -8,11 +8,13 @@ import io.github.reactiveraft.api.model.RaftResponse.Digest;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.internal.group.FailingTasks;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -39,12 +41,14 @@ public final class DivergenceDetector {
     private final GroupContext group;
     private final Supplier<List<PeerClient>> peers;
     private final Supplier<RaftView> view;
+    private final FailingTasks.Task agreeing;
     private boolean hasWarned;
 
     public DivergenceDetector(GroupContext group, Supplier<List<PeerClient>> peers, Supplier<RaftView> view) {
         this.group = group;
         this.peers = peers;
         this.view = view;
+        this.agreeing = group.failing().task();
     }
 
     /**
@@ -89,17 +93,26 @@ public final class DivergenceDetector {
 
     private void requireAgreement(Tally tally) {
         if (tally.isOutvoted(new Quorum(view.get().membership()))) {
-            throw new IllegalStateException(
+            throw new DivergedException(
                     "its state after index "
                             + tally.own().index() + " is not that of the majority, by digests " + tally.describe()
                             + ". The log is the same, so its state machine is not deterministic (a clock, random numbers, the"
-                            + " order of a hash collection, or two releases that differ), or its memory is faulty. Keep it"
-                            + " stopped until you have found the cause, then repair it as docs/operate/divergence.md describes");
+                            + " order of a hash collection, or two releases that differ), or its memory is faulty. It does"
+                            + " not start again with this data: find the cause, and repair it as docs/operate/divergence.md describes");
         }
     }
 
     /** Logs a difference once, for as long as it lasts. */
     private void warn(Tally tally, SynchronousSink<Tally> warned) {
+        if (tally.isUnanimous() || tally.isConfirmed(new Quorum(view.get().membership()))) {
+            agreeing.succeeded();
+        } else {
+            agreeing.failed(
+                    "has another state than other members after index "
+                            + tally.own().index() + ", by digests " + tally.describe()
+                            + ", and no majority agrees, so some answers are wrong: see docs/operate/divergence.md",
+                    null);
+        }
         boolean isNews = !tally.isUnanimous() && !hasWarned;
         hasWarned = !tally.isUnanimous();
         if (isNews) {
@@ -110,6 +123,16 @@ public final class DivergenceDetector {
                     tally.own().index(),
                     tally.describe());
             warned.next(tally);
+        }
+    }
+
+    /** This node is outvoted. */
+    public static final class DivergedException extends IllegalStateException {
+
+        private static final long serialVersionUID = 1L;
+
+        DivergedException(String message) {
+            super(message);
         }
     }
 
@@ -140,6 +163,10 @@ public final class DivergenceDetector {
             return values.values().stream()
                     .filter(value -> value != own.value())
                     .anyMatch(value -> quorum.isReached(member -> value.equals(values.get(member))));
+        }
+
+        boolean isConfirmed(Quorum quorum) {
+            return quorum.isReached(member -> Objects.equals(values.get(member), own.value()));
         }
 
         boolean isUnanimous() {

@@ -11,16 +11,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
 
-/** Gets the entries out of the log that a {@link LeaderExecution#compactionIndex} names. On the loop only. */
+/**
+ * Takes the snapshots that the policy would not: for the entries that a {@link LeaderExecution#compactionIndex} names,
+ * and after one has failed. On the loop only.
+ */
 public final class LogCompaction {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LogCompaction.class);
+    private static final int LONGEST_RETRY_MINUTES = 10;
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
     private final SnapshotRequests snapshots;
@@ -75,15 +76,22 @@ public final class LogCompaction {
 
     /** Emits each snapshot that it has asked for; never fails. */
     public Flux<SnapshotMeta> run() {
-        return drain.rounds(() -> isDue() ? snapshot() : Mono.empty());
+        Flux<SnapshotMeta> retries = snapshots
+                .taker()
+                .failures()
+                .switchMap(count -> Mono.delay(
+                                Duration.ofMinutes(Math.min(count, LONGEST_RETRY_MINUTES)),
+                                snapshots.group().loop())
+                        .filter(waited -> snapshots.taker().isFailing())
+                        .flatMap(waited -> snapshot()));
+        return drain.rounds(() -> isDue() ? snapshot() : Mono.<SnapshotMeta>empty())
+                .mergeWith(retries);
     }
 
     private Mono<SnapshotMeta> snapshot() {
         GroupContext group = snapshots.group();
         return snapshots
                 .ofPresentState()
-                .doOnError(failure -> LOG.warn(
-                        "node={} must compact its log, and will try again: {}", group.logName(), failure.getMessage()))
                 .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, PAUSE).scheduler(group.loop()));
     }
 }

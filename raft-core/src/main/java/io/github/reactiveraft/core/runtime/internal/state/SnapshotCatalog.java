@@ -17,6 +17,7 @@ import io.github.reactiveraft.core.runtime.IoLane;
 import io.github.reactiveraft.core.runtime.StorageFailures;
 import io.github.reactiveraft.core.runtime.internal.files.FileStore;
 import io.github.reactiveraft.core.runtime.internal.files.MachineFiles;
+import io.github.reactiveraft.core.runtime.internal.group.FailingTasks;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.loop.Throttle;
@@ -53,8 +54,7 @@ public final class SnapshotCatalog {
     private final Map<NodeId, FetchSnapshot> furthest = new ConcurrentSkipListMap<>();
 
     private @Nullable SnapshotMeta newest;
-    /** Whether a failure was logged since a snapshot was last opened; on the io thread only. */
-    private boolean hasWarned;
+    private final FailingTasks.Task serving;
 
     /** @param throttle for the parts of all peers together */
     public SnapshotCatalog(GroupContext group, GroupStorage storage, @Nullable SnapshotMeta newest, Throttle throttle) {
@@ -62,6 +62,7 @@ public final class SnapshotCatalog {
         this.storage = storage;
         this.newest = newest;
         this.throttle = throttle;
+        this.serving = group.failing().retriedTask();
         this.verifier =
                 new SnapshotVerifier(Math.max(1, group.settings().members().size() - 1), this::readThrough);
     }
@@ -175,17 +176,11 @@ public final class SnapshotCatalog {
     }
 
     private Optional<SnapshotReader> opened(EntryId lastIncluded) {
-        Optional<SnapshotReader> found = storage.log().snapshots().open(lastIncluded);
-        hasWarned = false;
-        return found;
+        return storage.log().snapshots().open(lastIncluded);
     }
 
-    /** Logs the first failure only, because peers ask again and again; on the io thread only. */
     private void warn(Throwable unreadable) {
-        if (!hasWarned) {
-            hasWarned = true;
-            LOG.warn("node={} cannot read a snapshot for a peer", group.logName(), unreadable);
-        }
+        serving.failed("cannot read a snapshot for a peer: " + unreadable.getMessage(), unreadable);
     }
 
     /** Closes a reader later; nobody waits for it. */

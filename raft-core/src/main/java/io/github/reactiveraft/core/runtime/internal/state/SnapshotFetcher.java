@@ -12,6 +12,7 @@ import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.protocol.Effect.Fetch;
 import io.github.reactiveraft.core.protocol.Event.SnapshotStaged;
 import io.github.reactiveraft.core.runtime.StorageFailures;
+import io.github.reactiveraft.core.runtime.internal.group.FailingTasks;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
@@ -65,11 +66,12 @@ public final class SnapshotFetcher {
             Sinks.many().multicast().directBestEffort();
     private @Nullable Fetch current;
     private boolean isStaged;
-    private boolean hasWarned;
+    private final FailingTasks.Task keeping;
     private long notBefore;
 
     public SnapshotFetcher(GroupContext group, GroupStorage storage, RaftTransport transport) {
         this.group = group;
+        this.keeping = group.failing().retriedTask();
         this.storage = storage;
         this.transport = transport;
         this.notBefore = group.time().nanos();
@@ -112,7 +114,7 @@ public final class SnapshotFetcher {
                 .publishOn(group.loop())
                 .doOnNext(staged -> {
                     isStaged = true;
-                    hasWarned = false;
+                    keeping.succeeded();
                 })
                 .onErrorResume(failure -> retryLater(fetch, failure))
                 .doFinally(signal -> {
@@ -151,10 +153,10 @@ public final class SnapshotFetcher {
         if (failure instanceof StorageException full && StorageFailures.isPassing(failure)) {
             withoutRoom.emitNext(full, FAIL_FAST);
         }
-        if (!hasWarned) {
-            hasWarned = true;
-            LOG.warn("node={} cannot keep {}; it tries again every {}", group.logName(), fetch, PAUSE, failure);
-        }
+        keeping.failed(
+                "cannot keep " + fetch + " (" + failure.getMessage() + "), and tries again every " + PAUSE.toSeconds()
+                        + " s",
+                failure);
     }
 
     /**

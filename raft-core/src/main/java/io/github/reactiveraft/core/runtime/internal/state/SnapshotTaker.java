@@ -11,6 +11,7 @@ import io.github.reactiveraft.core.protocol.Event.SnapshotTaken;
 import io.github.reactiveraft.core.replicated.Replica;
 import io.github.reactiveraft.core.runtime.StorageFailures;
 import io.github.reactiveraft.core.runtime.internal.files.FileStore;
+import io.github.reactiveraft.core.runtime.internal.group.FailingTasks;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.loop.Throttle;
@@ -19,8 +20,6 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -31,15 +30,7 @@ import reactor.core.publisher.Sinks;
  */
 public final class SnapshotTaker {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotTaker.class);
     private static final int SLICE_BYTES = 256 * 1024;
-
-    /**
-     * The log that is kept before a snapshot of files, as a share of their size, and at most: a start reads all of it.
-     */
-    private static final int TRAILING_SHARE = 10;
-
-    private static final long MAX_TRAILING_BYTES = 256 << 20;
 
     private final GroupContext group;
     private final GroupStorage storage;
@@ -47,19 +38,16 @@ public final class SnapshotTaker {
     private final LongFunction<Membership> memberships;
     private final LongSupplier lowestOffer;
     private final Throttle throttle;
-    private final Sinks.Many<Capture> captures = Sinks.many().unicast().onBackpressureBuffer();
+    private final TrailingLog trailing;
+    private final FailingTasks.Task taking;
+    private final Sinks.Many<Long> failures = Sinks.many().multicast().directBestEffort();
+    private final Sinks.Many<Mono<SnapshotMeta>> captures =
+            Sinks.many().unicast().onBackpressureBuffer();
     private long entryCount;
     private long byteCount;
     private boolean isTaking;
     private boolean isWanted;
     private Applier.Slice latest = Applier.Slice.RESTORED;
-
-    /** The size of the latest snapshot of files. */
-    private volatile long fileBytes;
-
-    // All entries since the start, for their average size.
-    private long totalCount;
-    private long totalBytes;
 
     private long failureCount;
     private String lastFailure = "";
@@ -78,6 +66,8 @@ public final class SnapshotTaker {
         this.memberships = memberships;
         this.lowestOffer = lowestOffer;
         this.throttle = throttle;
+        this.trailing = new TrailingLog(group.settings().snapshots());
+        this.taking = group.failing().task();
     }
 
     /** These commands were applied last; none if a snapshot was restored. No other is applied before this returns. */
@@ -85,15 +75,17 @@ public final class SnapshotTaker {
         latest = slice;
         if (slice.isRestored()) {
             resetCounts();
-            isWanted |= fileStorage().isPresent()
-                    && group.files().store().orElseThrow().isConverted();
+            taking.succeeded();
             return;
         }
         entryCount += slice.count();
         byteCount += slice.byteCount();
-        totalCount += slice.count();
-        totalBytes += slice.byteCount();
+        trailing.applied(slice.last().index(), slice.count(), slice.byteCount());
         SnapshotPolicy policy = group.settings().snapshots();
+        isWanted |= group.files()
+                .store()
+                .filter(store -> store.takeWishForCheckpoint(fileStorage().isPresent()))
+                .isPresent();
         if (!isTaking && (isWanted || entryCount >= policy.entryCount() || byteCount >= policy.byteCount())) {
             capture(slice);
         }
@@ -116,6 +108,15 @@ public final class SnapshotTaker {
         return failureCount;
     }
 
+    boolean isFailing() {
+        return taking.problem().isPresent();
+    }
+
+    /** Emits that count whenever it grows. */
+    Flux<Long> failures() {
+        return failures.asFlux();
+    }
+
     String lastFailure() {
         return lastFailure;
     }
@@ -134,7 +135,7 @@ public final class SnapshotTaker {
         isWanted = false;
         resetCounts();
         SnapshotMeta meta = new SnapshotMeta(slice.last(), slice.timestamp(), members);
-        captures.emitNext(new Capture(meta, staging(meta)), FAIL_FAST);
+        captures.emitNext(staging(meta), FAIL_FAST);
     }
 
     /** Captures the state before any later change, and returns what stages it. */
@@ -145,7 +146,7 @@ public final class SnapshotTaker {
         }
         return fileStorage()
                 .map(files -> store.stageFiles(replica, manifest -> {
-                            fileBytes = manifest.byteCount();
+                            trailing.hasFiles(manifest.byteCount());
                             return files.create(meta, manifest);
                         })
                         .thenReturn(meta))
@@ -175,25 +176,24 @@ public final class SnapshotTaker {
         return captures.asFlux().concatMap(this::stage, 1);
     }
 
-    private Mono<SnapshotTaken> stage(Capture capture) {
-        return capture.staging()
-                .publishOn(group.loop())
+    private Mono<SnapshotTaken> stage(Mono<SnapshotMeta> staging) {
+        return staging.publishOn(group.loop())
+                .doOnNext(meta -> taking.succeeded())
                 .map(meta -> new SnapshotTaken(meta, keepFrom(meta)))
-                .onErrorResume(CaptureException.class, failure -> giveUp(capture, "capture", failure.getCause()))
-                .onErrorResume(StorageFailures::costsOneSnapshot, failure -> giveUp(capture, "keep", failure));
+                .onErrorResume(CaptureException.class, failure -> giveUp("take", failure.getCause()))
+                .onErrorResume(StorageFailures::costsOneSnapshot, failure -> giveUp("keep", failure));
     }
 
-    /** Nothing depends on this snapshot yet; the next one is due when the policy says so again. */
-    private Mono<SnapshotTaken> giveUp(Capture capture, String what, @Nullable Throwable cause) {
-        LOG.warn(
-                "node={} could not {} its state at {}; it tries again later, and the log grows until then",
-                group.logName(),
-                what,
-                capture.meta().lastIncluded(),
+    /** Nothing depends on this snapshot yet. */
+    private Mono<SnapshotTaken> giveUp(String what, @Nullable Throwable cause) {
+        taking.failed(
+                "cannot " + what + " a snapshot of its state (" + cause
+                        + "), so its log grows: remove the cause, and it tries again within minutes",
                 cause);
         failureCount++;
         lastFailure = String.valueOf(cause);
         isTaking = false;
+        failures.emitNext(failureCount, FAIL_FAST);
         return Mono.empty();
     }
 
@@ -233,21 +233,15 @@ public final class SnapshotTaker {
         return failure instanceof CaptureException || StorageFailures.costsOneSnapshot(failure);
     }
 
-    /** A large state keeps more log, or a member would need all of its files after being away for seconds. */
     private long keepFrom(SnapshotMeta snapshot) {
-        long forFiles = Math.min(MAX_TRAILING_BYTES, fileBytes / TRAILING_SHARE) / Math.max(1, totalBytes / totalCount);
-        long trailing = snapshot.index()
-                - Math.max(forFiles, group.settings().snapshots().trailingCount());
         long unwanted = replica.compactionIndex() <= snapshot.index() ? replica.compactionIndex() : 0;
-        return Math.max(unwanted, Math.min(trailing, lowestOffer.getAsLong())) + 1;
+        return Math.max(unwanted, Math.min(trailing.lastDropped(snapshot.index()), lowestOffer.getAsLong())) + 1;
     }
 
     /** The snapshot was adopted, or never will be: another one may take its place on the disk. */
     public void settled() {
         isTaking = false;
     }
-
-    private record Capture(SnapshotMeta meta, Mono<SnapshotMeta> staging) {}
 
     /** The state machine failed, not the disk. */
     private static final class CaptureException extends RuntimeException {

@@ -9,14 +9,13 @@ import io.github.reactiveraft.api.model.RaftRequest.GetDigest;
 import io.github.reactiveraft.api.model.RaftResponse.Digest;
 import io.github.reactiveraft.core.replicated.Applied;
 import io.github.reactiveraft.core.replicated.Replica;
+import io.github.reactiveraft.core.runtime.internal.group.FailingTasks;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
 
@@ -35,8 +34,6 @@ public final class StateDigests<R> {
 
     private static final long UNKNOWN = Long.MIN_VALUE;
 
-    private static final Logger LOG = LoggerFactory.getLogger(StateDigests.class);
-
     private final GroupContext group;
     private final Replica<?, R> replica;
     private final Codec<R> results;
@@ -45,6 +42,7 @@ public final class StateDigests<R> {
     private volatile List<Digest> kept = List.of();
 
     private final long every;
+    private final FailingTasks.Task digesting;
 
     private long lastIndex;
     private long lastTerm;
@@ -59,6 +57,7 @@ public final class StateDigests<R> {
         this.group = group;
         this.replica = replica;
         this.results = results;
+        this.digesting = group.failing().task();
         this.every = group.settings().digestEntryCount();
         this.takenAt = group.time().nanos();
     }
@@ -104,12 +103,13 @@ public final class StateDigests<R> {
         takenAt = group.time().nanos();
         EntryId entry = new EntryId(lastTerm, lastIndex);
         try {
-            return new Digest(entry.index(), true, value(entry, applied));
+            Digest digest = new Digest(entry.index(), true, value(entry, applied));
+            digesting.succeeded();
+            return digest;
         } catch (Throwable thrown) {
-            LOG.warn(
-                    "node={} index={} has no digest of its state, and cannot tell whether it is that of the others",
-                    group.logName(),
-                    entry.index(),
+            digesting.failed(
+                    "has no digest of its state, and cannot tell whether it is that of the others: correct digest() or the result codec, which has thrown "
+                            + thrown.getClass().getName(),
                     thrown);
             return null;
         }

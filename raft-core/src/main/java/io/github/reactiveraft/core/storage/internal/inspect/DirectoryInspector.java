@@ -10,9 +10,12 @@ import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.InspectedIdentity;
 import io.github.reactiveraft.core.storage.InspectedLog;
+import io.github.reactiveraft.core.storage.InspectedSegment;
+import io.github.reactiveraft.core.storage.InspectedSnapshot;
 import io.github.reactiveraft.core.storage.StorageInspection;
 import io.github.reactiveraft.core.storage.StorageVerdict;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
+import io.github.reactiveraft.core.storage.internal.file.DivergedFile;
 import io.github.reactiveraft.core.storage.internal.file.FileOwner;
 import io.github.reactiveraft.core.storage.internal.file.ForcedRecoveryFile;
 import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
@@ -29,6 +32,7 @@ import io.github.reactiveraft.core.storage.internal.recovery.RestoredDirectory;
 import io.github.reactiveraft.core.storage.internal.snapshot.SnapshotName;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -136,6 +140,37 @@ public final class DirectoryInspector implements Closeable {
         new ForcedRecoveryFile(owner, log.index().lastEntry(), term, first).create(writable);
     }
 
+    /**
+     * Deletes all snapshots but the newest, and the log that only they need. A start finds the same state after each
+     * single deletion.
+     */
+    public void compact(Disk writable) throws IOException {
+        StorageException refusal = refusal();
+        if (refusal != null) {
+            throw refusal;
+        }
+        EntryId newest = snapshots.newest();
+        List<String> unneeded = new ArrayList<>();
+        for (InspectedSnapshot snapshot : inspection().snapshots()) {
+            if (snapshot.lastIncluded().compareTo(newest) < 0) {
+                unneeded.add(snapshot.file());
+            }
+        }
+        List<InspectedSegment> segments = inspection().log().segments();
+        for (int i = 1;
+                i < segments.size()
+                        && log.index().contains(newest)
+                        && segments.get(i).firstIndex() - 1 <= newest.index();
+                i++) {
+            unneeded.add(segments.get(i - 1).file());
+        }
+        unneeded.addAll(snapshots.contentBesideNewest(disk.list("")));
+        for (String name : newest.equals(EntryId.NONE) ? List.<String>of() : unneeded) {
+            writable.delete(name);
+            writable.forceDirectory("");
+        }
+    }
+
     private void inspect() throws IOException {
         List<String> names = disk.list("");
         RestoredDirectory.requireFinished(disk, names);
@@ -204,6 +239,9 @@ public final class DirectoryInspector implements Closeable {
             noteDecision(names, identity.owner(), state);
         }
         noteTemporaries(names);
+        if (names.contains(DivergedFile.NAME)) {
+            findings.refuse(StorageVerdict.UNUSABLE, DivergedFile.NAME, 0, 0, DivergedFile.refusal(disk));
+        }
         return new StorageInspection(
                 disk.locate(""),
                 identity == null ? null : describe(identity),

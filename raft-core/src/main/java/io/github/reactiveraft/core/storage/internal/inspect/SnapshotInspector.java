@@ -82,6 +82,14 @@ final class SnapshotInspector {
         return !found.damaged().isEmpty();
     }
 
+    /** Those of these files that are content of snapshots, but not of the newest one. */
+    List<String> contentBesideNewest(List<String> names) {
+        SnapshotFile newest = found.sound().get(newest());
+        return newest == null || !found.damagedAfterNewest().isEmpty()
+                ? List.of()
+                : ContentCheck.unlisted(newest, names);
+    }
+
     List<InspectedSnapshot> snapshots() {
         return inspected;
     }

@@ -19,16 +19,24 @@ import io.github.reactiveraft.api.spi.StorageIdentity;
 import io.github.reactiveraft.core.internal.files.FileManifest;
 import io.github.reactiveraft.core.internal.files.FileSnapshotStorage;
 import io.github.reactiveraft.core.internal.files.FileSnapshotWriter;
+import io.github.reactiveraft.core.internal.files.WatchedDirectory;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.DiskFullException;
+import io.github.reactiveraft.core.storage.SystemDisk;
+import io.github.reactiveraft.core.storage.internal.file.DivergedFile;
+import io.github.reactiveraft.core.storage.internal.file.FileSystems;
 import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
 import io.github.reactiveraft.core.storage.internal.file.MissingTailFile;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import io.github.reactiveraft.core.storage.internal.log.SegmentSizes;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * unknown, and a later successful sync would prove nothing. Only a full disk is harmless, because space is allocated
  * before anything else is changed.
  */
-public final class FileLogStorage implements LogStorage {
+public final class FileLogStorage implements LogStorage, WatchedDirectory {
 
     public static final String LOCK = "lock";
 
@@ -52,6 +60,7 @@ public final class FileLogStorage implements LogStorage {
     private @Nullable OpenLog log;
     private final SnapshotStorage openSnapshots = new OpenSnapshots();
     private boolean failed;
+    private @Nullable Object lockKey;
 
     public FileLogStorage(Disk disk, SegmentSizes sizes) {
         this.disk = disk;
@@ -68,6 +77,10 @@ public final class FileLogStorage implements LogStorage {
         try {
             disk.createDirectories("");
             lock = disk.lock(LOCK).orElseThrow(() -> StorageErrors.inUse(directory()));
+            lockKey = lockKey();
+            if (isWatched() && !sizes.isGrowing()) {
+                FileSystems.warnIfUnsafe(Path.of(directory()));
+            }
             Recovered recovered = recover(identity);
             opened = true;
             return recovered;
@@ -83,6 +96,9 @@ public final class FileLogStorage implements LogStorage {
     private Recovered recover(StorageIdentity identity) throws IOException {
         List<String> names = disk.list("");
         RestoredDirectory.requireFinished(disk, names);
+        if (names.contains(DivergedFile.NAME)) {
+            throw DivergedFile.refusal(disk);
+        }
         if (!names.contains(IdentityFile.NAME)) {
             new DirectoryInitializer(disk, identity, sizes.first()).run(names);
             names = disk.list("");
@@ -178,6 +194,53 @@ public final class FileLogStorage implements LogStorage {
             throw StorageErrors.io(directory(), "Writing to", e);
         }
         failed = false;
+    }
+
+    @Override
+    public void markDiverged() {
+        requireOpen();
+        try {
+            DivergedFile.create(disk);
+        } catch (IOException e) {
+            throw StorageErrors.io(directory(), "Writing to", e);
+        }
+    }
+
+    @Override
+    public boolean isWatched() {
+        return disk instanceof SystemDisk;
+    }
+
+    /** What tells the lock file from a copy of it; null if the system has no such thing. */
+    private @Nullable Object lockKey() throws IOException {
+        return isWatched()
+                ? Files.readAttributes(Path.of(disk.locate(LOCK)), BasicFileAttributes.class)
+                        .fileKey()
+                : null;
+    }
+
+    @Override
+    public void requireFiles() {
+        OpenLog open = log;
+        if (open == null || failed) {
+            return;
+        }
+        try {
+            for (String name : open.neededFiles()) {
+                Files.readAttributes(Path.of(disk.locate(name)), BasicFileAttributes.class);
+            }
+            if (!Objects.equals(lockKey, lockKey())) {
+                throw new NoSuchFileException(disk.locate(LOCK));
+            }
+        } catch (NoSuchFileException gone) {
+            throw new StorageException(
+                    Reason.IO,
+                    gone.getFile()
+                            + " was deleted, moved or replaced while the node ran, so a restart would lose what it acknowledges. Put the directory back if it was moved. Otherwise re-add the member with an empty one, or restore a backup if it was the only member",
+                    gone);
+        } catch (IOException unknown) {
+            LOG.debug("The files in {} cannot be checked now", directory(), unknown);
+        }
     }
 
     @Override

@@ -12,6 +12,8 @@ import io.github.reactiveraft.api.spi.StorageIdentity;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.DiskFullException;
 import io.github.reactiveraft.core.storage.internal.file.BackgroundWork;
+import io.github.reactiveraft.core.storage.internal.file.HardStateFile;
+import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
 import io.github.reactiveraft.core.storage.internal.log.AppendChecks;
 import io.github.reactiveraft.core.storage.internal.log.LogAppender;
 import io.github.reactiveraft.core.storage.internal.log.LogIndex;
@@ -21,6 +23,7 @@ import io.github.reactiveraft.core.storage.internal.log.SegmentScan;
 import io.github.reactiveraft.core.storage.internal.log.SegmentSizes;
 import io.github.reactiveraft.core.storage.internal.snapshot.SnapshotFiles;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The open log: recovers it, and then writes and reads it. */
@@ -70,6 +73,14 @@ final class OpenLog {
 
     SnapshotFiles snapshots() {
         return snapshots;
+    }
+
+    /** The files without which a start would fail, or would find less than this log has. */
+    List<String> neededFiles() {
+        List<String> names = new ArrayList<>(List.of(IdentityFile.NAME, HardStateFile.NAME));
+        files.segments().forEach(segment -> names.add(segment.name()));
+        names.addAll(snapshots.filesOfNewest());
+        return names;
     }
 
     Recovered recovered() throws IOException {

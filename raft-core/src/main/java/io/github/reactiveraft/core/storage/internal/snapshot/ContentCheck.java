@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +54,13 @@ public final class ContentCheck {
             LOG.info("Reading all files of the snapshots in {}, because the node has had a failure", disk.locate(""));
         }
         return new ContentCheck(disk, isThorough);
+    }
+
+    /** Those of these files that are content, but not of this snapshot. */
+    public static List<String> unlisted(SnapshotFile snapshot, List<String> names) {
+        return ContentFiles.unused(
+                snapshot.files().stream().map(ManifestEntry::hash).collect(Collectors.toCollection(TreeSet::new)),
+                names);
     }
 
     private Optional<StorageException> damage(ManifestEntry file) throws IOException {

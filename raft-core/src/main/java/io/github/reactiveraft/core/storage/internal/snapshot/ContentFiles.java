@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -141,18 +140,21 @@ final class ContentFiles {
         }
     }
 
+    static List<String> unused(Set<String> hashes, List<String> names) {
+        return names.stream()
+                .filter(name -> {
+                    Matcher content = NAME.matcher(name);
+                    return content.matches() && !hashes.contains(content.group(1));
+                })
+                .toList();
+    }
+
     /**
      * Deletes all content but that with these hashes. Deleting takes long, so it is done in the background, under
      * another name: a snapshot may bring the same content again meanwhile.
      */
     void retain(Set<String> hashes, Consumer<String> deleteLater) throws IOException {
-        List<String> unused = new ArrayList<>();
-        for (String name : disk.list("")) {
-            Matcher content = NAME.matcher(name);
-            if (content.matches() && !hashes.contains(content.group(1))) {
-                unused.add(name);
-            }
-        }
+        List<String> unused = unused(hashes, disk.list(""));
         if (!unused.isEmpty()) {
             // Otherwise a power cut could bring a deleted snapshot back without its files, which looks like damage.
             disk.forceDirectory("");

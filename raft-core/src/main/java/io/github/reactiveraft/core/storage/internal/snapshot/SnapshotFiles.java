@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -177,6 +178,17 @@ public final class SnapshotFiles implements FileSnapshotStorage {
     @Nullable
     public SnapshotMeta newest() {
         return adopted.isEmpty() ? null : adopted.lastEntry().getValue().meta();
+    }
+
+    /** The names of the newest snapshot and of its content. */
+    public List<String> filesOfNewest() {
+        SnapshotFile newest = adopted.isEmpty() ? null : adopted.lastEntry().getValue();
+        return newest == null
+                ? List.of()
+                : Stream.concat(
+                                Stream.of(newest.name()),
+                                newest.files().stream().map(ContentFiles::name))
+                        .toList();
     }
 
     /** The last index of the newest snapshot, 0 if there is none. */

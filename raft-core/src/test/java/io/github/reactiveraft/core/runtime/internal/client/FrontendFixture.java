@@ -64,7 +64,8 @@ class FrontendFixture {
                 given.files(),
                 given.host(),
                 new MachineUse(),
-                Schedulers.immediate());
+                Schedulers.immediate(),
+                given.failing());
         ClientFrontend<Long, Long, Long> frontend = new ClientFrontend<>(
                 lab.loop,
                 machine,

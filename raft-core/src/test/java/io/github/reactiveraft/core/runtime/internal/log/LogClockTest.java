@@ -3,8 +3,10 @@ package io.github.reactiveraft.core.runtime.internal.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.github.reactiveraft.api.NodeId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -244,5 +246,25 @@ class LogClockTest {
 
         assertThat(take(restarted)).isEqualTo(START + HOUR);
         assertThat(take(caughtUp)).isEqualTo(START + HOUR);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {24 * HOUR, -24 * HOUR})
+    void afterAFullStopOneWrongClockIsOutvoted(long error) {
+        long last = wall - 48 * HOUR;
+        LogClock wrong = new LogClock(last, nanos(), wall + error);
+        pass(SECOND);
+        LogClock right = started(last);
+        LogClock third = started(last);
+
+        right.heard(NodeId.of("n3"), third.reading(nanos()), nanos());
+        right.agree(NodeId.of("n2"), 2, nanos());
+        right.heard(NodeId.of("n1"), wrong.reading(nanos()), nanos());
+        wrong.heard(NodeId.of("n2"), right.reading(nanos()), nanos());
+        wrong.heard(NodeId.of("n3"), third.reading(nanos()), nanos());
+        right.agree(NodeId.of("n2"), 2, nanos());
+        wrong.agree(NodeId.of("n1"), 2, nanos());
+
+        assertThat(List.of(take(right), take(wrong))).containsOnly(wall);
     }
 }

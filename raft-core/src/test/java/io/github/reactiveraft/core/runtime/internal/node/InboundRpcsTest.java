@@ -47,8 +47,8 @@ class InboundRpcsTest {
     private final StatusPublisher publisher = new StatusPublisher(lab.view(), new NOPLoggerFactory());
     private final List<RaftRequest> others = new ArrayList<>();
     private final List<RaftResponse> answers = new ArrayList<>();
-    private final InboundRpcs rpcs =
-            new InboundRpcs(lab.loop, publisher, (preVote, isGranted) -> {}, () -> false, (from, request) -> {
+    private final InboundRpcs rpcs = new InboundRpcs(
+            lab.loop, publisher, (preVote, isGranted) -> {}, () -> false, bytes -> true, (from, request) -> {
                 others.add(request);
                 return Mono.just(new Digest(8, true, 77));
             });

@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
+import io.github.reactiveraft.api.session.TopicRange;
 import io.github.reactiveraft.api.session.Topics;
 import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.transport.rsocket.Authorizer;
@@ -142,7 +143,7 @@ public record ClientRequest(
         return switch (operation) {
             case SUBMIT -> Authorizer.Request.ofCommand(data.buffer());
             case READ -> Authorizer.Request.ofQuery(data.buffer());
-            case TOPIC -> Authorizer.Request.ofTopic(topic());
+            case TOPIC -> Authorizer.Request.ofTopic(TopicRange.topicOf(topic()));
             case WATCH -> Authorizer.Request.ofAllChanges();
             case SESSION -> Authorizer.Request.of(Access.WRITE);
             case CLUSTER -> Authorizer.Request.of(Access.READ);

@@ -1,0 +1,102 @@
+package io.github.reactiveraft.core.runtime.internal.group;
+
+import io.github.reactiveraft.api.spi.NodeTime;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+import reactor.core.Disposable;
+
+/**
+ * Whatever keeps failing in the background of a node. The diagnosis names it, and a meter counts it. For any thread.
+ */
+public final class FailingTasks {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FailingTasks.class);
+
+    /** A task that tries again within seconds, and has not failed for so long, is no longer needed. */
+    private static final Duration FORGOTTEN_AFTER = Duration.ofSeconds(30);
+
+    private final String node;
+    private final NodeTime time;
+    private final List<Supplier<Optional<String>>> tasks = new CopyOnWriteArrayList<>();
+
+    public FailingTasks(String node, NodeTime time) {
+        this.node = node;
+        this.time = time;
+    }
+
+    /** A task that counts as failing from a failure until its next success. */
+    public Task task() {
+        return add(new Task(Long.MAX_VALUE));
+    }
+
+    /** A task that tries again within seconds, but may be given up without a success. */
+    public Task retriedTask() {
+        return add(new Task(FORGOTTEN_AFTER.toNanos()));
+    }
+
+    private Task add(Task task) {
+        tasks.add(task::problem);
+        return task;
+    }
+
+    /** Includes a task that keeps and logs its own state, until the result is disposed. */
+    public Disposable monitor(Supplier<Optional<String>> problem) {
+        Supplier<Optional<String>> guarded = () -> {
+            try {
+                return Objects.requireNonNull(problem.get(), "it returned null");
+            } catch (RuntimeException thrown) {
+                return Optional.of("cannot tell the state of a task: " + thrown);
+            }
+        };
+        tasks.add(guarded);
+        return () -> tasks.remove(guarded);
+    }
+
+    /** For each failing task, what follows the node's name in a sentence. */
+    public List<String> problems() {
+        return tasks.stream().flatMap(task -> task.get().stream()).toList();
+    }
+
+    private record Failure(String problem, long nanos) {}
+
+    /** Warns when it begins to fail, and says when that is over. */
+    public final class Task {
+
+        private final long lastingNanos;
+        private volatile @Nullable Failure latest;
+
+        private Task(long lastingNanos) {
+            this.lastingNanos = lastingNanos;
+        }
+
+        /** Says what the node cannot do and what to do about it, as in "cannot write: free some space". */
+        public void failed(String problem, @Nullable Throwable cause) {
+            LOG.atLevel(problem().isEmpty() ? Level.WARN : Level.DEBUG)
+                    .setCause(cause)
+                    .log("node={} {}", node, problem);
+            latest = new Failure(problem, time.nanos());
+        }
+
+        public void succeeded() {
+            if (latest != null) {
+                problem().ifPresent(former -> LOG.info("node={} no longer has this problem: it {}", node, former));
+                latest = null;
+            }
+        }
+
+        public Optional<String> problem() {
+            Failure failure = latest;
+            return failure == null || time.nanos() - failure.nanos() > lastingNanos
+                    ? Optional.empty()
+                    : Optional.of(failure.problem());
+        }
+    }
+}
