@@ -1,5 +1,5 @@
 /** Connects members and remote clients with RSocket over TCP, with or without TLS. */
-@SuppressWarnings({"requires-automatic", "requires-transitive-automatic"})
+@SuppressWarnings({"module", "requires-automatic", "requires-transitive-automatic"})
 open module io.github.reactiveraft.transport.rsocket {
     requires transitive io.github.reactiveraft.api;
     requires transitive reactor.netty.core;
@@ -21,4 +21,6 @@ open module io.github.reactiveraft.transport.rsocket {
     requires jdk.unsupported;
 
     exports io.github.reactiveraft.transport.rsocket;
+    exports io.github.reactiveraft.transport.rsocket.internal to
+            io.github.reactiveraft.config;
 }

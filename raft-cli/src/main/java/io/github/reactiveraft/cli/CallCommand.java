@@ -2,10 +2,12 @@ package io.github.reactiveraft.cli;
 
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.cli.json.Json;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
+import io.github.reactiveraft.transport.rsocket.internal.TextFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -123,7 +125,11 @@ final class CallCommand extends ServiceCommand {
 
     private String read(Path source) {
         try (InputStream in = source.equals(PIPE) ? program(RaftApp.class).in() : Files.newInputStream(source)) {
-            return TextInput.read(in);
+            byte[] bytes = in.readNBytes(RaftLimits.MOST_ENTRY_BYTES + 1);
+            if (bytes.length > RaftLimits.MOST_ENTRY_BYTES) {
+                throw new IllegalArgumentException("The JSON may take at most 16 MiB");
+            }
+            return TextFiles.decodeExactly(bytes);
         } catch (NoSuchFileException missing) {
             throw new UncheckedIOException("There is no file " + source, missing);
         } catch (IOException unreadable) {

@@ -100,10 +100,10 @@ final class ConnectionOptions {
                 .orElseThrow(() -> missing("--seeds HOST:PORT", "RAFT_SEEDS"));
         String name = given(cluster, "RAFT_CLUSTER", app).orElseThrow(() -> missing("--cluster NAME", "RAFT_CLUSTER"));
         return ofCluster
-                .apply(name.strip())
-                .seeds(ValueParser.items(addresses).stream()
+                .apply(ValueParser.pasted(name))
+                .seeds(ValueParser.items(ValueParser.pasted(addresses)).stream()
                         // People copy them from the --members of a node, or write them as URLs.
-                        .map(seed -> seed.replaceFirst("^([^=:]+=)?(tcp://)?", ""))
+                        .map(seed -> ValueParser.address(seed.replaceFirst("^[^=:]+=", "")))
                         .toArray(String[]::new))
                 .timeout(timeout);
     }

@@ -5,6 +5,7 @@ import io.github.reactiveraft.cli.option.DurationConverter;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.recipes.Recipes;
 import io.github.reactiveraft.recipes.ReplicatedMap;
+import io.github.reactiveraft.transport.rsocket.internal.TextFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -85,8 +86,7 @@ final class PutCommand extends RecipeCommand {
         if (!isHex) {
             return given;
         }
-        String digits =
-                new String(given, StandardCharsets.UTF_8).replaceAll("\\s", "").replaceFirst("^0x", "");
+        String digits = TextFiles.decode(given).replaceAll("\\s", "").replaceFirst("^0x", "");
         try {
             return HexFormat.of().parseHex(digits);
         } catch (IllegalArgumentException malformed) {

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.config.internal;
 
+import io.github.reactiveraft.transport.rsocket.internal.TextFiles;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -38,8 +39,10 @@ public final class SettingValues {
      */
     public SettingValues(Map<String, String> byName, UnaryOperator<String> labels) {
         this.labels = labels;
-        new TreeMap<>(byName).forEach((name, text) -> {
-            Setting setting = named(name);
+        new TreeMap<>(byName).forEach((name, typed) -> {
+            Setting setting = named(TextFiles.strip(name));
+            // A directory that an earlier release took literally has to be found again.
+            String text = typed == null || setting == Setting.DIRECTORY ? typed : ValueParser.pasted(typed);
             if (text != null && !text.isBlank()) {
                 texts.put(setting, text);
                 checkKind(setting);
@@ -53,6 +56,9 @@ public final class SettingValues {
         Optional<Setting> similar = similarTo(name);
         if (similar.isPresent() && similar.get().key().equals(name)) {
             return similar.get();
+        }
+        if (name.indexOf(0) >= 0) {
+            throw new IllegalArgumentException("The settings were saved as UTF-16: save them as UTF-8");
         }
         if (name.equalsIgnoreCase("quota")) {
             throw new IllegalArgumentException(labels.apply(name) + " is no setting of a node. Set the quota with"

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.config.internal;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.transport.rsocket.internal.TextFiles;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -25,7 +26,17 @@ public final class ValueParser {
     private static final Pattern SIZE =
             Pattern.compile("([0-9]{1,19}(?:\\.[0-9]{1,9})?) *(?:([kmg])i?)?b?", Pattern.CASE_INSENSITIVE);
 
+    private static final Pattern QUOTED =
+            Pattern.compile("[\"'\u2018\u201C\u201E]([^\"'\u2018\u2019\u201C\u201D]*+)[\"'\u2018\u2019\u201C\u201D]");
+
     private ValueParser() {}
+
+    /** A value with ordinary spaces, and without those or the quotes around it, which no shell has removed. */
+    public static String pasted(String text) {
+        String bare = TextFiles.strip(text).replaceAll("\u00C2?\\p{Zs}", " ");
+        Matcher quoted = QUOTED.matcher(bare);
+        return quoted.matches() ? quoted.group(1).strip() : bare;
+    }
 
     /** Reads {@code 500ms}, {@code 90s}, {@code 1h30m}, {@code 2d} and ISO 8601, such as {@code PT1H}. */
     public static Duration duration(String given) {
@@ -75,7 +86,8 @@ public final class ValueParser {
 
     /** The items between commas, semicolons, spaces or line breaks. Those around an equals sign separate nothing. */
     public static List<String> items(String text) {
-        return Stream.of(text.replaceAll("\\s*=\\s*", "=").split("[\\s,;]+"))
+        return Stream.of(pasted(text).replaceAll("\\s*=\\s*", "=").split("[\\s,;]+"))
+                .map(ValueParser::pasted)
                 .filter(item -> !item.isEmpty())
                 .toList();
     }

@@ -2,6 +2,8 @@ package io.github.reactiveraft.transport.rsocket.internal;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -10,11 +12,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HexFormat;
 
-/** Reads small files that people write, in whichever encoding their editor or shell has chosen. */
+/** Reads the texts that people write, in whichever encoding their editor or shell has chosen. */
 public final class TextFiles {
 
     /** Ten times the size of a system's whole list of CAs. */
     public static final int MAX_BYTES = 4 * 1024 * 1024;
+
+    private static final String PADDING = "(?:[\\s\\p{Z}\\p{Cf}]|\\u00C2\\u00A0|\\u00EF\\u00BB\\u00BF)++";
 
     private TextFiles() {}
 
@@ -45,14 +49,50 @@ public final class TextFiles {
 
     /**
      * Decodes UTF-8, UTF-16 or UTF-32. The text has no byte order marks, its lines end with a line feed, and its spaces
-     * are ordinary ones. What cannot be decoded becomes U+FFFD.
+     * are ordinary ones. Anything else counts as Latin-1.
      */
     public static String decode(byte[] content) {
+        String text;
+        try {
+            text = decodeExactly(content);
+        } catch (IllegalArgumentException notUnicode) {
+            text = new String(
+                            content,
+                            charset(content).equals(StandardCharsets.UTF_8)
+                                    ? StandardCharsets.ISO_8859_1
+                                    : charset(content))
+                    .replace("\u00EF\u00BB\u00BF", "");
+        }
         // Files that were joined have marks in the middle, too.
-        return new String(content, charset(content))
-                .replaceAll("[\\uFEFF\\u200B]", "")
+        return text.replaceAll("[\\uFEFF\\u200B]", "")
                 .replaceAll("\\p{Zs}", " ")
                 .replaceAll("\\R", "\n");
+    }
+
+    /**
+     * Decodes data, of which only the byte order marks at the start are dropped.
+     *
+     * @throws IllegalArgumentException unless it is UTF-8, UTF-16 or UTF-32
+     */
+    public static String decodeExactly(byte[] content) {
+        ByteBuffer buffer = ByteBuffer.wrap(content);
+        try {
+            // A pipe in PowerShell may add a mark to that of the file.
+            return charset(content).newDecoder().decode(buffer).toString().replaceFirst("^\uFEFF+", "");
+        } catch (CharacterCodingException malformed) {
+            throw new IllegalArgumentException(
+                    "The text is not valid " + charset(content) + " at byte " + (buffer.position() + 1)
+                            + ": save it as UTF-8",
+                    malformed);
+        }
+    }
+
+    /**
+     * A name or a value without the spaces and invisible characters that pasting leaves around it, also as
+     * {@link java.util.Properties} misreads them from UTF-8.
+     */
+    public static String strip(String pasted) {
+        return pasted.replaceAll("^" + PADDING + "|" + PADDING + "\\z", "");
     }
 
     /** Without a mark, the zero bytes of the first character tell, as in RFC 4627 §3. */

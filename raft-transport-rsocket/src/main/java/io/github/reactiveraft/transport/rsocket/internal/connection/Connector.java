@@ -5,6 +5,7 @@ import io.netty.channel.ChannelOption;
 import io.rsocket.RSocket;
 import io.rsocket.core.RSocketConnector;
 import io.rsocket.frame.decoder.PayloadDecoder;
+import io.rsocket.plugins.RSocketInterceptor;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +72,7 @@ public record Connector(
                 .payloadDecoder(PayloadDecoder.ZERO_COPY)
                 .maxInboundPayloadSize(payloadBytes)
                 .fragment(fragmentBytes)
+                .interceptors(registry -> registry.forRequester((RSocketInterceptor) LateErrors::new))
                 .keepAlive(OFF, NEVER);
     }
 }

@@ -21,6 +21,14 @@ public record Endpoint(String host, int port) {
     }
 
     private static Endpoint parse(String text, int minPort) {
+        if (text.contains("://")) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' is a URL, but nodes speak RSocket over TCP: write host:port");
+        }
+        if (text.matches("(?s).*:\\d+[,;\\s]+\\S.*")) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' has several addresses: give each as an argument of its own");
+        }
         int colon = text.lastIndexOf(':');
         if (colon < 1 || text.endsWith("]")) {
             throw new IllegalArgumentException("'" + text + "' has no port: write host:port or [IPv6 address]:port");
@@ -34,7 +42,14 @@ public record Endpoint(String host, int port) {
             throw new IllegalArgumentException("'" + text + "': write an IPv6 address as [address]:port");
         }
         String bare = isBracketed ? host.substring(1, host.length() - 1) : host;
-        if (bare.isEmpty() || bare.chars().anyMatch(c -> c <= ' ' || c == '/' || c == '[' || c == ']')) {
+        if (bare.isEmpty()
+                || bare.chars()
+                        .anyMatch(c -> c <= ' '
+                                || Character.isSpaceChar(c)
+                                || "\"'".indexOf(c) >= 0
+                                || c == '/'
+                                || c == '['
+                                || c == ']')) {
             throw new IllegalArgumentException("'" + text + "' has no valid host: write host:port");
         }
         return bare;
