@@ -11,8 +11,10 @@ open module io.github.reactiveraft.tables {
             io.github.reactiveraft.spring,
             io.github.reactiveraft.test;
     exports io.github.reactiveraft.tables.internal.machine to
+            io.github.reactiveraft.spring,
             io.github.reactiveraft.test;
     exports io.github.reactiveraft.tables.internal.protocol to
+            io.github.reactiveraft.spring,
             io.github.reactiveraft.test;
     exports io.github.reactiveraft.tables.internal.store to
             io.github.reactiveraft.recipes,

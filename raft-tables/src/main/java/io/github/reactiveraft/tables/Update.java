@@ -34,6 +34,15 @@ public interface Update<K, V> {
     /** Whether a row was removed because it expired. */
     boolean isExpired();
 
+    /**
+     * Whether the copy is now what the range was at one moment, and not in the middle of a transaction or of loading.
+     * It is true for {@link Kind#SYNCED}, and then for the last update of each transaction. Below feature level 2, it
+     * is true for all later updates.
+     */
+    default boolean endsTransaction() {
+        return position().isPresent();
+    }
+
     /** Continues after this update, on any member and in any process. It is empty while the copy is not complete. */
     Optional<String> position();
 

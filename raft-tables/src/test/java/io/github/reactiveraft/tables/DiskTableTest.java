@@ -149,4 +149,23 @@ class DiskTableTest {
                         Arrays.deepToString(new Object[] {row.key(), row.value(), row.expiresAt(), row.indexKeys()}))
                 .toList();
     }
+
+    @Test
+    void scatteredRemovalsDoNotMakeItForgetWhatAQueueHasTaken() {
+        TableData table = DiskTable.open(store, "t");
+        List<StoredRow> rows = IntStream.range(0, 60_000)
+                .mapToObj(n -> new StoredRow(new byte[] {(byte) (n >> 8), (byte) n}, new byte[0], n, new byte[0][]))
+                .toList();
+        for (StoredRow row : rows) {
+            table = table.replace(null, row).committed();
+        }
+        for (int n = 0; n < rows.size(); n += n < 10_000 ? 1 : 2) {
+            table = table.replace(rows.get(n), null).committed();
+        }
+        store.stepCount = 0;
+
+        table.replace(table.select(KeyRange.ALL).iterator().next(), null);
+
+        assertThat(store.stepCount).isLessThan(200);
+    }
 }

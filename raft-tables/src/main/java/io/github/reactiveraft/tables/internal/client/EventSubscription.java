@@ -36,7 +36,7 @@ public final class EventSubscription<E> {
     public EventSubscription(Calls calls, Class<E> javaType) {
         this.javaType = javaType;
         this.type = TypeMapper.of(javaType);
-        this.stream = new TopicStream(calls, Changes.eventTopic(type.name()), "");
+        this.stream = new TopicStream(calls, Changes.eventTopic(type.name()), null);
     }
 
     public Mono<String> position() {

@@ -20,6 +20,9 @@ final class ShardFollower<K, V> {
     /** The shards whose rows may be in the subscriber's copy. */
     private final BitSet started = new BitSet();
 
+    /** The shards that are loading, or in the middle of a transaction. */
+    private final BitSet unfinished = new BitSet();
+
     private int syncedCount;
     private ShardPositions positions;
 
@@ -63,10 +66,11 @@ final class ShardFollower<K, V> {
         if (update.kind() == Update.Kind.SYNCED) {
             syncedCount++;
         }
+        unfinished.set(next.shard(), !update.endsTransaction());
         if (syncedCount == shardCount) {
-            sink.next(update.at(positions));
+            sink.next(update.at(positions, unfinished.isEmpty()));
         } else if (update.kind() != Update.Kind.SYNCED) {
-            sink.next(update.at(null));
+            sink.next(update.at(null, false));
         }
     }
 }

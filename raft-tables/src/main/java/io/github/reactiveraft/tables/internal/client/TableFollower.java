@@ -16,7 +16,7 @@ import io.github.reactiveraft.tables.internal.protocol.Changes;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.protocol.RangeSpec;
 import io.github.reactiveraft.tables.internal.store.KeyRange;
-import java.util.HexFormat;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -52,9 +52,7 @@ public final class TableFollower<K, V> {
         this.types =
                 new TableUpdate.Types(new KeyType(TypeMapper.of(table.keyType())), TypeMapper.of(table.valueType()));
         this.range = ((RangeSpec) range).keys(table.name(), types.keys()::prefix);
-        String selection = HexFormat.of().formatHex(this.range.from()) + " "
-                + this.range.before().map(HexFormat.of()::formatHex).orElse("all");
-        this.stream = new TopicStream(calls, Changes.tableTopic(table.name()), selection);
+        this.stream = new TopicStream(calls, Changes.tableTopic(table.name()), this.range);
     }
 
     public Flux<Update<K, V>> follow(@Nullable String position) {
@@ -64,12 +62,37 @@ public final class TableFollower<K, V> {
                         .filter(TableFollower::isGap));
         return Optional.ofNullable(position)
                 .flatMap(StreamPosition::parse)
-                .map(start -> stream.after(start)
-                        .<Update<K, V>>handle((next, sink) ->
-                                update(next, next.position(), range::contains).ifPresent(sink::next))
-                        .onErrorResume(TableFollower::isGap, gap -> anew))
+                .map(start -> Flux.defer(() -> after(start)).onErrorResume(TableFollower::isGap, gap -> anew))
                 .orElse(anew)
                 .onErrorMap(InvalidValueException.class, Calls::unreadable);
+    }
+
+    private Flux<Update<K, V>> after(StreamPosition start) {
+        TransactionEnds ends = new TransactionEnds();
+        return stream.after(start)
+                .concatMapIterable(
+                        next -> ends.ready(update(next, next.position(), range::contains), next.isLast()), 1);
+    }
+
+    /** Holds an update back until it is known whether its transaction has another one in the range. */
+    private final class TransactionEnds {
+
+        private @Nullable TableUpdate<K, V> held;
+
+        List<Update<K, V>> ready(Optional<TableUpdate<K, V>> update, boolean isLast) {
+            List<Update<K, V>> ready = new ArrayList<>(2);
+            if (update.isPresent()) {
+                if (held != null) {
+                    ready.add(held);
+                }
+                held = update.get();
+            }
+            if (isLast && held != null) {
+                ready.add(held.asEnd());
+                held = null;
+            }
+            return ready;
+        }
     }
 
     private static boolean isGap(Throwable failure) {
@@ -78,7 +101,7 @@ public final class TableFollower<K, V> {
 
     /** Decodes the value only if the key is wanted. */
     @SuppressWarnings("unchecked") // The types are those of the table.
-    private Optional<Update<K, V>> update(
+    private Optional<TableUpdate<K, V>> update(
             TopicStream.Numbered next, @Nullable StreamPosition position, Predicate<byte[]> isWanted) {
         return Json.readStart(JsonMessage.bytesOf(next.change()), in -> {
             K key = (K) key(in);
@@ -105,7 +128,7 @@ public final class TableFollower<K, V> {
     }
 
     private Update<K, V> marker(Update.Kind kind, @Nullable StreamPosition position) {
-        return new TableUpdate<>(types, kind, null, null, false, position);
+        return new TableUpdate<K, V>(types, kind, null, null, false, null).at(position, kind == Update.Kind.SYNCED);
     }
 
     /** One pass from a reset on. Its changes are looked at only after its last page. */
@@ -122,6 +145,9 @@ public final class TableFollower<K, V> {
 
         private long newestNumber;
 
+        /** Whether a change was buffered whose transaction has not ended. */
+        private boolean isWithinTransaction;
+
         /** The number of the change after which the copy is complete; negative until the last page was read. */
         private long syncedAfter = -1;
 
@@ -131,7 +157,7 @@ public final class TableFollower<K, V> {
             return page(range.from()).flatMapMany(first -> {
                 StreamPosition start = stream.positionAt(first.head());
                 // The watch begins at once, because a member keeps its changes only for so long.
-                return stream.readAhead(start, this::buffer)
+                return stream.readAhead(start, this::buffer, this::mayNarrow)
                         .publish(
                                 changes -> Flux.concat(
                                         Mono.just(marker(Update.Kind.RESET, null)),
@@ -147,13 +173,20 @@ public final class TableFollower<K, V> {
         private synchronized boolean buffer(TopicStream.Numbered next) {
             newestNumber = next.position().number();
             boolean isNeeded = newestNumber == syncedAfter
+                    || (isWithinTransaction && next.isLast())
                     || range.contains(Json.readStart(
                             JsonMessage.bytesOf(next.change()),
                             in -> types.keys().encode(key(in))));
+            isWithinTransaction = !next.isLast() && (isWithinTransaction || isNeeded);
             if (isNeeded && syncedAfter < 0) {
                 buffered.add(newestNumber);
             }
             return isNeeded;
+        }
+
+        private synchronized boolean mayNarrow(long number) {
+            return syncedAfter >= 0
+                    && number >= Objects.requireNonNull(lastPage).number();
         }
 
         private synchronized long chooseSyncedAfter(long first, long last) {
@@ -165,17 +198,22 @@ public final class TableFollower<K, V> {
             StreamPosition last = Objects.requireNonNull(lastPage);
             long after = chooseSyncedAfter(start.number(), last.number());
             Update<K, V> synced = marker(Update.Kind.SYNCED, last);
+            TransactionEnds ends = new TransactionEnds();
             Flux<Update<K, V>> updates = changes.concatMapIterable(
                     next -> {
                         long number = next.position().number();
-                        Optional<Update<K, V>> news = update(
+                        Optional<TableUpdate<K, V>> news = update(
                                 next,
                                 number > last.number() ? next.position() : null,
                                 key -> range.contains(key)
                                         && number
                                                 > Objects.requireNonNull(readAt.floorEntry(key))
                                                         .getValue());
-                        return Stream.concat(news.stream(), number == after ? Stream.of(synced) : Stream.empty())
+                        if (number > last.number()) {
+                            return ends.ready(news, next.isLast());
+                        }
+                        return Stream.<Update<K, V>>concat(
+                                        news.stream(), number == after ? Stream.of(synced) : Stream.empty())
                                 .toList();
                     },
                     1);

@@ -21,10 +21,24 @@ final class TableUpdate<K, V> implements Update<K, V> {
     /** A {@link StreamPosition} or {@link ShardPositions}. Its text is made only on demand. */
     private final @Nullable Object position;
 
+    private final boolean endsTransaction;
+
     record Types(KeyType keys, JsonType values) {}
 
     TableUpdate(
             Types types, Kind kind, @Nullable K key, @Nullable V value, boolean isExpired, @Nullable Object position) {
+        this(types, kind, key, value, isExpired, position, false);
+    }
+
+    private TableUpdate(
+            Types types,
+            Kind kind,
+            @Nullable K key,
+            @Nullable V value,
+            boolean isExpired,
+            @Nullable Object position,
+            boolean endsTransaction) {
+        this.endsTransaction = endsTransaction;
         this.types = types;
         this.kind = kind;
         this.key = key;
@@ -33,8 +47,17 @@ final class TableUpdate<K, V> implements Update<K, V> {
         this.position = position;
     }
 
-    Update<K, V> at(@Nullable ShardPositions positions) {
-        return new TableUpdate<>(types, kind, key, value, isExpired, positions);
+    Update<K, V> at(@Nullable Object otherPosition, boolean isEnd) {
+        return new TableUpdate<>(types, kind, key, value, isExpired, otherPosition, isEnd);
+    }
+
+    Update<K, V> asEnd() {
+        return at(position, true);
+    }
+
+    @Override
+    public boolean endsTransaction() {
+        return endsTransaction;
     }
 
     @Override

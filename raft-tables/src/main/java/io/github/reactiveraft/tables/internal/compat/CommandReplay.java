@@ -197,8 +197,8 @@ public final class CommandReplay {
             if (effect instanceof PendingTransaction.Write write
                     && write.table().topic() != null) {
                 StoredRow row = write.row();
-                watchers.accept(
-                        state.change(write.table().topic(), write.keyJson(), row == null ? null : row.value(), false));
+                watchers.accept(state.change(
+                        write.table().topic(), write.keyJson(), null, row == null ? null : row.value(), false));
             } else if (effect instanceof PendingTransaction.Emission event) {
                 String topic = event.type().topic();
                 watchers.accept(Changes.event(topic, state.countChange(topic), event.json()));
@@ -250,7 +250,7 @@ public final class CommandReplay {
             String topic = table.topic();
             if (topic != null) {
                 byte[] key = table.keys().toJson(row.key());
-                watchers.accept(state.change(topic, key, null, true));
+                watchers.accept(state.change(topic, key, null, null, true));
             } else if (table.table().equals(Definition.TIMERS)) {
                 portionBytes += row.byteCount();
                 fire(table, row);

@@ -1,10 +1,14 @@
 package io.github.reactiveraft.tables.internal.json;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
  * Collects the elements of a schema. Each has a name and a description, such as {@code Seat.price} and {@code int}. The
@@ -45,6 +49,21 @@ public final class Elements {
         }
         described.put(name, description);
         return known == null;
+    }
+
+    /** The records among its types. */
+    public List<Class<?>> records() {
+        return types.values().stream().filter(Class::isRecord).toList();
+    }
+
+    /** The schema elements of those components of its records that a rule names. */
+    public Set<String> fields(BiPredicate<Class<?>, String> isNamed) {
+        Set<String> fields = new TreeSet<>();
+        types.forEach((name, type) -> Stream.ofNullable(type.getRecordComponents())
+                .flatMap(Stream::of)
+                .filter(component -> isNamed.test(type, component.getName()))
+                .forEach(component -> fields.add(name + "." + Names.of(component, component.getName()))));
+        return fields;
     }
 
     public SortedMap<String, String> toMap() {

@@ -61,6 +61,28 @@ public final class Json {
 
     private Json() {}
 
+    /** Throws {@link IllegalStateException} if this version of Jackson cannot read all that it writes. */
+    public static void requireSoundJackson() {
+        String emoji = Character.toString(0x1F44D);
+        byte[] json =
+                write(out -> out.writeStartObject().writeName(emoji).writeNull().writeEndObject());
+        try {
+            if (emoji.equals(readStart(json, JsonParser::nextName))) {
+                return;
+            }
+        } catch (InvalidValueException unreadable) {
+            throw unsoundJackson(unreadable);
+        }
+        throw unsoundJackson(null);
+    }
+
+    private static IllegalStateException unsoundJackson(@Nullable Throwable cause) {
+        return new IllegalStateException(
+                "Jackson " + FACTORY.version()
+                        + " cannot read a map with an emoji as a key, so a service would lose rows: use jackson-core 3.1 or later. In Spring Boot, set the property jackson-bom.version",
+                cause);
+    }
+
     /** The bytes that the writer produces. Throws {@link InvalidValueException}. */
     public static byte[] write(Consumer<JsonGenerator> writer) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(0);

@@ -74,7 +74,8 @@ public abstract class JsonType {
 
     /** Throws {@link InvalidValueException}. */
     public final byte[] encode(@Nullable Object value, Scope scope) {
-        byte[] plain = value != null && scope.hidden().isEmpty() ? encodePlain(value) : null;
+        byte[] plain =
+                value != null && scope.hidesNothing() && scope.form() != Scope.Form.WEB ? encodePlain(value) : null;
         return plain == null ? encodeAny(value, scope) : plain;
     }
 
@@ -101,13 +102,13 @@ public abstract class JsonType {
     }
 
     public final Object decode(byte[] json, Scope scope) {
-        Object plain = scope.hidden().isEmpty() ? decodePlain(json, false) : null;
+        Object plain = scope.hidesNothing() ? decodePlain(json, false) : null;
         return plain == null ? Json.read(json, in -> readNamed(in, scope)) : plain;
     }
 
     /** Reads the value in <code>{"name": value}</code>. Throws {@link InvalidValueException}. */
     public final Object decodeTagged(byte[] json, Scope scope) {
-        Object plain = scope.hidden().isEmpty() ? decodePlain(json, true) : null;
+        Object plain = scope.hidesNothing() ? decodePlain(json, true) : null;
         return plain == null ? decodeAnyTagged(json, scope) : plain;
     }
 

@@ -11,6 +11,8 @@ import java.time.LocalTime;
 import java.time.Year;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
+import java.util.Currency;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiConsumer;
@@ -34,6 +36,10 @@ final class KeyFormats {
     private static final Map<Class<?>, KeyFormat> ALL = Map.ofEntries(
             Map.entry(String.class, STRING),
             Map.entry(byte[].class, new KeyFormat((value, out) -> putBytes((byte[]) value, out), KeyFormats::getBytes)),
+            Map.entry(Currency.class, STRING.map(Object::toString, text -> Currency.getInstance((String) text))),
+            Map.entry(
+                    Locale.class,
+                    STRING.map(value -> Scalars.tagOf((Locale) value), text -> Locale.forLanguageTag((String) text))),
             Map.entry(Long.class, LONG),
             Map.entry(BigDecimal.class, DECIMAL),
             Map.entry(

@@ -38,6 +38,9 @@ final class MapType extends JsonType {
         out.writeStartObject();
         for (Map.Entry<?, ?> entry : sorted.values()) {
             String name = limited(keys.format(entry.getKey(), scope));
+            if (scope.hidesKey(name)) {
+                continue;
+            }
             out.writeName(name);
             try {
                 values.write(entry.getValue(), out, scope);
@@ -56,6 +59,10 @@ final class MapType extends JsonType {
         Map<Object, Object> map = new LinkedHashMap<>();
         for (String name = in.nextName(); name != null; name = in.nextName()) {
             in.nextToken();
+            if (scope.hidesKey(name)) {
+                in.skipChildren();
+                continue;
+            }
             try {
                 if (map.put(keys.parse(limited(name), scope), values.read(in, scope)) != null) {
                     throw new InvalidValueException("the key occurs twice");

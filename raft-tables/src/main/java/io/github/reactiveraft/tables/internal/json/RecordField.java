@@ -51,14 +51,15 @@ record RecordField(
         }
         Object value = valueOf(record);
         boolean isAbsent = value == null || Objects.equals(type.absent(), value);
-        if (isOptionalIn(scope) && (isAbsent || Objects.deepEquals(value, fallback))) {
+        if (isOptionalIn(scope)
+                && (isAbsent || (scope.form() != Scope.Form.WEB && Objects.deepEquals(value, fallback)))) {
             return;
         }
         if (isAbsent && !isRequired) {
             throw InvalidValueException.notInForce(element + Elements.DEFAULT);
         }
         out.writeName(name);
-        type.write(value, out, scope);
+        type.write(value, out, scope.within(element));
     }
 
     /** See {@link JsonType#writePlain}. */

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.tables.internal.json;
 
 import java.lang.invoke.MethodHandle;
+import java.lang.reflect.Array;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -80,8 +81,7 @@ public final class RecordType extends JsonType {
         for (String name = in.nextName(); name != null; name = in.nextName()) {
             in.nextToken();
             Integer position = positions.get(name);
-            if (position == null
-                    || (!scope.isStrict() && scope.hides(fields.get(position).element()))) {
+            if (position == null || scope.skips(fields.get(position).element())) {
                 skipUnknown(name, in, scope);
             } else if (isSeen[position]) {
                 throw new InvalidValueException("the field '" + name + "' occurs twice");
@@ -140,15 +140,19 @@ public final class RecordType extends JsonType {
     private static @Nullable Object read(RecordField field, JsonParser in, Scope scope) {
         try {
             scope.require(field.element());
-            return in.hasToken(JsonToken.VALUE_NULL) ? null : field.type().read(in, scope);
+            return in.hasToken(JsonToken.VALUE_NULL) ? null : field.type().read(in, scope.within(field.element()));
         } catch (InvalidValueException invalid) {
             throw invalid.within("." + field.name());
         }
     }
 
-    private static @Nullable Object missing(RecordField field, Scope scope) {
+    private @Nullable Object missing(RecordField field, Scope scope) {
         if (field.isOptionalIn(scope)) {
             return field.fallback();
+        }
+        if (scope.form() == Scope.Form.WEB && scope.hides(field.element())) {
+            // Null or zero, as from Jackson. The application sets it.
+            return Array.get(Array.newInstance(type.getRecordComponents()[field.position()].getType(), 1), 0);
         }
         throw field.isRequired()
                 ? new InvalidValueException("the field is missing").within("." + field.name())

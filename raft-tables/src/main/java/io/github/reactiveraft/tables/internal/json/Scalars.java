@@ -3,6 +3,7 @@ package io.github.reactiveraft.tables.internal.json;
 import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.net.URI;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,10 +20,14 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.Base64;
+import java.util.Currency;
+import java.util.IllformedLocaleException;
 import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
@@ -42,6 +47,9 @@ final class Scalars {
             text("char", Character.class, Scalars::character, Object::toString),
             text("bytes", byte[].class, Base64.getDecoder()::decode, Base64.getEncoder()::encodeToString),
             text("UUID", UUID.class, Scalars::uuid, Object::toString),
+            text("Currency", Currency.class, Currency::getInstance, Object::toString),
+            text("Locale", Locale.class, Scalars::locale, Scalars::tagOf),
+            text("URI", URI.class, URI::create, Object::toString),
             literal("boolean", Boolean.class, Scalars::bool, (value, out) -> out.writeBoolean(value)),
             literal("byte", Byte.class, Byte::valueOf, (value, out) -> out.writeNumber(value.intValue())),
             literal("short", Short.class, Short::valueOf, (value, out) -> out.writeNumber(value.intValue())),
@@ -129,6 +137,23 @@ final class Scalars {
         return UUID.fromString(text);
     }
 
+    private static Locale locale(String tag) {
+        try {
+            return new Locale.Builder().setLanguageTag(tag).build();
+        } catch (IllformedLocaleException malformed) {
+            throw new IllegalArgumentException(malformed);
+        }
+    }
+
+    static String tagOf(Locale locale) {
+        String tag = locale.toLanguageTag();
+        if (!Locale.forLanguageTag(tag).equals(locale)) {
+            throw new InvalidValueException(
+                    "the locale " + locale + " has no language tag; make it with Locale.forLanguageTag");
+        }
+        return tag;
+    }
+
     private static YearMonth yearMonth(String text) {
         int dash = text.lastIndexOf('-');
         return YearMonth.of(
@@ -142,7 +167,7 @@ final class Scalars {
         return number;
     }
 
-    private static BigDecimal decimal(String text) {
+    static BigDecimal decimal(String text) {
         if (text.length() > 2 * MAX_DIGITS) {
             throw tooManyDigits();
         }
@@ -200,25 +225,42 @@ final class Scalars {
 
         @Override
         Object parse(String text, Scope scope) {
+            return parse(text, UnaryOperator.identity(), scope.form() != Scope.Form.EXACT);
+        }
+
+        private Object parse(String text, UnaryOperator<String> rewrite, boolean triesOtherForms) {
             try {
-                return parse.apply(text);
+                return parse.apply(rewrite.apply(text));
             } catch (InvalidValueException explained) {
                 throw explained;
             } catch (IllegalArgumentException | DateTimeException | ArithmeticException malformed) {
+                if (triesOtherForms) {
+                    return parse(text, other -> OtherForms.rewritten(type, other), false);
+                }
                 throw new InvalidValueException(
                         InvalidValueException.Kind.MALFORMED,
-                        InvalidValueException.quoted(text) + " is not a valid " + name(),
+                        InvalidValueException.quoted(text) + " is not a valid " + name() + OtherForms.example(type),
                         malformed);
             }
         }
 
         @Override
         void writeValue(Object value, JsonGenerator out, Scope scope) {
-            if (literal == null || isWrittenExactly(scope)) {
+            if (literal == null
+                    || isWrittenExactly(scope)
+                    || (scope.form() == Scope.Form.WEB && isRoundedByBrowsers(value))) {
                 super.writeValue(value, out, scope);
             } else {
                 literal.accept(type.cast(value), out);
             }
+        }
+
+        private static boolean isRoundedByBrowsers(Object value) {
+            if (!(value instanceof Long || value instanceof BigInteger || value instanceof BigDecimal)) {
+                return false;
+            }
+            BigDecimal number = new BigDecimal(value.toString()).stripTrailingZeros();
+            return number.abs().compareTo(OtherForms.MAX_EXACT) >= 0 || (number.scale() > 0 && number.precision() > 15);
         }
 
         /** A number may also come as a string, because JavaScript has no exact numbers above 2^53. */
@@ -259,7 +301,7 @@ final class Scalars {
                 return number == null || number != number.intValue() ? null : Integer.valueOf(number.intValue());
             }
             String text = in.literal();
-            return text == null ? null : parse(text, Scope.LENIENT);
+            return text == null ? null : parse(text, Scope.EXACT);
         }
 
         @Override

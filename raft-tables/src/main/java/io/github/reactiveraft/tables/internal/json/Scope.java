@@ -1,6 +1,9 @@
 package io.github.reactiveraft.tables.internal.json;
 
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Which parts of this release's types a value may use. A member accepts only commands that every member could read, and
@@ -8,8 +11,23 @@ import java.util.Set;
  *
  * @param hidden the schema elements that this release has, but the schema in force does not
  * @param isStrict whether a reader refuses unknown and hidden fields; otherwise it skips them
+ * @param hiddenWithin for some fields, what else is hidden in their values: elements, and keys of maps in brackets
  */
-public record Scope(Set<String> hidden, boolean isStrict) {
+public record Scope(Set<String> hidden, boolean isStrict, Form form, Map<String, Set<String>> hiddenWithin) {
+
+    /** Who else reads or writes the JSON. */
+    public enum Form {
+        /** Members of release 0.3, which read only what they would write. */
+        EXACT,
+        /** Any program. */
+        ANY,
+        /**
+         * Browsers. They get defaults too, and large numbers as strings. What they send for hidden fields is dropped.
+         */
+        WEB
+    }
+
+    static final Scope EXACT = new Scope(Set.of(), false, Form.EXACT, Map.of());
 
     /** For stored data and results, which may have fields of other releases. */
     public static final Scope LENIENT = new Scope(Set.of(), false);
@@ -19,6 +37,39 @@ public record Scope(Set<String> hidden, boolean isStrict) {
 
     /** For a hash of a value, which must not depend on how a version of Jackson writes floating-point numbers. */
     public static final Scope CANONICAL = new Scope(Set.of("decimal floating point"), false);
+
+    public Scope(Set<String> hidden, boolean isStrict) {
+        this(hidden, isStrict, Form.ANY, Map.of());
+    }
+
+    public Scope in(Form other) {
+        return new Scope(hidden, isStrict, other, hiddenWithin);
+    }
+
+    /** The scope for the value of a field. */
+    Scope within(String field) {
+        Set<String> more = hiddenWithin.isEmpty() ? null : hiddenWithin.get(field);
+        return more == null
+                ? this
+                : new Scope(
+                        Stream.concat(hidden.stream(), more.stream()).collect(Collectors.toUnmodifiableSet()),
+                        isStrict,
+                        form,
+                        hiddenWithin);
+    }
+
+    boolean hidesNothing() {
+        return hidden.isEmpty() && hiddenWithin.isEmpty();
+    }
+
+    boolean hidesKey(String key) {
+        return form == Form.WEB && hides("[" + key + "]");
+    }
+
+    /** Whether a reader passes over a field. */
+    boolean skips(String element) {
+        return (!isStrict || form == Form.WEB) && hides(element);
+    }
 
     public boolean hides(String element) {
         return !hidden.isEmpty() && hidden.contains(element);

@@ -41,7 +41,7 @@ abstract class TextualType extends JsonType {
     @Nullable
     Object readPlain(PlainReader in) {
         String text = in.text();
-        return text == null ? null : parse(text, Scope.LENIENT);
+        return text == null ? null : parse(text, Scope.EXACT);
     }
 
     @Override

@@ -146,8 +146,8 @@ public final class TypeMapper {
     private static IllegalArgumentException unsupported(Type type) {
         return new IllegalArgumentException(
                 type.getTypeName() + " is not supported; use a record, a sealed interface of"
-                        + " records, an enum, List, Set, Map, Optional, String, a primitive, byte[], BigDecimal, BigInteger, UUID"
-                        + " or a value of java.time");
+                        + " records, an enum, List, Set, Map, Optional, String, a primitive, byte[], BigDecimal, BigInteger, UUID,"
+                        + " Currency, Locale, URI or a value of java.time");
     }
 
     private RecordType record(List<?> id, Class<?> type, List<JsonType> arguments) {

@@ -51,7 +51,9 @@ record CommandCheck(Binding binding, boolean logsWrites) {
     /** Runs the constructors and validators of a command without a key, and returns it. */
     Object read(byte[] json) {
         try {
-            Object command = handler(Json.tagOf(json)).signature().read(json, binding.scope());
+            Object command = handler(Json.tagOf(json))
+                    .signature()
+                    .read(json, logsWrites ? binding.scope() : binding.scope().in(Scope.Form.EXACT));
             binding.definition().requireOwnShard(command);
             binding.definition().validators().forEach(check -> check.accept(command));
             return command;

@@ -176,7 +176,11 @@ final class QueryRunner {
         }
         ServiceState.Topic latest = state.topic(topic);
         return new BuiltIn.Head(
-                state.position().history(), state.position().index(), latest.number(), latest.changedAt());
+                state.position().history(),
+                state.position().index(),
+                latest.number(),
+                latest.changedAt(),
+                state.log().isPresent());
     }
 
     /** It includes expired rows until they are removed, because followers will get that change. */

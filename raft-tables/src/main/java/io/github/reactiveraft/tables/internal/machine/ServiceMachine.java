@@ -8,6 +8,8 @@ import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.Wakeup;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.Transaction;
+import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.json.RecordType;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
@@ -22,6 +24,7 @@ import io.github.reactiveraft.tables.internal.store.StoredState;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -86,6 +89,7 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
     }
 
     public ServiceMachine(Definition definition, Replay replay) {
+        Json.requireSoundJackson();
         this.definition = definition;
         this.replay = replay;
         this.state = empty();
@@ -101,6 +105,11 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
         this.inspector = inspector;
         execution.inspectWith(inspector);
         failures.alsoTell(inspector::onFailure);
+    }
+
+    /** The record of a declared refusal, by its stored name; null if there is none. */
+    public @Nullable RecordType refusal(String name) {
+        return definition.refusal(name);
     }
 
     /** For the test kit: a transaction on the present state that is never committed. */
@@ -277,7 +286,7 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
 
     @Override
     public StoredState<ServiceMessage, ServiceMessage> storedState() {
-        return new ServiceOnDisk(this, definition);
+        return new ServiceOnDisk(this, definition, new AtomicBoolean());
     }
 
     ServiceState state() {

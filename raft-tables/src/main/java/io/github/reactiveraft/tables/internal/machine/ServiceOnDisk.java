@@ -11,6 +11,7 @@ import io.github.reactiveraft.tables.internal.store.KeyValues;
 import io.github.reactiveraft.tables.internal.store.StoreHeader;
 import io.github.reactiveraft.tables.internal.store.StoredState;
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -19,7 +20,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Keeps the tables of a service in a store. */
-record ServiceOnDisk(ServiceMachine machine, Definition definition)
+record ServiceOnDisk(ServiceMachine machine, Definition definition, AtomicBoolean hasRewritten)
         implements StoredState<ServiceMessage, ServiceMessage> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServiceOnDisk.class);
@@ -42,6 +43,9 @@ record ServiceOnDisk(ServiceMachine machine, Definition definition)
 
     /** The store may come from a release with other indexes. */
     private DiskTable indexed(String name, @Nullable TableDefinition table, DiskTable saved) {
+        if (saved.size() > 0 && !saved.indexes().equals(ServiceState.indexesOf(table))) {
+            hasRewritten.set(true);
+        }
         AtomicLong count = new AtomicLong();
         return saved.indexed(ServiceState.indexesOf(table), row -> {
             if (count.getAndIncrement() % PROGRESS_ROWS == 0) {
@@ -54,6 +58,11 @@ record ServiceOnDisk(ServiceMachine machine, Definition definition)
             }
             return ServiceState.row(table, row.key(), row.value(), row.expiresAt());
         });
+    }
+
+    @Override
+    public boolean takeWishForCheckpoint() {
+        return hasRewritten.getAndSet(false);
     }
 
     @Override

@@ -287,9 +287,12 @@ public final class ServiceState {
     }
 
     /** Counts a change of a row, and returns it for watchers. The value is null for a removal. */
-    public JsonMessage change(String topic, byte[] key, byte @Nullable [] value, boolean isExpired) {
+    public JsonMessage change(
+            String topic, byte[] key, byte @Nullable [] sortable, byte @Nullable [] value, boolean isExpired) {
         long number = countChange(topic);
-        return value == null ? Changes.removal(topic, number, key, isExpired) : Changes.put(topic, number, key, value);
+        return value == null
+                ? Changes.removal(topic, number, key, sortable, isExpired)
+                : Changes.put(topic, number, key, sortable, value);
     }
 
     /**

@@ -122,7 +122,7 @@ public class StateView implements View {
     @Override
     public final <K, V> Page<K, V> page(RowSource<K, V> source, Range range, int limit) {
         if (limit < 1) {
-            throw new Refusal("The limit of a page must be at least 1, but is " + limit);
+            throw new Refusal(RangeSpec.BAD_LIMIT + limit);
         }
         TableDefinition table = tableOf(source);
         List<Row<K, V>> rows = new ArrayList<>();

@@ -177,7 +177,7 @@ final class Writes {
                 : ServiceState.row(state.definition().table(table), old == null ? key : old.key(), value, in.getLong());
         state.install(table, data.replace(old, row));
         if (keyJson.length > 0) {
-            context.emit(state.change(Changes.tableTopic(table), keyJson, value, kind == EXPIRE));
+            context.emit(state.change(Changes.tableTopic(table), keyJson, key, value, kind == EXPIRE));
         }
     }
 

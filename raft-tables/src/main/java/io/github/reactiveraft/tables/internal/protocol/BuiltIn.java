@@ -126,7 +126,12 @@ public final class BuiltIn {
      * @param number of the topic's latest change, or 0
      * @param changedAt the index of that change, or 0
      */
-    public record Head(String history, long index, long number, long changedAt) {}
+    public record Head(
+            String history,
+            long index,
+            long number,
+            long changedAt,
+            @Default("false") boolean hasRanges) {}
 
     /**
      * Asks for rows in the order of their keys. It is answered with {@link Rows}.

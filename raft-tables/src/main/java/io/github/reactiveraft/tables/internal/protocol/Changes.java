@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Json;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 
 /**
@@ -32,17 +33,20 @@ public final class Changes {
         return "event/" + type;
     }
 
-    public static JsonMessage put(String topic, long number, byte[] key, byte[] value) {
-        return new JsonMessage(Json.concat(start(topic, number), KEY, key, VALUE), value);
+    public static JsonMessage put(String topic, long number, byte[] key, byte @Nullable [] sortable, byte[] value) {
+        return new JsonMessage(Json.concat(start(topic, number), KEY, key, VALUE), value, sortable);
     }
 
-    public static JsonMessage removal(String topic, long number, byte[] key, boolean isExpired) {
+    public static JsonMessage removal(
+            String topic, long number, byte[] key, byte @Nullable [] sortable, boolean isExpired) {
         return new JsonMessage(
-                Json.concat(start(topic, number), KEY, key, Json.utf8(",\"expired\":" + isExpired + "}")));
+                Json.concat(start(topic, number), KEY, key, Json.utf8(",\"expired\":" + isExpired + "}")),
+                null,
+                sortable);
     }
 
     public static JsonMessage event(String topic, long number, byte[] value) {
-        return new JsonMessage(Json.concat(start(topic, number), VALUE), value);
+        return new JsonMessage(Json.concat(start(topic, number), VALUE), value, null);
     }
 
     private static byte[] start(String topic, long number) {

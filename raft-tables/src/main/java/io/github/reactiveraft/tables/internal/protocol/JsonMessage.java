@@ -46,6 +46,9 @@ public final class JsonMessage implements ServiceMessage {
 
     private final byte @Nullable [] lastValue;
 
+    /** The sortable key of a changed row, on the member that has applied it; no part of the message. */
+    private final byte @Nullable [] key;
+
     /** The codecs of every service. */
     public static class JsonCodecs implements Codecs<ServiceMessage, ServiceMessage, ServiceMessage> {
 
@@ -68,17 +71,22 @@ public final class JsonMessage implements ServiceMessage {
         public String topicOf(ServiceMessage change) {
             return Changes.topicOf(of(change).start);
         }
+
+        @Override
+        public byte @Nullable [] keyOf(ServiceMessage change) {
+            return of(change).key;
+        }
     }
 
     public JsonMessage(byte[] bytes) {
-        this.start = bytes;
-        this.lastValue = null;
+        this(bytes, null, null);
     }
 
     /**
      * An object that shares the value of its last field. Each member keeps each change, which few are ever asked for.
      */
-    JsonMessage(byte[] start, byte[] lastValue) {
+    JsonMessage(byte[] start, byte @Nullable [] lastValue, byte @Nullable [] key) {
+        this.key = key;
         this.start = start;
         this.lastValue = lastValue;
     }

@@ -24,6 +24,19 @@ import org.jspecify.annotations.Nullable;
 public record RangeSpec(
         List<Object> prefix, List<Bound> bounds, @Nullable String cursor, boolean isDescending) implements Range {
 
+    /** Begins the message of a refusal. */
+    public static final String BAD_LIMIT = "The limit of a page must be at least 1, but is ";
+
+    private static final String BAD_CURSOR = " is not the cursor of a page of this range";
+
+    /** Whether the request for a page is at fault, and not the state. */
+    public static boolean isBadPage(Refusal refusal) {
+        return refusal.reason(Refusal.Message.class)
+                .map(Refusal.Message::text)
+                .filter(text -> text.endsWith(BAD_CURSOR) || text.startsWith(BAD_LIMIT))
+                .isPresent();
+    }
+
     /** A bound. Its function takes the range so far, and the bytes of the prefix followed by the parts. */
     public record Bound(List<Object> parts, BiFunction<KeyRange, byte[], KeyRange> narrow) {}
 
@@ -97,7 +110,7 @@ public record RangeSpec(
         byte[] checked = isBase64 ? Base64.getUrlDecoder().decode(cursor) : new byte[Integer.BYTES];
         byte[] last = Arrays.copyOfRange(checked, Integer.BYTES, checked.length);
         if (!cursor.equals(cursorOf(source, encode, last))) {
-            throw new Refusal(InvalidValueException.quoted(cursor) + " is not the cursor of a page of this range");
+            throw new Refusal(InvalidValueException.quoted(cursor) + BAD_CURSOR);
         }
         return isDescending ? range.before(last) : range.after(last);
     }

@@ -64,11 +64,16 @@ public final class DiskTable implements TableData {
     public static DiskTable open(KeyValues saved, String name) {
         TableLayout layout = new TableLayout(name);
         StoreVersion store = new StoreVersion(saved, EmptyRanges.decode(saved.get(layout.emptyRangesKey())));
-        return new DiskTable(layout, store, Summary.decode(saved.get(layout.summaryKey())), findExpiry(layout, store));
+        return new DiskTable(
+                layout,
+                store,
+                Summary.decode(saved.get(layout.summaryKey())),
+                findExpiry(layout, store, Long.MIN_VALUE));
     }
 
-    private static long findExpiry(TableLayout layout, StoreVersion store) {
-        Iterator<Map.Entry<byte[], byte[]>> first = store.scan(layout.expiries(), false);
+    /** @param earliest no row expires before; the scan then need not step over those that have expired */
+    private static long findExpiry(TableLayout layout, StoreVersion store, long earliest) {
+        Iterator<Map.Entry<byte[], byte[]>> first = store.scan(layout.expiries(earliest), false);
         return first.hasNext() ? layout.expiryIn(first.next().getKey()) : SortedRows.NEVER;
     }
 
@@ -76,6 +81,11 @@ public final class DiskTable implements TableData {
     public void save(KeyValueStore target) {
         target.put(layout.summaryKey(), summary.encode());
         target.put(layout.emptyRangesKey(), store.empty().encode());
+    }
+
+    /** Describes the indexes for which the rows have their keys. */
+    public String indexes() {
+        return summary.indexes();
     }
 
     /** This table in a copy of its store. */
@@ -126,7 +136,7 @@ public final class DiskTable implements TableData {
 
     @Override
     public Collection<StoredRow> byExpiry() {
-        return rows(layout.expiries(), false, this::referenced);
+        return rows(layout.expiries(nextExpiry), false, this::referenced);
     }
 
     private Collection<StoredRow> rows(
@@ -166,7 +176,7 @@ public final class DiskTable implements TableData {
                 layout,
                 changed,
                 summary.plus(-1, old).plus(1, next),
-                wasFirst ? findExpiry(layout, changed) : Math.min(nextExpiry, expiry));
+                wasFirst ? findExpiry(layout, changed, nextExpiry) : Math.min(nextExpiry, expiry));
     }
 
     private static StoreVersion move(StoreVersion store, byte @Nullable [] from, byte @Nullable [] to, StoredRow row) {

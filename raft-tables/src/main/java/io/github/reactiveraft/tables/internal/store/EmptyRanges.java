@@ -24,9 +24,14 @@ record EmptyRanges(TreePMap<byte[], Gap> gaps) {
     private static final int MAX_COUNT = 1_024;
     private static final int MAX_KEY_BYTES = 1_024;
 
-    /** @param stamp grows with each removal, so that the ranges that have not grown for longest are forgotten first */
+    /**
+     * The ranges that have grown lately are kept, and those that have taken the most keys.
+     *
+     * @param stamp grows with each removal
+     * @param weight about how many removed keys it has
+     */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    record Gap(byte[] from, byte[] before, long stamp) {}
+    record Gap(byte[] from, byte[] before, long stamp, long weight) {}
 
     /** The last range that begins at this key or before it. */
     @Nullable
@@ -60,10 +65,12 @@ record EmptyRanges(TreePMap<byte[], Gap> gaps) {
         Gap lower = upTo(key);
         Gap upper = after(key);
         byte[] from = lower != null && joins(lower.before(), key, isEmpty) ? lower.from() : key;
+        long weight = 1 + (lower == null || Arrays.equals(from, key) ? 0 : lower.weight());
         if (upper != null && joins(next, upper.from(), isEmpty)) {
-            return new EmptyRanges(gaps.minus(upper.from())).plus(new Gap(from, upper.before(), stamp));
+            return new EmptyRanges(gaps.minus(upper.from()))
+                    .plus(new Gap(from, upper.before(), stamp, weight + upper.weight()));
         }
-        return isEmpty == null && Arrays.equals(from, key) ? this : plus(new Gap(from, next, stamp));
+        return isEmpty == null && Arrays.equals(from, key) ? this : plus(new Gap(from, next, stamp, weight));
     }
 
     private static boolean joins(byte[] from, byte[] before, @Nullable Predicate<KeyRange> isEmpty) {
@@ -77,9 +84,15 @@ record EmptyRanges(TreePMap<byte[], Gap> gaps) {
         if (gap == null || KeyRange.ORDER.compare(key, gap.before()) >= 0) {
             return this;
         }
+        // A scan from the start meets the lower part first.
+        boolean hasLowerPart = !Arrays.equals(gap.from(), key);
         return new EmptyRanges(gaps.minus(gap.from()))
-                .plus(new Gap(gap.from(), key, gap.stamp()))
-                .plus(new Gap(Arrays.copyOf(key, key.length + 1), gap.before(), gap.stamp()));
+                .plus(new Gap(gap.from(), key, gap.stamp(), gap.weight()))
+                .plus(new Gap(
+                        Arrays.copyOf(key, key.length + 1),
+                        gap.before(),
+                        gap.stamp(),
+                        hasLowerPart ? 1 : gap.weight()));
     }
 
     private EmptyRanges plus(Gap gap) {
@@ -93,14 +106,17 @@ record EmptyRanges(TreePMap<byte[], Gap> gaps) {
                         ? more
                         : more.minusAll(more.values().stream()
                                 .sorted(Comparator.comparingLong(Gap::stamp))
+                                .limit(MAX_COUNT / 2)
+                                .sorted(Comparator.comparingLong(Gap::weight))
                                 .limit(MAX_COUNT / 4)
                                 .map(Gap::from)
                                 .toList()));
     }
 
-    /** For each range, its two keys, each after its length u16. */
+    /** For each range, the lightest first, its two keys, each after its length u16. */
     byte[] encode() {
         List<byte[]> keys = gaps.values().stream()
+                .sorted(Comparator.comparingLong(Gap::weight))
                 .flatMap(gap -> Stream.of(gap.from(), gap.before()))
                 .toList();
         ByteBuffer out = ByteBuffer.allocate(
@@ -112,7 +128,7 @@ record EmptyRanges(TreePMap<byte[], Gap> gaps) {
     static EmptyRanges decode(byte @Nullable [] saved) {
         EmptyRanges ranges = NONE;
         for (ByteBuffer in = ByteBuffer.wrap(saved == null ? new byte[0] : saved); in.hasRemaining(); ) {
-            ranges = ranges.plus(new Gap(key(in), key(in), 0));
+            ranges = ranges.plus(new Gap(key(in), key(in), 0, ranges.gaps.size() + 1L));
         }
         return ranges;
     }

@@ -27,6 +27,11 @@ public interface StoredState<Q, R> {
     /** Writes to the store what is only on the heap, because a checkpoint follows. */
     void save(KeyValueStore store);
 
+    /** True once after a table was rewritten, as for a new index; from any thread. */
+    default boolean takeWishForCheckpoint() {
+        return false;
+    }
+
     /** Answers queries on another thread, from the present state, whose rows are these and do not change. */
     QueryView<Q, R> view(KeyValues rows);
 

@@ -74,8 +74,10 @@ final class TableLayout {
                         .put(row.key()));
     }
 
-    KeyRange expiries() {
-        return KeyRange.ALL.withPrefix(bytes(start('e', 0)));
+    KeyRange expiries(long earliest) {
+        return KeyRange.ALL
+                .withPrefix(bytes(start('e', 0)))
+                .from(bytes(start('e', Long.BYTES).putLong(earliest ^ Long.MIN_VALUE)));
     }
 
     long expiryIn(byte[] expiryKey) {

@@ -15,7 +15,7 @@ class ChangesTest {
     @Test
     void aChangeThatSharesItsValueIsLikeOneFromTheWire() {
         Codec<ServiceMessage> codec = ServiceMessage.codecs().resultCodec();
-        JsonMessage change = Changes.put("table/seats", 7, Json.utf8("12"), Json.utf8("\"Zoë\""));
+        JsonMessage change = Changes.put("table/seats", 7, Json.utf8("12"), null, Json.utf8("\"Zoë\""));
         byte[] encoded = codec.encode(change);
         ServiceMessage received = codec.decode(ByteBuffer.wrap(encoded));
 
