@@ -26,6 +26,7 @@ import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import io.github.reactiveraft.transport.rsocket.Tls;
+import io.github.reactiveraft.transport.rsocket.internal.TextFiles;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +35,6 @@ import java.util.Properties;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,10 +83,8 @@ public final class NodeConfig {
         settings.stringPropertyNames().forEach(name -> texts.put(name, settings.getProperty(name)));
         settings.forEach((name, value) -> texts.put(name.toString(), value.toString()));
         // Properties takes a byte order mark for a part of the first name, also if that line is empty or a comment.
-        texts.keySet().removeIf(name -> name.matches("(?s)\\uFEFF([#!].*)?"));
-        return of(texts.entrySet().stream()
-                .collect(Collectors.toMap(
-                        one -> one.getKey().replace("\uFEFF", ""), Map.Entry::getValue, (one, other) -> other)));
+        texts.keySet().removeIf(name -> TextFiles.strip(name).matches("(?s)([#!].*)?"));
+        return of(texts);
     }
 
     /**

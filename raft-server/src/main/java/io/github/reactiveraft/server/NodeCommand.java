@@ -143,6 +143,10 @@ final class NodeCommand extends RunCommand<NodeCommand.Service> {
                         .description("1 if changed tokens or roles cannot be used")
                         .tags(own)
                         .register(registry));
+        options.access()
+                .ifPresent(files -> node.monitor(() -> files.hasReloadFailed()
+                        ? Optional.of("cannot use the changed tokens or roles: its log says why")
+                        : Optional.empty()));
         return MonitoringServer.start(options.http(), node, registry)
                 .map(http -> new Service(
                         node,

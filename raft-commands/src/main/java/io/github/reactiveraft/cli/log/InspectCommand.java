@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Inspects the directory of a node. Errors are one line. */
-public abstract sealed class InspectCommand implements Callable<Integer> permits VerifyCommand, DumpCommand {
+public abstract sealed class InspectCommand implements Callable<Integer>
+        permits VerifyCommand, CompactCommand, DumpCommand {
 
     static final int SOUND = 0;
     static final int DAMAGED = 1;

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
         name = "log",
         description = "Looks into the directories of nodes that are not running.",
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = {VerifyCommand.class, DumpCommand.class, UnsafeRecoverCommand.class})
+        subcommands = {VerifyCommand.class, DumpCommand.class, CompactCommand.class, UnsafeRecoverCommand.class})
 public final class LogCommand {
 
     LogCommand() {}

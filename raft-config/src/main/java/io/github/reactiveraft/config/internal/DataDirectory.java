@@ -1,5 +1,6 @@
 package io.github.reactiveraft.config.internal;
 
+import io.github.reactiveraft.transport.rsocket.internal.TextFiles;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,9 +33,9 @@ public final class DataDirectory {
      * @throws IllegalArgumentException with the right form
      */
     public static Path of(String typed, String home) {
-        String path = typed.strip();
-        boolean isPlain =
-                path.equals(typed) && !path.matches("(?s)([\"'~$%]|[a-zA-Z][\\w+.-]+:).*|.*\\$\\{.*|" + MISREAD);
+        String path = TextFiles.strip(typed);
+        boolean isPlain = path.equals(typed)
+                && !path.matches("(?s)([\"'\u2018\u201C\u201E~$%]|[a-zA-Z][\\w+.-]+:).*|.*\\$\\{.*|" + MISREAD);
         if (!isPlain && isTakenLiterally(typed)) {
             LOG.warn(
                     "The data are in {}, because an earlier release took the directory {} literally. Stop the node, and move them",
@@ -81,7 +82,7 @@ public final class DataDirectory {
             return home + path.substring(1);
         }
         require(
-                !path.matches("(?s)[\"'~$%].*"),
+                !path.matches("(?s)[\"'\u2018\u201C\u201E~$%].*"),
                 "Only a shell would understand the beginning of " + path
                         + ": write the path without quotes and variables." + " If the name is meant, begin with ./");
         return path;
