@@ -116,6 +116,11 @@ final class DiskRows extends Table<Row> {
     }
 
     @Override
+    long digest() {
+        return rows.digest();
+    }
+
+    @Override
     void put(Row row) {
         replace(row.key(), row);
     }
@@ -163,7 +168,7 @@ final class DiskRows extends Table<Row> {
         return Schema.CODEC.read(ByteBuffer.wrap(row.value()), Row.class);
     }
 
-    private static StoredRow encode(byte[] key, Row row) {
+    static StoredRow encode(byte[] key, Row row) {
         byte[][] indexKeys = row.number() == 0 ? new byte[0][] : new byte[][] {numberKey(row.number())};
         return new StoredRow(key, Schema.CODEC.encode(row), row.expiresAt(), indexKeys);
     }

@@ -3,6 +3,7 @@ package io.github.reactiveraft.recipes;
 import io.github.reactiveraft.api.session.SubscriberHooks;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.reactivestreams.Publisher;
@@ -58,9 +59,9 @@ public final class FencedLock {
     /**
      * Waits for the lock as {@link #acquire} does, subscribes to the work, and releases when that ends or is cancelled.
      *
-     * <p>Only the work is under the lock, not the operators after the guard: put {@code publishOn} inside. A
-     * cancellation releases at once, though a blocking call of the work may still run. If the work must end first, add
-     * {@code cache()} after the guard.
+     * <p>Only the work is under the lock, not the operators after the guard: put {@code publishOn} inside. If a
+     * blocking call on one of Reactor's schedulers is cancelled, as by a timeout, the lock stays held until it has
+     * returned.
      *
      * @return the work's outcome, after the release; or {@link LeaseLostException} if the lease is lost first. The work
      *     is then cancelled before anybody else can hold, unless this process is paused
@@ -85,11 +86,20 @@ public final class FencedLock {
     }
 
     /**
-     * Like {@link #guard(Function)}, but waits as {@link #tryAcquire(Duration)} does. Empty if the work was not run.
+     * Like {@link #guard(Function)}, but waits as {@link #tryAcquire(Duration)} does. Empty if the work was not run, or
+     * has emitted nothing.
      */
     public <T> Mono<T> tryGuard(Duration longestWait, Function<Lease, ? extends Mono<T>> work) {
         return UserCodeBoundary.around(
                 guarded(() -> leases.atMost(longestWait), work).singleOrEmpty());
+    }
+
+    /** Like {@link #tryGuard(Duration, Function)}, but subscribes to {@code otherwise} if the work was not run. */
+    public <T> Mono<T> tryGuard(Duration longestWait, Function<Lease, ? extends Mono<T>> work, Mono<T> otherwise) {
+        return this.<Optional<T>>tryGuard(
+                        longestWait, lease -> work.apply(lease).singleOptional())
+                .switchIfEmpty(otherwise.singleOptional())
+                .flatMap(Mono::justOrEmpty);
     }
 
     private <T> Flux<T> guarded(Supplier<LeaseAcquirer.Waiting> waiting, Function<Lease, ? extends Publisher<T>> work) {

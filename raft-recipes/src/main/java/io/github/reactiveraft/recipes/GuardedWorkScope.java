@@ -2,8 +2,10 @@ package io.github.reactiveraft.recipes;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Exceptions;
 import reactor.core.scheduler.Schedulers;
@@ -84,6 +86,13 @@ final class GuardedWorkScope {
         return blocked;
     }
 
+    /** Those of this work, and of the work that it is a part of. */
+    private List<Lease> leases() {
+        return Stream.iterate(this, Objects::nonNull, scope -> scope.parent)
+                .flatMap(scope -> Stream.ofNullable(scope.lease))
+                .toList();
+    }
+
     private @Nullable Consumer<Throwable> failure() {
         return lease == null && parent != null ? parent.failure() : failure;
     }
@@ -94,6 +103,8 @@ final class GuardedWorkScope {
             return task;
         }
         return () -> {
+            List<Lease> leases = scope.leases();
+            leases.forEach(held -> held.tasks().enter(task));
             try {
                 run(scope, task);
             } catch (Error | RuntimeException thrown) {
@@ -103,6 +114,8 @@ final class GuardedWorkScope {
                 }
                 // The scheduler still ends the task, and reports it.
                 throw thrown;
+            } finally {
+                leases.forEach(held -> held.tasks().leave());
             }
         };
     }

@@ -25,6 +25,7 @@ final class HeapRows<R extends Row> extends Table<R> {
     private final Map<String, Tally> tallies = new HashMap<>();
 
     private long byteCount;
+    private long digest;
 
     @Override
     Optional<R> get(RowKey key) {
@@ -106,6 +107,7 @@ final class HeapRows<R extends Row> extends Table<R> {
         R old = rows.get(key);
         rows = rows.replace(old, row);
         count(key, 1, bytes(key, row));
+        digest += hash(key, row);
         forget(key, old);
         if (row.number() != 0) {
             byNumber.put(row.number(), row);
@@ -125,6 +127,7 @@ final class HeapRows<R extends Row> extends Table<R> {
     private void forget(RowKey key, @Nullable R row) {
         if (row != null) {
             count(key, -1, -bytes(key, row));
+            digest -= hash(key, row);
             byNumber.remove(row.number());
         }
     }
@@ -139,6 +142,15 @@ final class HeapRows<R extends Row> extends Table<R> {
     @Override
     long byteCount() {
         return byteCount;
+    }
+
+    private static long hash(RowKey key, Row row) {
+        return DiskRows.encode(key.toBytes(), row).hash();
+    }
+
+    @Override
+    long digest() {
+        return digest;
     }
 
     @Override

@@ -25,6 +25,7 @@ public final class Lease {
     private final Mono<Void> release;
     private final AtomicLong token = new AtomicLong();
     private final AtomicBoolean hasEnded = new AtomicBoolean();
+    private final RunningTasks tasks = new RunningTasks();
     private volatile boolean isRevoked;
     private volatile boolean isHandled;
     private final Sinks.Empty<Void> granted = Sinks.empty();
@@ -104,6 +105,10 @@ public final class Lease {
         if (!isHeld()) {
             throw new LeaseLostException(this, null);
         }
+    }
+
+    RunningTasks tasks() {
+        return tasks;
     }
 
     Session session() {

@@ -2,6 +2,7 @@ package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.RaftException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -172,11 +173,19 @@ final class LeaseAcquirer {
                 .flatMapMany(session -> Flux.usingWhen(
                         Mono.fromSupplier(() -> session.newLease(resource)),
                         lease -> await(lease, waiting).flatMapMany(work),
-                        lease -> lease.token() > 0
-                                ? lease.release()
-                                : Mono.fromRunnable(() -> lease.release().subscribe())))
+                        lease -> release(lease, false),
+                        (lease, failure) -> release(lease, true),
+                        lease -> release(lease, true)))
                 .retryWhen(SessionLost.RETRY)
                 .as(UserCodeBoundary::around);
+    }
+
+    /** The caller does not wait for a claim that was never granted, nor for a call that it has given up. */
+    private Mono<Void> release(Lease lease, boolean isAborted) {
+        List<Mono<Void>> calls = lease.tasks().unfinished(isAborted, client.timers());
+        return lease.token() > 0 && calls.isEmpty()
+                ? lease.release()
+                : Mono.fromRunnable(() -> Mono.when(calls).then(lease.release()).subscribe());
     }
 
     /** Guards the work; after a loss it gets in line again and starts the work anew. A release ends it for good. */

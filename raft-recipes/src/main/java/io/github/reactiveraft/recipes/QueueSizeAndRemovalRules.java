@@ -47,6 +47,7 @@ final class QueueSizeAndRemovalRules {
                     break;
                 }
                 store.remove(next.get());
+                store.commit();
             }
             return count;
         }

@@ -33,7 +33,7 @@ public final class RecipeMachine
     /** What is due within so many milliseconds shares one entry of the log. */
     private static final long TICK_MILLIS = 10;
 
-    private static final int NEWEST_VERSION = 2;
+    private static final int NEWEST_VERSION = 3;
 
     private final int commandVersion;
     private RecipeState store = emptyStore();
@@ -61,7 +61,7 @@ public final class RecipeMachine
 
     @Override
     public int commandVersionAt(int featureLevel) {
-        return featureLevel == 0 ? 1 : commandVersion;
+        return featureLevel < commandVersion ? featureLevel + 1 : commandVersion;
     }
 
     @Override

@@ -6,9 +6,11 @@ import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.session.SharedSchedulers;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.util.retry.Retry;
@@ -37,11 +39,15 @@ public final class RecipeQuota {
 
     private final boolean isOnDisk;
 
+    /** Whether the heap has lowered it, and not an operator. */
+    private final boolean isLowered;
+
     private RecipeQuota(long bytes) {
-        this(bytes, false);
+        this(bytes, false, false);
     }
 
-    private RecipeQuota(long bytes, boolean isOnDisk) {
+    private RecipeQuota(long bytes, boolean isOnDisk, boolean isLowered) {
+        this.isLowered = isLowered;
         this.isOnDisk = isOnDisk;
         Limits.check("The quota of the recipes in bytes", bytes, QuotaRules.LEAST_BYTES, QuotaRules.MOST_BYTES);
         this.bytes = bytes;
@@ -59,7 +65,7 @@ public final class RecipeQuota {
 
     /** The same quota for a member that keeps the recipes on disk, so that its heap does not limit it. */
     public RecipeQuota onDisk() {
-        return new RecipeQuota(bytes, true);
+        return new RecipeQuota(bytes, true, false);
     }
 
     /** The size of this quota. */
@@ -92,7 +98,7 @@ public final class RecipeQuota {
     public RecipeQuota within(long heapBytes) {
         RecipeQuota fitting = this;
         while (fitting.heapBytes() > heapBytes && fitting.bytes > MIB) {
-            fitting = new RecipeQuota((fitting.bytes - 1) / MIB * MIB);
+            fitting = new RecipeQuota((fitting.bytes - 1) / MIB * MIB, false, true);
         }
         return fitting;
     }
@@ -130,16 +136,35 @@ public final class RecipeQuota {
                         "node={} cannot tell its quota now: {}",
                         node.id(),
                         signal.failure().getMessage()));
-        return Mono.defer(() -> announce(node, client))
+        AtomicReference<Optional<String>> problem = new AtomicReference<>(Optional.empty());
+        return Mono.using(
+                        () -> node.monitor(problem::get),
+                        monitored -> keep(node, timers, retry, Mono.defer(() -> announce(node, client, problem))),
+                        Disposable::dispose)
+                .as(UserCodeBoundary::around);
+    }
+
+    private static Mono<Void> keep(RaftNode<?, ?, ?> node, Scheduler timers, Retry retry, Mono<?> announcement) {
+        return announcement
                 .retryWhen(retry)
                 .then(Mono.delay(CHECK_PERIOD, timers))
                 .repeat()
                 .takeUntilOther(node.terminated().onErrorComplete())
-                .then()
-                .as(UserCodeBoundary::around);
+                .then();
     }
 
-    private Mono<?> announce(RaftNode<?, ?, ?> node, RecipeClient client) {
+    /** A small heap must not stop the writes of a cluster whose other members have room. */
+    private Optional<String> whyNotToTell(QuotaRules.Shares known, QuotaRules.Announce announce) {
+        return isLowered
+                        && !known.include(announce)
+                        && known.used().usedBytes() >= bytes
+                        && known.used().quotaBytes() > bytes
+                ? Optional.of("has a heap for only " + this
+                        + " of the recipes, which hold more already, and may run out of memory: raise its -Xmx")
+                : Optional.empty();
+    }
+
+    private Mono<?> announce(RaftNode<?, ?, ?> node, RecipeClient client, AtomicReference<Optional<String>> problem) {
         QuotaRules.Share own = new QuotaRules.Share(node.id().value(), bytes);
         return node.admin()
                 .members()
@@ -149,8 +174,13 @@ public final class RecipeQuota {
                         .toList())
                 .filter(members -> members.contains(own.member()))
                 .map(members -> new QuotaRules.Announce(own, members))
-                .filterWhen(announce -> client.read(QuotaRules.GetShares::new).map(known -> !known.include(announce)))
-                .flatMap(announce -> client.submit(() -> announce))
+                .flatMap(announce -> client.read(QuotaRules.GetShares::new)
+                        .filter(known -> {
+                            Optional<String> obstacle = whyNotToTell(known, announce);
+                            problem.set(obstacle);
+                            return obstacle.isEmpty() && !known.include(announce);
+                        })
+                        .flatMap(known -> client.submit(() -> announce)))
                 .doOnNext(inForce -> LOG.info(
                         "node={} has told its quota of {}; the least of all members is {}",
                         node.id(),

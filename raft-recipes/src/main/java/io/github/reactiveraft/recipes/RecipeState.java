@@ -41,6 +41,21 @@ final class RecipeState {
     /** Of the latest command. It is the first record of a snapshot. */
     record Position(long index, long term, long time) {}
 
+    /** Says that all members hash their rows. It is a row, because a snapshot does not tell the command version. */
+    record Hashed() implements Row {
+
+        @Override
+        public RowKey key() {
+            return RowKey.of("");
+        }
+
+        /** It takes nothing of the quota. */
+        @Override
+        public int valueBytes() {
+            return -Table.ROW_BYTES;
+        }
+    }
+
     /** An empty state on the heap. */
     RecipeState(Position position) {
         this(position, (number, type) -> new HeapRows<>());
@@ -126,6 +141,9 @@ final class RecipeState {
         version = commandVersion;
         position = next;
         clusterId = cluster;
+        if (version >= 3 && !isHashed()) {
+            put(new Hashed());
+        }
     }
 
     void expire() {
@@ -150,8 +168,15 @@ final class RecipeState {
         return tables.values();
     }
 
-    /** Covers sizes and times, not contents. Empty tables add nothing, so a later release may have more of them. */
+    private boolean isHashed() {
+        return !table(Hashed.class).all().isEmpty();
+    }
+
+    /** Empty tables add nothing, so a later release may have more of them. Before version 3, it covers no contents. */
     long digest() {
-        return 31 * byteCount() + nextExpiry();
+        long digest = 31 * byteCount() + nextExpiry();
+        return isHashed()
+                ? digest + tables.values().stream().mapToLong(Table::digest).sum()
+                : digest;
     }
 }

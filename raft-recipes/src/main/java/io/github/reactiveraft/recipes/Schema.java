@@ -97,7 +97,8 @@ final class Schema {
             Map.entry(162, TransactionRules.HasVersion.class),
             Map.entry(163, TransactionRules.HasValue.class),
             Map.entry(164, TransactionRules.Put.class),
-            Map.entry(165, TransactionRules.Remove.class));
+            Map.entry(165, TransactionRules.Remove.class),
+            Map.entry(170, RecipeState.Hashed.class));
 
     static final RecordCodec CODEC = new RecordCodec(TYPES);
 

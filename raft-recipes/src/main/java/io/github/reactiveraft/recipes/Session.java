@@ -90,8 +90,9 @@ final class Session {
         Duration pause = attemptsLeft == MOST_CONFIRMATIONS ? Duration.ZERO : timeout.dividedBy(RENEWALS_PER_TIMEOUT);
         return Mono.delay(pause, client.sessionTimers())
                 .map(paused -> SessionDeadline.Moment.now(client.sessionTimers()))
-                .filterWhen(
-                        sent -> client.submitUrgent(new SessionRules.Renew(id)).map(SessionRules.Renewed::isLive))
+                .flatMap(sent -> client.submitUrgent(new SessionRules.Renew(id))
+                        .filter(SessionRules.Renewed::isLive)
+                        .map(renewed -> sent))
                 .map(sent ->
                         new Session(client, id, timeout, new SessionDeadline(client.sessionTimers(), timeout, sent)))
                 .flatMap(session -> session.confirmed(attemptsLeft - 1));

@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 abstract sealed class Table<R extends Row> permits HeapRows, DiskRows {
 
     /** About what a row takes on the heap, without its texts and values. */
-    private static final int ROW_BYTES = 256;
+    static final int ROW_BYTES = 256;
+
+    /** Of the values in one table that one command lets expire, from command version 3 on. */
+    private static final long MOST_EXPIRED_BYTES = 16 << 20;
 
     /** The rows of one name, and the bytes that they count as. */
     record Tally(long rowCount, long byteCount) {
@@ -43,6 +46,9 @@ abstract sealed class Table<R extends Row> permits HeapRows, DiskRows {
     abstract long nextExpiry();
 
     abstract long byteCount();
+
+    /** The sum of the hashes of all rows as they are stored on disk. */
+    abstract long digest();
 
     abstract void put(R row);
 
@@ -78,8 +84,10 @@ abstract sealed class Table<R extends Row> permits HeapRows, DiskRows {
 
     /** Removes up to so many rows whose time has come, the oldest first. */
     void expire(RecipeState store, int most) {
-        for (int count = 0; count < most && nextExpiry() <= store.now(); count++) {
+        long bytesLeft = store.version() < 3 ? Long.MAX_VALUE : MOST_EXPIRED_BYTES;
+        for (int count = 0; count < most && bytesLeft > 0 && nextExpiry() <= store.now(); count++) {
             R row = byExpiry().iterator().next();
+            bytesLeft -= row.valueBytes();
             remove(row.key());
             row.expired(store);
             // A thousand large items that become due together must not wait on the heap.

@@ -51,8 +51,10 @@ class LeaseExamplesTest {
     void tryGuardSkipsTheWorkWhileTheLockIsTaken() {
         // snippet: try
         Mono<String> outcome = recipes.lock("invoice/17")
-                .tryGuard(Duration.ofSeconds(2), lease -> pay(17, lease.token()))
-                .defaultIfEmpty("somebody else has the lock");
+                .tryGuard(
+                        Duration.ofSeconds(2),
+                        lease -> pay(17, lease.token()),
+                        Mono.just("somebody else has the lock"));
         // end
 
         assertThat(run(outcome)).isEqualTo("paid 17");

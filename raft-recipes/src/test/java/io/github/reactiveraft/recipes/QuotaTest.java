@@ -33,6 +33,19 @@ class QuotaTest extends RecipesFixture {
         assertThat(quotaMib()).isEqualTo(512);
     }
 
+    @Test
+    void aSmallHeapDoesNotStopTheWritesOfTheCluster() {
+        ReplicatedMap<byte[]> map = first.recipes.map("m", Codec.bytes());
+        run(map.put("large", new byte[1 << 20]));
+        var node = cluster.node(1).raft().orElseThrow();
+
+        RecipeQuota.defaults().within(1).keep(node, cluster.scheduler()).subscribe();
+        cluster.advance(SECOND);
+
+        assertThat(quotaMib()).isEqualTo(256);
+        assertThat(node.diagnosis().sentence()).contains("has a heap for only 1 MiB");
+    }
+
     private long afterSetting(int member, long mib) {
         Disposable keeper = RecipeQuota.ofBytes(mib << 20)
                 .keep(cluster.node(member).raft().orElseThrow(), cluster.scheduler())

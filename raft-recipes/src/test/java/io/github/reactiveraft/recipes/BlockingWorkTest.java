@@ -1,0 +1,70 @@
+package io.github.reactiveraft.recipes;
+
+import io.github.reactiveraft.api.RaftSettings;
+import io.github.reactiveraft.core.RaftServer;
+import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.Disposable;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Schedulers;
+import reactor.test.StepVerifier;
+
+/** On a real node, because the work blocks a thread. */
+class BlockingWorkTest {
+
+    private static final Duration WAIT = Duration.ofSeconds(30);
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cancelled", "failed", "replaced", "detached"})
+    void lockOutlastsABlockingCallThatWasGivenUp(String how, @TempDir Path directory) {
+        var node = Objects.requireNonNull(RaftServer.of(
+                        new RecipeMachine(),
+                        RaftSettings.of(spec -> spec.cluster("c").node("n1").members("n1")))
+                .transport(RSocketRaftTransport.listening("127.0.0.1:0"))
+                .directory(directory)
+                .warmUp(false)
+                .start()
+                .block(WAIT));
+        FencedLock lock = Recipes.over(node).lock("invoice");
+        Semaphore begun = new Semaphore(0);
+        Semaphore mayReturn = new Semaphore(0);
+        Sinks.One<String> timeout = Sinks.one();
+        Mono<Void> call = Mono.<Void>fromRunnable(() -> {
+                    begun.release();
+                    mayReturn.acquireUninterruptibly();
+                })
+                .subscribeOn(Schedulers.boundedElastic());
+        Mono<Void> work = switch (how) {
+            case "failed" -> call.timeout(timeout.asMono());
+            case "replaced" -> call.timeout(timeout.asMono(), Mono.empty());
+            case "detached" -> Mono.fromRunnable(call::subscribe).then(Mono.never());
+            default -> call;
+        };
+        Disposable guard = lock.guard(work).onErrorComplete().subscribe();
+        begun.acquireUninterruptibly();
+
+        timeout.tryEmitValue("now").orThrow();
+        guard.dispose();
+
+        try {
+            if (!how.equals("detached")) {
+                StepVerifier.create(lock.tryAcquire()).expectComplete().verify(WAIT);
+                mayReturn.release();
+            }
+            StepVerifier.create(lock.guard(Mono.just("next")))
+                    .expectNext("next")
+                    .expectComplete()
+                    .verify(WAIT);
+        } finally {
+            mayReturn.release();
+            node.close().block(WAIT);
+        }
+    }
+}
