@@ -5,7 +5,6 @@ import static io.github.reactiveraft.spring.StartFailureTranslator.configured;
 import static io.github.reactiveraft.spring.StartFailureTranslator.require;
 import static io.github.reactiveraft.spring.StartFailureTranslator.started;
 
-import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.StateMachine;
@@ -90,10 +89,8 @@ final class NodeConfiguration {
                 own.forwarding() || !machine.runsRecipes(),
                 "The recipes need raft.forwarding, because followers tell the leader their quota",
                 "Remove raft.forwarding");
-        Optional<Path> substitute = inTest.flatMap(
-                test -> test.substituteFor(configured(given::directory), configured(given::listenAddress)));
-        this.runsAlone = substitute.isPresent();
-        substitute.ifPresent(directory -> runAlone(settings, own.node(), directory));
+        this.runsAlone =
+                inTest.map(test -> relocate(test, settings, given, environment)).orElse(false);
         this.config = settings.config().customize(spec -> customizers.forEach(customizer -> customizer.settings(spec)));
     }
 
@@ -113,15 +110,24 @@ final class NodeConfiguration {
         return true;
     }
 
-    private static void runAlone(NodeProperties settings, NodeId self, Path directory) {
-        LOG.info(
-                "Another test context has the directory or the address of {}, so this one runs a cluster of one in {}",
-                self,
-                directory);
-        settings.set(Setting.MEMBERS, self + "=127.0.0.1:0");
-        settings.set(Setting.DIRECTORY, directory.toString());
-        settings.set(Setting.LISTEN, "");
-        settings.set(Setting.JOIN, "false");
+    /** Returns whether the node runs a cluster of one in place of the configured one. */
+    private static boolean relocate(
+            TestNodeLocation test, NodeProperties settings, NodeConfig given, ConfigurableEnvironment environment) {
+        RaftSettings own = configured(given::settings);
+        boolean isAlone =
+                !test.takes(configured(given::listenAddress), own.members().size(), environment);
+        if (isAlone) {
+            LOG.info("This test context runs {} as a cluster of one, on a free port", own.node());
+            settings.set(Setting.MEMBERS, own.node() + "=127.0.0.1:0");
+            settings.set(Setting.LISTEN, "");
+            settings.set(Setting.JOIN, "false");
+        }
+        if (isAlone || !test.takes(configured(given::directory), environment)) {
+            Path directory = test.temporaryDirectory();
+            LOG.info("This test context keeps the data of {} in {}", own.node(), directory);
+            settings.set(Setting.DIRECTORY, directory.toString());
+        }
+        return isAlone;
     }
 
     @Bean(TRANSPORT)

@@ -3,7 +3,11 @@ package io.github.reactiveraft.spring;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.tables.HandlerException;
 import io.github.reactiveraft.tables.Refusal;
+import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.machine.ServiceMachine;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.protocol.RangeSpec;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,14 +15,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
+import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import tools.jackson.core.JsonParser;
@@ -36,6 +44,16 @@ final class ProblemAdvice {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProblemAdvice.class);
     private static final String RETRY_SECONDS = "1";
+
+    private final WebJson web;
+    private final Supplier<List<ServiceMachine>> services;
+
+    ProblemAdvice(WebJson web, ObjectProvider<Service> services) {
+        this.web = web;
+        this.services = SingletonSupplier.of(() -> services.stream()
+                .map(service -> (ServiceMachine) service.machine())
+                .toList());
+    }
 
     /** Spring also calls this for an exception that has one of these as its cause. */
     @ExceptionHandler({
@@ -58,8 +76,23 @@ final class ProblemAdvice {
         return response.body(problem);
     }
 
-    private static @Nullable ProblemDetail describe(@Nullable Throwable failure) {
-        if (failure instanceof Refusal refusal) {
+    /** Without the fields that the application's Jackson would not write. */
+    private Refusal shown(Refusal refusal) {
+        return services.get().stream()
+                .flatMap(service -> Stream.ofNullable(service.refusal(refusal.type())))
+                .findFirst()
+                .filter(type -> !type.name().startsWith(BuiltIn.PREFIX))
+                .map(type -> Refusal.of(
+                        refusal.type(), web.writerOf(type.javaType()).apply(type.decode(Json.utf8(refusal.json())))))
+                .orElse(refusal);
+    }
+
+    private @Nullable ProblemDetail describe(@Nullable Throwable failure) {
+        if (failure instanceof Refusal page && RangeSpec.isBadPage(page)) {
+            return problem(400, "rejected", page.getMessage());
+        }
+        if (failure instanceof Refusal whole) {
+            Refusal refusal = shown(whole);
             ProblemDetail problem = refusal.reason(Refusal.KeyReused.class).isPresent()
                     ? problem(422, "key-reused", "The idempotency key was used for another request. Send a new key.")
                     : problem(409, "refused", refusal.getMessage());

@@ -46,6 +46,8 @@ import org.springframework.core.env.Environment;
     ClientConfiguration.class,
     ServiceClientRegistrar.class,
     ServiceConfiguration.class,
+    // First, because the next one wraps the handlers of return values that are there.
+    EventStreamConfiguration.class,
     IdempotencyConfiguration.class,
     HealthConfiguration.class,
     MetricsConfiguration.class,

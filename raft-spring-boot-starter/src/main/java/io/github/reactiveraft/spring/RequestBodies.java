@@ -2,15 +2,15 @@ package io.github.reactiveraft.spring;
 
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Query;
-import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Json;
-import io.github.reactiveraft.tables.internal.json.Scope;
-import io.github.reactiveraft.tables.internal.json.TypeMapper;
+import io.github.reactiveraft.transport.rsocket.internal.TextFiles;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.springframework.core.ResolvableType;
@@ -46,29 +46,32 @@ final class RequestBodies {
         }
     }
 
-    private static boolean isRequest(Class<?> type) {
+    static boolean isRequest(Class<?> type) {
         return type.isRecord() && (Command.class.isAssignableFrom(type) || Query.class.isAssignableFrom(type));
     }
 
-    private static <T> T parse(byte[] json, Function<JsonParser, T> reader) {
+    private static <T> T parse(byte[] body, @Nullable MimeType type, Function<JsonParser, T> reader) {
         try {
-            return Json.read(json, reader);
-        } catch (InvalidValueException invalid) {
-            throw new UnreadableException(400, invalid.getMessage(), invalid);
+            Charset declared = type == null ? null : type.getCharset();
+
+            return Json.read(
+                    Json.utf8(
+                            declared == null || declared.name().startsWith("UTF")
+                                    ? TextFiles.decodeExactly(body)
+                                    : new String(body, declared)),
+                    reader);
+        } catch (IllegalArgumentException invalid) {
+            throw new UnreadableException(400, String.valueOf(invalid.getMessage()), invalid);
         }
     }
 
-    private static Object one(Class<?> type, JsonParser in) {
-        return TypeMapper.of(type).readNamed(in, Scope.STRICT);
-    }
-
-    private static List<Object> oneOrArray(Class<?> type, JsonParser in) {
+    private static List<Object> oneOrArray(WebJson web, Class<?> type, JsonParser in) {
         if (!in.hasToken(JsonToken.START_ARRAY)) {
-            return List.of(one(type, in));
+            return List.of(web.read(type, in));
         }
         List<Object> requests = new ArrayList<>();
         while (in.nextToken() != JsonToken.END_ARRAY) {
-            requests.add(one(type, in));
+            requests.add(web.read(type, in));
         }
         return requests;
     }
@@ -78,13 +81,19 @@ final class RequestBodies {
         /** Web MVC has no limit of its own. No command can be larger. */
         private static final int MAX_BYTES = 16 << 20;
 
-        ForServlets() {
+        private final WebJson web;
+
+        private final Predicate<Class<?>> isOwn;
+
+        ForServlets(WebJson web, Predicate<Class<?>> isOwn) {
             super(MediaType.APPLICATION_JSON);
+            this.isOwn = isOwn;
+            this.web = web;
         }
 
         @Override
         protected boolean supports(Class<?> type) {
-            return isRequest(type);
+            return isRequest(type) && isOwn.test(type);
         }
 
         @Override
@@ -93,7 +102,7 @@ final class RequestBodies {
             if (json.length > MAX_BYTES) {
                 throw new UnreadableException(413, "A request takes at most 16 MiB", null);
             }
-            return parse(json, in -> one(type, in));
+            return parse(json, request.getHeaders().getContentType(), in -> web.read(type, in));
         }
 
         @Override
@@ -110,8 +119,11 @@ final class RequestBodies {
     /** Spring gives it the application's limit for the size of a body. */
     static final class ForWebFlux extends AbstractDataBufferDecoder<Object> {
 
-        ForWebFlux() {
+        private final WebJson web;
+
+        ForWebFlux(WebJson web) {
             super(MediaType.APPLICATION_JSON);
+            this.web = web;
         }
 
         @Override
@@ -122,7 +134,7 @@ final class RequestBodies {
         @Override
         public Object decode(
                 DataBuffer body, ResolvableType type, @Nullable MimeType mime, @Nullable Map<String, Object> hints) {
-            return parse(drain(body), in -> one(type.toClass(), in));
+            return parse(drain(body), mime, in -> web.read(type.toClass(), in));
         }
 
         /** For a parameter that is a {@code Flux}. */
@@ -133,7 +145,7 @@ final class RequestBodies {
                 @Nullable MimeType mime,
                 @Nullable Map<String, Object> hints) {
             return DataBufferUtils.join(body, getMaxInMemorySize())
-                    .flatMapIterable(whole -> parse(drain(whole), in -> oneOrArray(type.toClass(), in)));
+                    .flatMapIterable(whole -> parse(drain(whole), mime, in -> oneOrArray(web, type.toClass(), in)));
         }
 
         private static byte[] drain(DataBuffer buffer) {

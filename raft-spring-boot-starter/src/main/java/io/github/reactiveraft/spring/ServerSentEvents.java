@@ -1,12 +1,12 @@
 package io.github.reactiveraft.spring;
 
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.tables.Event;
 import io.github.reactiveraft.tables.Range;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.Update;
 import java.time.Duration;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpHeaders;
@@ -24,6 +24,9 @@ import reactor.core.scheduler.Scheduler;
  *     return events.follow(BOOKINGS, Range.all(), headers);
  * }
  * }</pre>
+ *
+ * <p>The JSON leaves out what the application's Jackson would not write. It has fields with their default too, and a
+ * number that JavaScript would round is a string.
  *
  * <p>A stream has a comment every 15 s, so that proxies keep it open. It completes when the application begins to shut
  * down. It never fails, because an {@code EventSource} gives up after an error status: an error is logged, and the
@@ -52,29 +55,47 @@ public final class ServerSentEvents {
             .build();
 
     private final ServiceClient client;
+    private final WebJson web;
     private final Scheduler timers;
     private final Mono<Void> shutdown;
 
-    ServerSentEvents(ServiceClient client, Scheduler timers, Mono<Void> shutdown) {
+    ServerSentEvents(ServiceClient client, WebJson web, Scheduler timers, Mono<Void> shutdown) {
+        this.web = web;
         this.client = client;
         this.timers = timers;
         this.shutdown = shutdown;
     }
 
     /**
-     * One message for each update of {@link ServiceClient#follow}, whose data is {@link Update#json}.
+     * One message for each update of {@link ServiceClient#follow}, whose data has the form of {@link Update#json}.
      *
      * @param request its {@code Last-Event-ID} says where to continue. If that is not possible, the stream begins with
      *     a reset
      */
     public Flux<ServerSentEvent<String>> follow(Table<?, ?> table, Range range, HttpHeaders request) {
+        Function<Object, String> keys = web.writerOf(table.keyType());
+        Function<Object, String> values = web.writerOf(table.valueType());
         return serve(client.follow(table, range, request.getFirst(LAST_EVENT_ID))
-                .map(update -> message(update.json(), update.position().orElse(NO_POSITION))));
+                .map(update ->
+                        message(json(update, keys, values), update.position().orElse(NO_POSITION))));
+    }
+
+    private static String json(Update<?, ?> update, Function<Object, String> keys, Function<Object, String> values) {
+        String more = update.position().isPresent() && !update.endsTransaction() ? ",\"more\":true}" : "}";
+        return switch (update.kind()) {
+            case PUT ->
+                "{\"kind\":\"put\",\"key\":" + keys.apply(update.key()) + ",\"value\":" + values.apply(update.value())
+                        + more;
+            case REMOVE ->
+                "{\"kind\":\"remove\",\"key\":" + keys.apply(update.key()) + ",\"expired\":" + update.isExpired()
+                        + more;
+            case RESET, SYNCED -> update.json();
+        };
     }
 
     /**
-     * One message for each event of {@link ServiceClient#events}, whose data is {@link Event#json}. If events were
-     * missed, it sends an event named {@code gap}, and goes on with those from then on.
+     * One message for each event of {@link ServiceClient#events}, whose data is the event. If events were missed, it
+     * sends an event named {@code gap}, and goes on with those from then on.
      *
      * @param request its {@code Last-Event-ID} says where to continue
      */
@@ -84,24 +105,30 @@ public final class ServerSentEvents {
                 .onErrorComplete(ServerSentEvents::isGap)
                 .repeatWhen(gaps -> gaps.delayElements(Duration.ofSeconds(1), timers));
         String last = request.getFirst(LAST_EVENT_ID);
-        return serve((last == null || last.isEmpty() ? fromNow(type) : messages(client.events(type, last)))
+        return serve((last == null || last.isEmpty() ? fromNow(type) : messages(type, last))
                 .onErrorResume(ServerSentEvents::isGap, gap -> afterGap));
     }
 
-    /** It begins with an id alone, so that a browser that reconnects before the first event misses none. */
+    /**
+     * It begins with an id, so that a browser that reconnects before the first event misses none. Firefox keeps only
+     * the id of a message with data.
+     */
     private Flux<ServerSentEvent<String>> fromNow(Class<?> type) {
         return client.eventPosition(type)
-                .flatMapMany(position -> messages(client.events(type, position))
-                        .startWith(
-                                ServerSentEvent.<String>builder().id(position).build()));
+                .flatMapMany(position -> messages(type, position)
+                        .startWith(ServerSentEvent.builder("")
+                                .event("position")
+                                .id(position)
+                                .build()));
     }
 
     private static boolean isGap(Throwable failure) {
         return failure instanceof RaftException.Compacted || failure instanceof RaftException.ForeignPosition;
     }
 
-    private static Flux<ServerSentEvent<String>> messages(Flux<? extends Event<?>> events) {
-        return events.map(event -> message(event.json(), event.position()));
+    private Flux<ServerSentEvent<String>> messages(Class<?> type, String position) {
+        Function<Object, String> values = web.writerOf(type);
+        return client.events(type, position).map(event -> message(values.apply(event.value()), event.position()));
     }
 
     private static ServerSentEvent<String> message(String json, String position) {

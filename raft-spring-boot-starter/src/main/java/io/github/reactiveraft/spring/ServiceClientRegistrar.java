@@ -67,6 +67,7 @@ final class ServiceClientRegistrar implements ImportBeanDefinitionRegistrar {
             // As an Object, because Spring inspects the methods of this class, also without spring-web.
             Supplier<Object> events = () -> new ServerSentEvents(
                     beans.getBean(name, ServiceClient.class),
+                    WebJson.of(beans),
                     timers(),
                     beans.getBean(WatchShutdown.class).ended());
             registry.registerBeanDefinition(

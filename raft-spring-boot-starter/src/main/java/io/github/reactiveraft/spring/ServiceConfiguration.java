@@ -2,18 +2,27 @@ package io.github.reactiveraft.spring;
 
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.session.SharedSchedulers;
+import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.ServiceMessage;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.codec.ServerCodecConfigurer;
 import org.springframework.web.reactive.config.WebFluxConfigurer;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 
 /** The beans of an application whose cluster runs a service. Other applications get none of them. */
 @Configuration(proxyBeanMethods = false)
@@ -36,21 +45,55 @@ final class ServiceConfiguration {
 
         @Bean
         @Conditional(HostingCondition.Off.class)
-        ServerSentEvents raftServerSentEvents(ServiceClient client, WatchShutdown watches) {
-            return new ServerSentEvents(client, SharedSchedulers.timers(), watches.ended());
+        ServerSentEvents raftServerSentEvents(ServiceClient client, WatchShutdown watches, BeanFactory beans) {
+            return new ServerSentEvents(client, WebJson.of(beans), SharedSchedulers.timers(), watches.ended());
         }
 
         @Bean
         @Conditional(EnabledProperties.ProblemDetails.class)
-        ProblemAdvice raftProblemAdvice() {
-            return new ProblemAdvice();
+        ProblemAdvice raftProblemAdvice(BeanFactory beans) {
+            return new ProblemAdvice(WebJson.of(beans), beans.getBeanProvider(Service.class));
+        }
+
+        @Bean
+        static BeanPostProcessor raftJsonViewCheck(Environment environment) {
+            return new JsonViewCheck(environment.getProperty("raft.web.request-bodies", Boolean.class, true));
         }
 
         /** Spring Boot puts such beans before Jackson's converter. */
         @Bean
         @Conditional(EnabledProperties.RequestBodies.class)
-        RequestBodies.ForServlets raftRequestConverter() {
-            return new RequestBodies.ForServlets();
+        RequestBodies.ForServlets raftRequestConverter(BeanFactory beans) {
+            return new RequestBodies.ForServlets(WebJson.of(beans), any -> true);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(WebMvcConfigurer.class)
+    @Conditional({ServiceCondition.class, EnabledProperties.RequestBodies.class})
+    static final class WebMvc {
+
+        /**
+         * An application can put its own converters first, or drop that of the starter with {@code @EnableWebMvc}. They
+         * keep their commands, except those in which they would take a missing field for 0 instead of its default.
+         */
+        @Bean
+        static BeanPostProcessor raftRequestDefaults(BeanFactory beans) {
+            return new BeanPostProcessor() {
+                @Override
+                public Object postProcessBeforeInitialization(Object bean, String name) {
+                    if (bean instanceof RequestMappingHandlerAdapter adapter) {
+                        Map<Class<?>, Boolean> known = new ConcurrentHashMap<>();
+                        var converters = new ArrayList<>(adapter.getMessageConverters());
+                        converters.add(
+                                0,
+                                new RequestBodies.ForServlets(
+                                        WebJson.of(beans), type -> known.computeIfAbsent(type, WebJson::hasDefaults)));
+                        adapter.setMessageConverters(converters);
+                    }
+                    return bean;
+                }
+            };
         }
     }
 
@@ -60,11 +103,11 @@ final class ServiceConfiguration {
     static final class WebFlux {
 
         @Bean
-        WebFluxConfigurer raftRequestDecoder() {
+        WebFluxConfigurer raftRequestDecoder(BeanFactory beans) {
             return new WebFluxConfigurer() {
                 @Override
                 public void configureHttpMessageCodecs(ServerCodecConfigurer codecs) {
-                    codecs.customCodecs().registerWithDefaultConfig(new RequestBodies.ForWebFlux());
+                    codecs.customCodecs().registerWithDefaultConfig(new RequestBodies.ForWebFlux(WebJson.of(beans)));
                 }
             };
         }

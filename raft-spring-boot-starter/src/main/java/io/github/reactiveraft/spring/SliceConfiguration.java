@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -119,8 +120,8 @@ final class SliceConfiguration {
     static final class Web {
 
         @Bean
-        ServerSentEvents raftServerSentEvents(ServiceClient client, RaftCluster<?, ?, ?> cluster) {
-            return new ServerSentEvents(client, cluster.scheduler(), Mono.never());
+        ServerSentEvents raftServerSentEvents(ServiceClient client, RaftCluster<?, ?, ?> cluster, BeanFactory beans) {
+            return new ServerSentEvents(client, WebJson.of(beans), cluster.scheduler(), Mono.never());
         }
     }
 }

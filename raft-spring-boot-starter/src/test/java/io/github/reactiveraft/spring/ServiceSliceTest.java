@@ -41,7 +41,7 @@ class ServiceSliceTest {
     @Test
     void eventsResumeAfterTheLeaderCrashes() {
         List<ServerSentEvent<String>> first = receive(events.events(Stock.Added.class, new HttpHeaders()));
-        assertThat(first.get(1).data()).as("the first position comes alone").isNull();
+        assertThat(first.get(1).data()).as("Firefox keeps an id only with data").isEmpty();
         add("tea");
         cluster.crash(cluster.leader());
         add("rice");
@@ -60,7 +60,7 @@ class ServiceSliceTest {
 
         add("tea");
 
-        assertThat(received).map(ServerSentEvent::event).containsExactly(null, "gap", null, null);
+        assertThat(received).map(ServerSentEvent::event).containsExactly(null, "gap", "position", null);
         assertThat(received.get(1).id()).isEmpty();
         assertThat(received.get(3).data()).contains("tea");
     }
@@ -90,7 +90,7 @@ class ServiceSliceTest {
         Sinks.Empty<Void> shutdown = Sinks.empty();
         List<Boolean> ends = new ArrayList<>();
         cluster.nodes().forEach(cluster::crash);
-        receive(new ServerSentEvents(stock, cluster.scheduler(), shutdown.asMono())
+        receive(new ServerSentEvents(stock, new WebJson(List::of), cluster.scheduler(), shutdown.asMono())
                 .follow(Stock.COUNTS, Range.all(), new HttpHeaders())
                 .doOnComplete(() -> ends.add(true)));
         assertThat(ends).isEmpty();

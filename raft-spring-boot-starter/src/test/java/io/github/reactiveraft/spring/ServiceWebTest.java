@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Range;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.ServiceClient;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Positive;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -46,6 +49,8 @@ class ServiceWebTest extends ApplicationFixture {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private String base = "";
 
+    record Checked(@Positive int count) implements Command<Integer> {}
+
     @RestController
     record Routes(ServiceClient stock, ServerSentEvents events) {
 
@@ -57,6 +62,16 @@ class ServiceWebTest extends ApplicationFixture {
         @PostMapping("/add-all")
         Mono<Integer> addAll(@RequestBody Flux<Stock.Add> adds) {
             return adds.concatMap(stock::submit).last();
+        }
+
+        @PostMapping("/items")
+        Mono<Integer> items(@RequestBody Stock.Items items) {
+            return stock.read(items);
+        }
+
+        @PostMapping("/checked")
+        Mono<Integer> checked(@Valid @RequestBody Checked checked) {
+            return Mono.just(checked.count());
         }
 
         // snippet: live
@@ -116,6 +131,10 @@ class ServiceWebTest extends ApplicationFixture {
 
     private void assertBodiesAreReadAsTheServiceDoes() throws Exception {
         assertThat(post("/add", "{'item':'thé','count':2}")).isEqualTo("200 2");
+        assertThat(post("/add", "\uFEFF{'item':'z','count':0.0}")).isEqualTo("200 0");
+        assertThat(post("/checked", "{'count':1}")).isEqualTo("200 1");
+        assertThat(post("/checked", "{'count':0}")).startsWith("400");
+        assertThat(post("/items", "{'cursor':'bad'}")).startsWith("400").contains("is not the cursor");
         assertThat(post("/add", "{'item':'thé'}")).startsWith("400").contains("Add.count: the field is missing");
         assertThat(post("/add", "{'item':null,'count':1}")).startsWith("400").contains("Add.item");
         assertThat(post("/add", "{'item':'thé','count':1,'tims':2}"))
@@ -134,7 +153,8 @@ class ServiceWebTest extends ApplicationFixture {
                 .contains(
                         "'type':'urn:raft:refused'",
                         "'reason':'TooFew'",
-                        "'fields':{'isOrdered':true,'item':'thé','left':[2],'price':");
+                        "'fields':{'isOrdered':true,'item':'thé','left':[2],'price':")
+                .doesNotContain("secret");
         assertThat(post("/add", "{'item':'thé','count':2000000000,'times':2}"))
                 .startsWith("500")
                 .contains("urn:raft:failed")
@@ -178,6 +198,7 @@ class ServiceWebTest extends ApplicationFixture {
                 .build();
         HttpResponse<Stream<String>> response = http.send(request, HttpResponse.BodyHandlers.ofLines());
         assertThat(response.headers().firstValue("Content-Type").orElseThrow()).startsWith("text/event-stream");
+        assertThat(response.headers().firstValue("X-Accel-Buffering")).contains("no");
         return response.body().iterator();
     }
 

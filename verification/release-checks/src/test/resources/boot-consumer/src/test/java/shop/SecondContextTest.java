@@ -2,6 +2,8 @@ package shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.springframework.beans.factory.annotation.Value;
+import java.io.File;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -11,7 +13,8 @@ import org.springframework.boot.test.context.SpringBootTest;
 class SecondContextTest {
 
     @Test
-    void hasItsOwnData(@Autowired Orders orders) {
+    void hasItsOwnData(@Autowired Orders orders, @Value("${raft.directory}") String configured) {
         assertThat(orders.next()).isEqualTo(1);
+        assertThat(new File(configured, "identity")).as("the data of the application").doesNotExist();
     }
 }

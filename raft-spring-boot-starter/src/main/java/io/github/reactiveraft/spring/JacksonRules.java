@@ -1,0 +1,149 @@
+package io.github.reactiveraft.spring;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.MethodInvoker;
+
+/**
+ * Asks a mapper of the application which components of a record it would write or read. It uses reflection, because the
+ * application may have Jackson 2, Jackson 3 or neither.
+ */
+final class JacksonRules {
+
+    private final Object mapper;
+    private final boolean isWriting;
+    private final boolean isJackson2;
+    private final Object config;
+
+    JacksonRules(Object mapper, boolean isWriting) {
+        this.mapper = mapper;
+        this.isWriting = isWriting;
+        this.isJackson2 = ClassUtils.hasMethod(mapper.getClass(), "getSerializationConfig");
+        this.config = isJackson2
+                ? call(mapper, isWriting ? "getSerializationConfig" : "getDeserializationConfig")
+                : call(mapper, isWriting ? "serializationConfig" : "deserializationConfig");
+    }
+
+    /**
+     * A component that Jackson uses.
+     *
+     * @param name in JSON
+     * @param content the class of its value, or of the items in that
+     * @param excluded the names that it leaves out of that
+     * @param excludedKeys the keys that it leaves out if it is a map
+     */
+    record Property(String name, Class<?> content, Predicate<String> excluded, Set<?> excludedKeys) {}
+
+    /** By the names of the components. */
+    Map<String, Property> propertiesOf(Class<?> type) {
+        Object description = describe(type);
+        Object annotated = call(description, "getClassInfo");
+        Predicate<String> excluded = excludedBy(
+                ask(config, "getDefaultPropertyIgnorals", type, annotated),
+                ask(config, "getDefaultPropertyInclusions", type, annotated));
+        Object value = isWriting ? ask(description, "findJsonValueAccessor") : null;
+        if (value != null) {
+            String only = (String) call(value, "getName");
+            return Map.of(only, new Property(only, Void.class, none -> false, Set.of()));
+        }
+        Object annotations = call(config, "getAnnotationIntrospector");
+        Map<String, Property> properties = new HashMap<>();
+        for (Object property : (List<?>) call(description, "findProperties")) {
+            Object member = ask(property, "getPrimaryMember");
+            String name = (String) call(property, "getName");
+            if (member != null && !excluded.test(name) && isVisible(property, member, annotations)) {
+                Object ignorals = ask(annotations, "findPropertyIgnoralByName", config, member);
+                Object javaType = call(property, "getPrimaryType");
+                boolean isMap = call(javaType, "isMapLikeType").equals(true);
+                properties.put(
+                        (String) call(property, "getInternalName"),
+                        new Property(
+                                name,
+                                contentOf(javaType),
+                                excludedBy(ignorals, ask(annotations, "findPropertyInclusionByName", config, member)),
+                                isMap ? namesIn(ignorals) : Set.of()));
+            }
+        }
+        Set<?> ignored = isWriting ? Set.of() : (Set<?>) call(description, "getIgnoredPropertyNames");
+        properties
+                .entrySet()
+                .removeIf(one -> ignored.contains(one.getKey())
+                        || ignored.contains(one.getValue().name()));
+        return properties;
+    }
+
+    private Set<?> namesIn(@Nullable Object ignorals) {
+        return ignorals == null
+                ? Set.of()
+                : (Set<?>) call(ignorals, isWriting ? "findIgnoredForSerialization" : "findIgnoredForDeserialization");
+    }
+
+    private boolean isVisible(Object property, Object member, Object annotations) {
+        Class<?> type = contentOf(call(property, "getPrimaryType"));
+        Object annotated = call(
+                isJackson2
+                        ? call(config, "introspectClassAnnotations", call(mapper, "constructType", type))
+                        : describe(type),
+                "getClassInfo");
+        Object isIgnorable = isJackson2
+                ? ask(annotations, "isIgnorableType", annotated)
+                : ask(annotations, "isIgnorableType", config, annotated);
+        Object reference = isJackson2
+                ? ask(annotations, "findReferenceType", member)
+                : ask(annotations, "findReferenceType", config, member);
+        return call(property, isWriting ? "couldSerialize" : "couldDeserialize").equals(true)
+                && (reference == null || call(reference, "isBackReference").equals(false))
+                && !Boolean.TRUE.equals(isIgnorable)
+                && !Boolean.TRUE.equals(ask(call(config, "getConfigOverride", type), "getIsIgnoredType"));
+    }
+
+    private Object describe(Class<?> type) {
+        Object javaType = call(mapper, "constructType", type);
+        if (isJackson2) {
+            return call(config, "introspect", javaType);
+        }
+        Object introspector = call(config, "classIntrospectorInstance");
+        return call(
+                introspector,
+                isWriting ? "introspectForSerialization" : "introspectForDeserialization",
+                javaType,
+                call(introspector, "introspectClassAnnotations", javaType));
+    }
+
+    private static Class<?> contentOf(Object javaType) {
+        Object content = call(javaType, "getRawClass") == Optional.class
+                ? ask(javaType, "containedType", 0)
+                : ask(javaType, "getContentType");
+        return content == null ? (Class<?>) call(javaType, "getRawClass") : contentOf(content);
+    }
+
+    private Predicate<String> excludedBy(@Nullable Object ignorals, @Nullable Object inclusions) {
+        Set<?> ignored = namesIn(ignorals);
+        Set<?> included = inclusions == null ? null : (Set<?>) ask(inclusions, "getIncluded");
+        return name -> ignored.contains(name) || (included != null && !included.contains(name));
+    }
+
+    private static Object call(Object target, String method, Object... arguments) {
+        return Objects.requireNonNull(ask(target, method, arguments), method);
+    }
+
+    static @Nullable Object ask(Object target, String method, Object... arguments) {
+        MethodInvoker invoker = new MethodInvoker();
+        invoker.setTargetObject(target);
+        invoker.setTargetMethod(method);
+        invoker.setArguments(arguments);
+        try {
+            invoker.prepare();
+            return invoker.invoke();
+        } catch (ReflectiveOperationException failed) {
+            throw new IllegalStateException("The application's Jackson does not tell which fields it ignores", failed);
+        }
+    }
+}
