@@ -3,6 +3,7 @@ raft:
   node: n1
   members: n1=127.0.0.1:7001
   directory: target/seats/single
+  strict-bootstrap: true
 
 server.address: 127.0.0.1
 spring.web.resources.static-locations: classpath:/seats/

@@ -84,6 +84,6 @@ public final class CounterApp {
                 .peer("n3", "127.0.0.1:17003");
         // In production, each node has its own process, and a directory(path) instead of this storage.
         var server = RaftServer.of(new Counter(), settings).transport(transport).storage(new MemoryStorage());
-        return server.start().blockOptional().orElseThrow();
+        return server.strictBootstrap().start().blockOptional().orElseThrow();
     }
 }

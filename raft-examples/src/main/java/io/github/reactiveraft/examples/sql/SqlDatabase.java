@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteOpenMode;
@@ -20,6 +21,9 @@ import org.sqlite.core.Codes;
 final class SqlDatabase {
 
     private static final int SQLITE_NOTADB = 26;
+
+    private static final String WRONG_LENGTH =
+            "A function for text has got a negative length, or one that is too large";
 
     private final Path file;
     private final long maxBytes;
@@ -45,10 +49,28 @@ final class SqlDatabase {
         } catch (SQLException e) {
             functions.requireNoFault();
             // Closing does not report a rollback that has failed, but leaves its journal.
-            if (!SqlRules.isDeterministic(e) || Files.exists(file.resolveSibling(file.getFileName() + "-journal"))) {
+            boolean isOfLength = isWrongLength(e, statements);
+            if (!(isOfLength || SqlRules.isDeterministic(e))
+                    || Files.exists(file.resolveSibling(file.getFileName() + "-journal"))) {
                 throw failure(file, e);
             }
-            return new SqlResult.Failed(String.valueOf(e.getMessage()));
+            return new SqlResult.Failed(isOfLength ? WRONG_LENGTH : String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** The function may also stand in a trigger, a view or a default. */
+    private boolean isWrongLength(SQLException error, List<Sql> statements) {
+        if (error.getErrorCode() != Codes.SQLITE_NOMEM) {
+            return false;
+        }
+        try (Connection connection = connect(true)) {
+            return Stream.concat(
+                            statements.stream().map(Sql::text),
+                            SqlRows.of(connection, Sql.of("SELECT sql FROM sqlite_schema")).stream()
+                                    .map(Object::toString))
+                    .anyMatch(SqlRules::canFeignLackOfMemory);
+        } catch (SQLException e) {
+            throw failure(file, e);
         }
     }
 
@@ -56,6 +78,9 @@ final class SqlDatabase {
         try (SQLiteConnection connection = connect(true)) {
             return new SqlTransaction(connection, file, Long.MAX_VALUE).run(List.of(query));
         } catch (SQLException e) {
+            if (isWrongLength(e, List.of(query))) {
+                return new SqlResult.Failed(WRONG_LENGTH);
+            }
             if (!SqlRules.isDeterministic(e) && e.getErrorCode() != Codes.SQLITE_READONLY) {
                 throw failure(file, e);
             }

@@ -32,6 +32,9 @@ final class SqlRules {
     private static final Pattern TRIGGER = Pattern.compile("(?is)^\\s*+CREATE\\s++TRIGGER.*?;\\s*+END");
     private static final Pattern SECOND_STATEMENT = Pattern.compile(";\\s*+\\S");
 
+    /** The driver's own functions that report a negative or huge length as a lack of memory. */
+    private static final Pattern TAKES_LENGTH = Pattern.compile("(?i)leftstr|rightstr|replicate|pad[lrc]");
+
     private SqlRules() {}
 
     static void check(String text) throws SQLException {
@@ -56,6 +59,11 @@ final class SqlRules {
     /** An error that every replica has alike, as if SQLite had found it. */
     static SQLException refusal(String message) {
         return new SQLException(message, null, Codes.SQLITE_ERROR);
+    }
+
+    /** Whether this SQL can cause an error that says "out of memory" on every replica alike. */
+    static boolean canFeignLackOfMemory(String text) {
+        return TAKES_LENGTH.matcher(text).find();
     }
 
     /** Whether the SQL is at fault, and not this member's disk or memory. Only then may an error become a result. */
