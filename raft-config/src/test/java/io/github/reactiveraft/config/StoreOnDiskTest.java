@@ -179,8 +179,14 @@ class StoreOnDiskTest {
         memberCount = 1;
         startAll("rocksdb");
         addAndCompact();
-        client(0).submit(new Nothing()).block();
-        node(0).admin().takeSnapshot(node(0).id()).block();
+        // RocksDB may rewrite the file with the rows once, in the background.
+        do {
+            client(0).submit(new Nothing()).block();
+            node(0).admin().takeSnapshot(node(0).id()).block();
+        } while (files(0, "content-*.data").stream()
+                        .filter(file -> file.toFile().length() > 8_000)
+                        .count()
+                > 1);
         stop(0);
         Path shared = damageLargestFile(0);
 

@@ -75,7 +75,7 @@ record HandshakeMessage(
     }
 
     /**
-     * Ignores flags and further bytes that only later releases know.
+     * Ignores further bytes that only later releases know.
      *
      * @throws IllegalArgumentException if the bytes are no handshake
      */

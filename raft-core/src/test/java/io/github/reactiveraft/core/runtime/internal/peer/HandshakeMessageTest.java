@@ -70,10 +70,9 @@ class HandshakeMessageTest {
     }
 
     @Test
-    void flagsAndBytesOfLaterReleasesAreIgnored() {
+    void bytesOfLaterReleasesAreIgnored() {
         byte[] known = bytes(bound("a:1"));
         byte[] later = Arrays.copyOf(known, known.length + 9);
-        later[0] |= (byte) 0xC0;
 
         assertThat(HandshakeMessage.decode(Bytes.of(later))).isEqualTo(bound("a:1"));
     }

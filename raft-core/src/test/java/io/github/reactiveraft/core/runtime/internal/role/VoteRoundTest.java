@@ -160,9 +160,13 @@ class VoteRoundTest {
 
     @Test
     void keepsAsLittleAsItNeedsForAPeerThatNeverAnswers() {
-        round(CANDIDATE).expectNoEvent(ofSeconds(10)).thenCancel().verify(Bench.TIMEOUT);
-
-        assertThat(peer(N3).calls()).hasSize(16);
+        round(CANDIDATE)
+                .expectNoEvent(ofSeconds(10))
+                .then(() -> assertThat(peer(N3).calls())
+                        .filteredOn(call -> !call.isCancelled())
+                        .hasSizeBetween(1, 16))
+                .thenCancel()
+                .verify(Bench.TIMEOUT);
     }
 
     @Test

@@ -29,7 +29,7 @@ import reactor.util.context.Context;
 /**
  * A call may be cancelled just when its answer comes. A cancelled operator drops the value that it holds, and a dropped
  * payload is never released. So no operator may hold one: payloads are read where RSocket delivers them, and created
- * where RSocket takes them, by {@code map}, which drops nothing.
+ * where RSocket takes them, by {@code map}, which like {@code contextWrite} drops nothing.
  */
 class CancelledCallsTest {
 
@@ -114,7 +114,7 @@ class CancelledCallsTest {
                 .expectComplete()
                 .verify(Peers.SOON);
 
-        assertThat(passingPayloads).containsExactly("map");
+        assertThat(passingPayloads).containsExactly("contextWrite", "map");
     }
 
     @Test
@@ -122,6 +122,6 @@ class CancelledCallsTest {
         Peers.callUntilAnswered(
                 peers.startCaller("n2", "n1", peers.start("n1", Peers::echo)).peer(NodeId.of("n1")));
 
-        assertThat(passingPayloads).containsExactly("map");
+        assertThat(passingPayloads).containsExactly("contextWrite", "map");
     }
 }
