@@ -34,6 +34,7 @@ class HostMetricsTest {
         assertThat(registry.getMeters()).hasSize(meterCount);
         assertThat(gauge("raft.host.replicas")).isEqualTo(6);
         assertThat(gauge("raft.host.leaders")).isEqualTo(2);
+        assertThat(gauge("raft.host.degraded.tasks")).isZero();
         long syncs = registry.get("raft.host.sync").tag("kind", "echo").timer().count();
         assertThat(syncs).isPositive();
 

@@ -131,9 +131,10 @@ class MonitoringTest {
                     .isNotEmpty()
                     .allSatisfy(query ->
                             assertThat(prometheus.query(query)).as(query).anyMatch(Double::isFinite));
-            // Only secured nodes have the meters of TLS; NodeTlsTest looks for those.
+            // Only secured nodes have the meters of TLS; NodeTlsTest looks for those, and HostMetricsTest for those of
+            // hosts.
             assertThat(alertSeries())
-                    .filteredOn(series -> !series.startsWith("raft_tls_"))
+                    .filteredOn(series -> !series.startsWith("raft_tls_") && !series.startsWith("raft_host_"))
                     .isNotEmpty()
                     .allSatisfy(series ->
                             assertThat(prometheus.query(series)).as(series).isNotEmpty());

@@ -31,10 +31,13 @@ class HabitsTest {
     /** The two that own their subscriptions and end them; a subscription made elsewhere outlives its role. */
     private static final Set<String> SUBSCRIBERS = Set.of("RaftLoop", "RaftServer", "HostRuntime");
 
-    /** Two classes describe a thread and not a flow: who holds it (ADR 0057), and whose time it moves (ADR 0045). */
+    /**
+     * These describe a thread and not a flow: who holds it (ADR 0057), whose time it moves (ADR 0045), and which state
+     * its queries read.
+     */
     private static final DescribedPredicate<JavaClass> NOT_ABOUT_A_THREAD = DescribedPredicate.describe(
             "do not describe a thread",
-            type -> !Set.of("SignalTurn", "WaitingSubscribers").contains(type.getSimpleName()));
+            type -> !Set.of("SignalTurn", "WaitingSubscribers", "QueryRounds").contains(type.getSimpleName()));
 
     @ArchTest
     static final ArchRule staticFieldsAreFinal = fields().that()

@@ -178,11 +178,20 @@ final class Repairs<C, Q, R> {
                 .isPresent();
     }
 
-    /** What a restored node advises while a majority of its members still runs the old cluster. */
+    /**
+     * What a restored node advises while a majority of its members still runs the old cluster, or another one was
+     * restored too.
+     */
     private void replaceOtherClusters(Host<C, Q, R> restored) {
         Set<NodeId> voters = restored.view().orElseThrow().membership().end().voters();
         site.hosts(host -> intent.isStranger(host) && host.node().isPresent())
                 .forEach(host -> startEmpty(host, voters));
+        // It cannot ask a node whose address it does not have.
+        if (restored.node()
+                .filter(node -> node.diagnosis().sentence().endsWith("and restart it"))
+                .isPresent()) {
+            restored.restart();
+        }
     }
 
     /** Takes a cluster that was bootstrapped meanwhile, or the backup, or lets the initial members bootstrap. */
