@@ -90,9 +90,8 @@ class WebJsonTest {
         @RestController
         record Routes() {
             @PostMapping("/add")
-            public Stock.Add add(@JsonView(Object.class) @RequestBody Stock.Add add) {
-                return add;
-            }
+            @SuppressWarnings("unused") // Only its annotations are read.
+            void add(@JsonView(Object.class) @RequestBody Stock.Add add) {}
         }
 
         assertThatThrownBy(() -> new JsonViewCheck(true).postProcessBeforeInitialization(new Routes(), "routes"))
