@@ -3,7 +3,7 @@ package io.github.reactiveraft.recipes;
 import io.github.reactiveraft.api.session.SubscriberHooks;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.reactivestreams.Publisher;
@@ -96,10 +96,17 @@ public final class FencedLock {
 
     /** Like {@link #tryGuard(Duration, Function)}, but subscribes to {@code otherwise} if the work was not run. */
     public <T> Mono<T> tryGuard(Duration longestWait, Function<Lease, ? extends Mono<T>> work, Mono<T> otherwise) {
-        return this.<Optional<T>>tryGuard(
-                        longestWait, lease -> work.apply(lease).singleOptional())
-                .switchIfEmpty(otherwise.singleOptional())
-                .flatMap(Mono::justOrEmpty);
+        return UserCodeBoundary.around(Mono.defer(() -> {
+            AtomicBoolean hasRun = new AtomicBoolean();
+            Function<Lease, Mono<T>> noted = lease -> {
+                hasRun.set(true);
+                return work.apply(lease);
+            };
+            return guarded(() -> leases.atMost(longestWait), noted)
+                    .switchIfEmpty(
+                            Flux.defer(() -> hasRun.get() ? Flux.empty() : SubscriberHooks.restoredFor(otherwise)))
+                    .singleOrEmpty();
+        }));
     }
 
     private <T> Flux<T> guarded(Supplier<LeaseAcquirer.Waiting> waiting, Function<Lease, ? extends Publisher<T>> work) {

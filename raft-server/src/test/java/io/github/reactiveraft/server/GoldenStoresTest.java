@@ -7,10 +7,12 @@ import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.recipes.RecipeMachine;
 import io.github.reactiveraft.recipes.Recipes;
 import io.github.reactiveraft.tables.ServiceClient;
+import io.github.reactiveraft.tables.ServiceMessage;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,8 +37,12 @@ class GoldenStoresTest {
         GoldenStores.run(machine, copyOf("storage-v3-service"), store, node -> {
             var content = ServiceClient.of(node).read(new GoldenStores.Read()).block();
             assertThat(content).isEqualTo(expected);
+            // Until the switch to logged writes is over, a wakeup is due for that.
+            node.read(ServiceMessage.of("{\"raft-status\":{}}"))
+                    .filter(status -> status.json().contains("handlersMayChangeFrom"))
+                    .repeatWhenEmpty(early -> early.delayElements(Duration.ofMillis(20)))
+                    .block();
         });
-
         assertThat(machine.nextWakeup().orElseThrow().at())
                 .isBetween(GoldenStores.EXPIRY, GoldenStores.EXPIRY.plusSeconds(1));
         assertThat(directory).isDirectoryNotContaining("glob:**.damaged");
