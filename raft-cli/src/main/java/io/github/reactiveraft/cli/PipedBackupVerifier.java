@@ -4,7 +4,7 @@ import io.github.reactiveraft.cli.report.PrintedBackup;
 import io.github.reactiveraft.cli.report.ReportingCommand;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
-import io.github.reactiveraft.core.backup.internal.format.BackupReader;
+import io.github.reactiveraft.core.backup.internal.file.BackupReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -192,6 +192,11 @@ class PackagesTest {
             .beFreeOfCycles()
             .ignoreDependency(ENTRIES, DescribedPredicate.alwaysTrue());
 
+    /** Without an exception for entry classes. */
+    @ArchTest
+    static final ArchRule partsOfTheCoreImportOneWay =
+            slices().matching(PROJECT + ".core.(*)..").should().beFreeOfCycles();
+
     private static DescribedPredicate<JavaClass> allowed(String[] more, String... packages) {
         return resideInAnyPackage(packages).or(resideInAnyPackage(more));
     }

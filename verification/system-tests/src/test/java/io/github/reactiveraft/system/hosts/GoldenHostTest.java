@@ -8,8 +8,8 @@ import static io.github.reactiveraft.system.hosts.LocalHosts.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.host.GroupSpec;
-import io.github.reactiveraft.core.internal.host.catalog.Catalog;
-import io.github.reactiveraft.core.internal.host.catalog.CatalogGroup;
+import io.github.reactiveraft.core.host.internal.catalog.Catalog;
+import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import java.io.IOException;
 import java.nio.file.Files;

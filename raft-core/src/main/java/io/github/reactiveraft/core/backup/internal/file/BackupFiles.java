@@ -4,7 +4,6 @@ import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
-import io.github.reactiveraft.core.backup.internal.format.BackupReader;
 import io.github.reactiveraft.core.runtime.IoLane;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.DiskFullException;

@@ -10,10 +10,9 @@ import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
-import io.github.reactiveraft.core.backup.internal.format.BackupHeader;
-import io.github.reactiveraft.core.backup.internal.format.BackupReader;
-import io.github.reactiveraft.core.internal.compat.LegacyRestore;
-import io.github.reactiveraft.core.internal.history.FirstSnapshotWriter;
+import io.github.reactiveraft.core.backup.internal.compat.LegacyRestore;
+import io.github.reactiveraft.core.internal.backup.BackupHeader;
+import io.github.reactiveraft.core.runtime.internal.history.FirstSnapshotWriter;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.internal.file.FileOwner;
 import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
@@ -114,7 +113,7 @@ public final class BackupRestorer {
     private SnapshotMeta firstSnapshot(BackupHeader header) {
         long term = Era.of(header.last().term()).next(beginning.eraChance()).firstTerm();
         if (term < 0) {
-            throw BackupReader.damaged(
+            throw BackupHeader.damaged(
                     backup.file(), "no term can follow " + header.last().term());
         }
         return new SnapshotMeta(new EntryId(term, beginning.index()), header.timestamp(), beginning.membership());
@@ -128,7 +127,7 @@ public final class BackupRestorer {
             }
             history.finish();
         } catch (IllegalArgumentException invalid) {
-            throw BackupReader.damaged(backup.file(), "its state is invalid (" + invalid.getMessage() + ")");
+            throw BackupHeader.damaged(backup.file(), "its state is invalid (" + invalid.getMessage() + ")");
         }
     }
 }

@@ -3,7 +3,7 @@ package io.github.reactiveraft.core.backup.internal.file;
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.model.EntryId;
 import io.github.reactiveraft.api.model.Era;
-import io.github.reactiveraft.core.backup.internal.format.BackupHeader;
+import io.github.reactiveraft.core.internal.backup.BackupHeader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

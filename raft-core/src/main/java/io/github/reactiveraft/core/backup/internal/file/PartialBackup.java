@@ -2,8 +2,7 @@ package io.github.reactiveraft.core.backup.internal.file;
 
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
-import io.github.reactiveraft.core.backup.internal.format.BackupHeader;
-import io.github.reactiveraft.core.backup.internal.format.BackupReader;
+import io.github.reactiveraft.core.internal.backup.BackupHeader;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.DiskFile;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;

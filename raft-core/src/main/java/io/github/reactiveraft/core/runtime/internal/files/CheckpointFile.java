@@ -1,7 +1,7 @@
 package io.github.reactiveraft.core.runtime.internal.files;
 
 import io.github.reactiveraft.api.model.Bytes;
-import io.github.reactiveraft.core.backup.internal.format.BackupEncoder;
+import io.github.reactiveraft.core.internal.backup.BackupEncoder;
 import io.github.reactiveraft.core.internal.files.ManifestEntry;
 import java.io.EOFException;
 import java.io.IOException;

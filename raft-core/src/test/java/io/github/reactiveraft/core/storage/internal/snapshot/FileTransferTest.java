@@ -10,7 +10,7 @@ import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.spi.SnapshotReader;
 import io.github.reactiveraft.api.spi.SnapshotReceiver;
-import io.github.reactiveraft.core.backup.internal.format.BackupEncoder;
+import io.github.reactiveraft.core.internal.backup.BackupEncoder;
 import io.github.reactiveraft.core.internal.files.FileManifest;
 import io.github.reactiveraft.core.internal.files.FileSnapshotReader;
 import io.github.reactiveraft.core.internal.files.FileSnapshotWriter;

@@ -1,0 +1,137 @@
+package io.github.reactiveraft.core.host.internal;
+
+import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.host.GroupId;
+import io.github.reactiveraft.api.spi.LogStorage;
+import io.github.reactiveraft.api.spi.StorageException;
+import io.github.reactiveraft.core.storage.Disk;
+import io.github.reactiveraft.core.storage.HostStorage;
+import io.github.reactiveraft.core.storage.RaftStorage;
+import io.github.reactiveraft.core.storage.StorageSettings;
+import io.github.reactiveraft.core.storage.SystemDisk;
+import io.github.reactiveraft.core.storage.internal.file.ForcedRecoveryFile;
+import io.github.reactiveraft.core.storage.internal.file.IdentityFile;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+
+/**
+ * The files of a host in a directory. The catalog's files are at its top, so a host and a single node refuse each
+ * other's directories. Each replica has an ordinary directory in {@code groups}.
+ */
+public final class HostDirectory implements HostStorage {
+    private static final String DELETED = ".deleted";
+    private static final StorageSettings SEGMENTS = new StorageSettings(8 << 20);
+
+    private final Path root;
+    private final Path groups;
+    private final Executor background;
+
+    public HostDirectory(Path root, Executor background) {
+        this.root = root.toAbsolutePath();
+        this.groups = this.root.resolve("groups");
+        this.background = background;
+    }
+
+    @Override
+    public LogStorage catalogLog() {
+        return logIn(root);
+    }
+
+    @Override
+    public Disk catalogCopy() {
+        return new SystemDisk(groups, background);
+    }
+
+    @Override
+    public LogStorage log(GroupId group) {
+        return logIn(groups.resolve(group.toString()));
+    }
+
+    private LogStorage logIn(Path directory) {
+        return RaftStorage.on(new SystemDisk(directory, background))
+                .with(SEGMENTS)
+                .growingLog();
+    }
+
+    /** Also completes the deletions that a crash has interrupted. */
+    @Override
+    public List<GroupId> groups() throws IOException {
+        catalogCopy().createDirectories("");
+        List<GroupId> found = new ArrayList<>();
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(groups)) {
+            for (Path path : all) {
+                String name = String.valueOf(path.getFileName());
+                GroupId.tryParse(name).filter(id -> !isRenamed(path, id)).ifPresent(found::add);
+                if (name.endsWith(DELETED)
+                        && GroupId.tryParse(name.substring(0, name.length() - DELETED.length()))
+                                .isPresent()) {
+                    deleteTree(path);
+                }
+            }
+        }
+        return found;
+    }
+
+    /** A directory that an operator has set aside under another name must not be taken for that of a deleted group. */
+    private boolean isRenamed(Path directory, GroupId id) {
+        try {
+            return !IdentityFile.read(new SystemDisk(directory, background))
+                    .owner()
+                    .group()
+                    .equals(id.name());
+        } catch (IOException | StorageException unreadable) {
+            // The start of the replica reports that.
+            return false;
+        }
+    }
+
+    @Override
+    public void importGroup(GroupId group) throws IOException {
+        Path source = root.resolve("import").resolve(group.name());
+        Path target = groups.resolve(group.toString());
+        if (Files.exists(target)) {
+            return;
+        }
+        if (!Files.exists(source.resolve(ForcedRecoveryFile.NAME))
+                && RaftStorage.in(source)
+                        .clusterIdentity()
+                        .filter(ClusterIdentity::isRestored)
+                        .isEmpty()) {
+            throw new IOException(source
+                    + " holds neither a restored backup nor a replica that was recovered by force: put one there");
+        }
+        Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
+        catalogCopy().forceDirectory("");
+    }
+
+    @Override
+    public void delete(GroupId group) throws IOException {
+        Path directory = groups.resolve(group.toString());
+        Path deleted = groups.resolve(group + DELETED);
+        deleteTree(deleted);
+        if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
+            Files.move(directory, deleted, StandardCopyOption.ATOMIC_MOVE);
+            catalogCopy().forceDirectory("");
+            deleteTree(deleted);
+        }
+    }
+
+    private static void deleteTree(Path directory) throws IOException {
+        if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
+            try (Stream<Path> all = Files.walk(directory)) {
+                for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(path);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package io.github.reactiveraft.core.host.internal;
+
+import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.host.GroupId;
+import io.github.reactiveraft.core.host.internal.catalog.Catalog;
+import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;
+import io.github.reactiveraft.core.host.internal.replica.HostedReplica;
+import io.github.reactiveraft.core.protocol.RaftView;
+import org.jspecify.annotations.Nullable;
+
+/** The directory of one group on this host, and what is being done with it. On the host's loop only. */
+final class ReplicaSlot {
+    final GroupId id;
+
+    /** Not null from a successful start until the replica has ended. */
+    @Nullable
+    HostedReplica replica;
+
+    /** The last view of a replica that this host has closed. */
+    @Nullable
+    RaftView closedWith;
+
+    /** Whether it is being started, closed or deleted. */
+    boolean isBusy;
+
+    /** Why the replica does not run, or empty. */
+    String problem = "";
+
+    /** The tick before which nothing is tried again. */
+    long retryAt;
+
+    /** The {@link CatalogGroup#restartedAt} that this host has seen. */
+    long restartedAt;
+
+    ReplicaSlot(GroupId id) {
+        this.id = id;
+    }
+
+    /** What a host does with a replica. */
+    enum Goal {
+        RUN,
+        STOP,
+        DELETE
+    }
+
+    /** @param isCurrent false for the copy from before the start, which never causes a deletion */
+    Goal goal(Catalog catalog, boolean isCurrent, NodeId self) {
+        CatalogGroup group = catalog.group(id);
+        if (group == null || group.isDeleted()) {
+            return isCurrent && catalog.hasDeleted(id) ? Goal.DELETE : Goal.STOP;
+        }
+        RaftView view = replica != null ? replica.view() : closedWith;
+        if (view != null && hasOtherLog(view, group)) {
+            return Goal.STOP;
+        }
+        return isCurrent && view != null && !group.assignment().holders().contains(self) && !mayBeNeeded(view, group)
+                ? Goal.DELETE
+                : Goal.RUN;
+    }
+
+    static boolean hasOtherLog(RaftView view, CatalogGroup group) {
+        ClusterIdentity own = view.binding().bound();
+        return own != null && !group.clusterId().orElse(own.id()).equals(own.id());
+    }
+
+    /**
+     * A late request may have added the replica after the membership that the catalog knows. Only its own log shows
+     * that.
+     */
+    private static boolean mayBeNeeded(RaftView view, CatalogGroup group) {
+        return view.memberships().index() > group.assignment().settledAt()
+                && (view.membership().hasMember(view.self())
+                        || view.memberships().at(view.commitIndex()).hasMember(view.self()));
+    }
+}

@@ -1,0 +1,291 @@
+package io.github.reactiveraft.core.host.internal;
+
+import io.github.reactiveraft.api.RaftSettings;
+import io.github.reactiveraft.api.StorageHealth;
+import io.github.reactiveraft.api.host.GroupId;
+import io.github.reactiveraft.api.host.LocalReplica;
+import io.github.reactiveraft.core.host.internal.catalog.Catalog;
+import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;
+import io.github.reactiveraft.core.host.internal.plan.HostReport;
+import io.github.reactiveraft.core.host.internal.replica.HostBudgets;
+import io.github.reactiveraft.core.host.internal.replica.HostedReplica;
+import io.github.reactiveraft.core.host.internal.replica.SerialScheduler;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+/**
+ * Starts, stops and deletes the replicas of this host until they match the catalog, a few at a time. On the host's
+ * loop, except where it says otherwise.
+ */
+final class Replicas {
+    private static final Logger LOG = LoggerFactory.getLogger(Replicas.class);
+    private static final int MAX_STARTS = 16;
+    private static final int MAX_CLOSES = 64;
+
+    /** In election timeouts: the pause after a start or a deletion has failed. */
+    private static final int RETRY_TIMEOUTS = 10;
+
+    private static final int OVERDUE_TIMEOUTS = 10;
+
+    private final HostParts parts;
+    private final HostLoop loop;
+    private final HostBudgets budgets;
+    private final SortedMap<String, ReplicaSlot> slots = new TreeMap<>();
+    private final RunningReplicas running = new RunningReplicas();
+
+    private final Map<String, HostedReplica> routes = new ConcurrentSkipListMap<>();
+    private final Sinks.Many<LocalReplica> started = Sinks.many().multicast().directBestEffort();
+    private final Sinks.Empty<Void> closed = Sinks.empty();
+
+    /** Those that wait for their turn to be started or closed. */
+    private final Deque<ReplicaSlot> waiting = new ArrayDeque<>();
+
+    private Catalog catalog = Catalog.EMPTY;
+    private boolean isCurrent;
+    private boolean isClosing;
+    private boolean isRemoved;
+    private int busyCount;
+
+    Replicas(HostParts parts, HostLoop loop, HostBudgets budgets, List<GroupId> onDisk) {
+        this.parts = parts;
+        this.loop = loop;
+        this.budgets = budgets;
+        onDisk.forEach(id -> slots.put(id.toString(), new ReplicaSlot(id)));
+    }
+
+    RunningReplicas running() {
+        return running;
+    }
+
+    /** By the text of the group's id; from any thread. */
+    @Nullable
+    HostedReplica routed(String group) {
+        return routes.get(group);
+    }
+
+    Flux<LocalReplica> started() {
+        return started.asFlux()
+                .onBackpressureBuffer()
+                .mergeWith(Flux.defer(() -> Flux.fromIterable(List.copyOf(running.all()))));
+    }
+
+    /** A host that was removed gets no news from the catalog, so it runs no replicas. */
+    void removed(boolean now) {
+        isRemoved = now;
+    }
+
+    boolean isStarting() {
+        return busyCount > 0;
+    }
+
+    /** @param current false for the copy from before the start: a group that it calls new may have data by now */
+    void reconcile(Catalog latest, boolean current) {
+        catalog = latest;
+        isCurrent = current;
+        for (CatalogGroup group : latest.groups().values()) {
+            if (current && !group.isDeleted() && group.assignment().holders().contains(parts.self())) {
+                slots.computeIfAbsent(group.id().toString(), name -> new ReplicaSlot(group.id()));
+            }
+        }
+        waiting.clear();
+        waiting.addAll(slots.values());
+        proceed();
+    }
+
+    private void proceed() {
+        while (busyCount < (isClosing ? MAX_CLOSES : MAX_STARTS) && !waiting.isEmpty()) {
+            ReplicaSlot slot = waiting.remove();
+            if (!slot.isBusy && slot.equals(slots.get(slot.id.toString()))) {
+                advance(slot);
+            }
+        }
+        if (isClosing && running.all().isEmpty() && slots.values().stream().noneMatch(slot -> slot.isBusy)) {
+            started.tryEmitComplete();
+            closed.tryEmitEmpty();
+        }
+    }
+
+    private void advance(ReplicaSlot slot) {
+        CatalogGroup group = catalog.group(slot.id);
+        if (group != null && group.restartedAt() != slot.restartedAt) {
+            slot.restartedAt = group.restartedAt();
+            slot.retryAt = 0;
+            slot.closedWith = null;
+        }
+        ReplicaSlot.Goal goal = isClosing ? ReplicaSlot.Goal.STOP : slot.goal(catalog, isCurrent, parts.self());
+        goal = isRemoved && goal == ReplicaSlot.Goal.RUN ? ReplicaSlot.Goal.STOP : goal;
+        HostedReplica replica = slot.replica;
+        boolean isDue = loop.tick() >= slot.retryAt;
+        if (replica != null) {
+            if (goal != ReplicaSlot.Goal.RUN) {
+                work(slot, replica.node().close());
+            }
+        } else if (goal == ReplicaSlot.Goal.DELETE && (isDue || slot.retryAt == Long.MAX_VALUE)) {
+            work(slot, delete(slot));
+        } else if (goal == ReplicaSlot.Goal.RUN && group != null && isDue && (isCurrent || group.isServing())) {
+            work(slot, start(slot, group));
+        } else if (group != null && slot.closedWith != null && ReplicaSlot.hasOtherLog(slot.closedWith, group)) {
+            fail(
+                    slot,
+                    "its directory " + slot.id
+                            + " has another log than the group. If it was recovered or restored on purpose, move it to import/"
+                            + slot.id.name()
+                            + " and replace the group; otherwise move it out of the host's directory, and restart the group",
+                    Long.MAX_VALUE);
+        }
+    }
+
+    /** Work that is overdue may never end, so it gives up its turn. */
+    private void work(ReplicaSlot slot, Mono<?> work) {
+        slot.isBusy = true;
+        busyCount++;
+        Mono<Void> done = work.then()
+                .publishOn(loop.scheduler())
+                .doOnError(failure -> fail(
+                        slot,
+                        Objects.requireNonNullElse(failure.getMessage(), failure.toString()),
+                        loop.tick() + parts.ticks(RETRY_TIMEOUTS)))
+                .onErrorComplete()
+                .doOnTerminate(() -> {
+                    slot.isBusy = false;
+                    waiting.add(slot);
+                })
+                .cache();
+        Mono<Void> overdue = Mono.fromRunnable(
+                () -> slot.problem =
+                        "its replica takes long to start or to stop: if that lasts, look for its state machine in a thread dump");
+        loop.spawn(done.timeout(
+                        parts.timing().electionTimeoutMax().multipliedBy(OVERDUE_TIMEOUTS), overdue, loop.scheduler())
+                .doOnTerminate(() -> {
+                    busyCount--;
+                    proceed();
+                })
+                .then(done)
+                .doOnTerminate(this::proceed));
+    }
+
+    private void fail(ReplicaSlot slot, String problem, long retryAt) {
+        if (!problem.equals(slot.problem)) {
+            LOG.error(
+                    "node={} group={} does not run, while the other groups go on: {}",
+                    parts.self(),
+                    slot.id.name(),
+                    problem);
+        }
+        slot.problem = problem;
+        slot.retryAt = retryAt;
+    }
+
+    private Mono<?> start(ReplicaSlot slot, CatalogGroup group) {
+        slot.closedWith = null;
+        HostedReplica replica = new HostedReplica(
+                group,
+                SerialScheduler.loop(parts.loops(), parts.time()),
+                parts.transport(),
+                budgets,
+                parts.timing(),
+                parts.observers().apply(slot.id));
+        boolean bootstraps = group.isBootstrapping() && group.target().contains(parts.self());
+        boolean imports =
+                group.clusterId().isEmpty() && group.spec().importHost().equals(Optional.of(parts.self()));
+        RaftSettings settings =
+                parts.settingsOf(slot.id.name(), bootstraps ? group.target() : Collections.emptySortedSet());
+        return (imports ? parts.onIo(() -> parts.storage().importGroup(slot.id)) : Mono.empty())
+                .then(parts.starter().apply(replica, settings))
+                .publishOn(loop.scheduler())
+                .doOnNext(node -> {
+                    replica.started(node);
+                    slot.replica = replica;
+                    slot.problem = "";
+                    running.add(replica);
+                    routes.put(slot.id.toString(), replica);
+                    loop.watch(node.terminated()
+                            .materialize()
+                            .publishOn(loop.scheduler())
+                            .doOnNext(end -> ended(slot, replica, end.getThrowable())));
+                    started.tryEmitNext(replica);
+                });
+    }
+
+    /** A replica that had to stop may have diverged, so it waits for an operator, and its files stay. */
+    private void ended(ReplicaSlot slot, HostedReplica replica, @Nullable Throwable failure) {
+        slot.replica = null;
+        running.remove(replica);
+        routes.remove(slot.id.toString());
+        if (failure == null) {
+            slot.closedWith = replica.view();
+        } else {
+            fail(slot, String.valueOf(failure.getMessage()), Long.MAX_VALUE);
+        }
+        waiting.add(slot);
+        proceed();
+    }
+
+    private Mono<Void> delete(ReplicaSlot slot) {
+        return parts.onIo(() -> parts.storage().delete(slot.id))
+                .publishOn(loop.scheduler())
+                .then(Mono.fromRunnable(() -> {
+                    slots.remove(slot.id.toString());
+                    LOG.info(
+                            "node={} group={} was deleted or has moved, so its directory is deleted",
+                            parts.self(),
+                            slot.id.name());
+                }));
+    }
+
+    HostReport report(boolean isSettled, StorageHealth catalogDisk) {
+        boolean canWrite = catalogDisk.isWritable()
+                && running.all().stream()
+                        .allMatch(replica -> replica.idle().isIdle()
+                                || replica.node().status().storage().isWritable());
+        SortedMap<Long, HostReport.Replica> reports = new TreeMap<>();
+        List<GroupId> unknown = new ArrayList<>();
+        for (ReplicaSlot slot : slots.values()) {
+            if (slot.replica == null && isCurrent && !catalog.hasHad(slot.id)) {
+                unknown.add(slot.id);
+            } else {
+                reports.put(
+                        slot.id.number(),
+                        slot.replica == null
+                                ? new HostReport.Replica(0, HostReport.State.STOPPED, slot.problem)
+                                : slot.replica.report());
+            }
+        }
+        String problem = unknown.isEmpty()
+                ? bootstrapRisk()
+                : "Host " + parts.self() + " has " + unknown.size()
+                        + " directories of groups that the catalog never had, such as " + unknown.get(0)
+                        + ". They are left as they are: check that the host has the right directory, or move them out of it and restart the host";
+        return new HostReport(
+                isCurrent ? catalog.version() : 0, isSettled && isCurrent && !isClosing, canWrite, reports, problem);
+    }
+
+    private String bootstrapRisk() {
+        return parts.settings().members().size() == 1 && catalog.hosts().size() > 1
+                ? "Host " + parts.self()
+                        + " is the only initial host, so with an empty directory it would bootstrap a second cluster: set it to join"
+                : "";
+    }
+
+    /** Completes when all replicas have ended. */
+    Mono<Void> close() {
+        isClosing = true;
+        reconcile(catalog, isCurrent);
+        return closed.asMono();
+    }
+}

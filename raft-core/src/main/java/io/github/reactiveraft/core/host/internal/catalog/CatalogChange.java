@@ -1,0 +1,269 @@
+package io.github.reactiveraft.core.host.internal.catalog;
+
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.host.GroupId;
+import io.github.reactiveraft.api.host.GroupSpec;
+import io.github.reactiveraft.api.host.internal.Fields;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Applies one command to a copy of the catalog. {@code docs/internals/hosts.md} lists the commands. */
+public final class CatalogChange {
+    private static final int MAX_GROUPS = 4_096;
+
+    private final Catalog before;
+    private final long version;
+    private final SortedMap<NodeId, CatalogHost> hosts;
+    private final SortedMap<String, CatalogGroup> groups;
+    private GroupNumbers numbers;
+    private boolean isPaused;
+
+    private CatalogChange(Catalog before, long version, long base) {
+        this.before = before;
+        this.version = version;
+        hosts = new TreeMap<>(before.hosts());
+        groups = new TreeMap<>(before.groups());
+        isPaused = before.isPaused();
+        numbers = before.numbers().base() == base
+                ? before.numbers()
+                : new GroupNumbers(
+                        base,
+                        0,
+                        groups.values().stream()
+                                .map(group -> group.id().number())
+                                .collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    /**
+     * The catalog after a command, which has one line or more.
+     *
+     * @throws IllegalArgumentException with the reason, if a line is malformed or refused
+     */
+    public static Catalog apply(Catalog before, String command, long index, ClusterId cluster) {
+        CatalogChange change = new CatalogChange(before, index, cluster.low());
+        command.lines().map(Fields::new).forEach(change::apply);
+        return new Catalog(index, change.numbers, change.isPaused, change.hosts, change.groups);
+    }
+
+    private void apply(Fields in) {
+        switch (in.text()) {
+            case "create" -> create(GroupSpec.parse(in.text()));
+            case "update" -> update(GroupSpec.parse(in.text()));
+            case "delete" -> delete(GroupId.parse(in.text()));
+            case "restart" -> existing(in.text()).forEach(group -> put(group.restarted(version)));
+            case "replace" -> ifPresent(in, group -> replace(group, in.host()));
+            case "renew" -> ifPresent(in, this::renew);
+            case "drain" -> drain(before.host(in.host()));
+            case "undrain" -> put(before.host(in.host()).with(CatalogHost.State.ACTIVE));
+            case "remove" -> remove(before.host(in.host()));
+            case "pause" -> isPaused = in.flag();
+            case "register" -> register(in.host(), in.text(), in.set(kind -> kind));
+            case "forget" -> forget(in.host());
+            case "move" -> ifPresent(in, group -> move(group, in.hosts(), in.hosts()));
+            case "settle" -> ifPresent(in, group -> settle(group, ClusterId.parse(in.text()), in.hosts(), in.number()));
+            case "purge" -> ifPresent(in, this::purge);
+            default -> throw new IllegalArgumentException("The catalog does not know this command: upgrade the hosts");
+        }
+    }
+
+    private void ifPresent(Fields in, Consumer<CatalogGroup> change) {
+        GroupId id = GroupId.parse(in.text());
+        CatalogGroup group = groups.get(id.name());
+        if (group != null && group.id().equals(id)) {
+            change.accept(group);
+        }
+    }
+
+    private void create(GroupSpec spec) {
+        if (!before.named(spec.name()).isEmpty()) {
+            CatalogGroup same = matching(spec).get(0);
+            require(
+                    spec.importHost().isEmpty()
+                            || (same.spec().equals(spec)
+                                    && !before.named(spec.name()).stream().allMatch(CatalogGroup::isServing)),
+                    "The group " + spec.name()
+                            + " exists, so nothing is imported: use another name, or delete it first if its data is no longer needed");
+            return;
+        }
+        require(
+                groups.size() + spec.shards() <= MAX_GROUPS,
+                "A cluster takes at most " + MAX_GROUPS + " groups, and has " + groups.size());
+        requireHosts(spec);
+        spec.importHost().ifPresent(host -> requireAccepts(host, spec));
+        spec.groupNames().forEach(name -> putNew(name, spec));
+    }
+
+    private void delete(GroupId id) {
+        CatalogGroup named = groups.get(id.name());
+        if (named != null) {
+            require(
+                    named.id().equals(id),
+                    "Another group has got the name " + id.name() + " meanwhile: repeat the call to delete that one");
+            before.named(named.spec().name()).forEach(group -> put(group.deleted(version)));
+        }
+    }
+
+    private void putNew(String name, GroupSpec spec) {
+        numbers = numbers.next();
+        put(CatalogGroup.created(GroupId.of(name, numbers.last()), spec));
+    }
+
+    /** A repetition keeps the number, because the host may have taken the directory already. */
+    private void replace(CatalogGroup group, NodeId importHost) {
+        GroupSpec spec = group.spec().withImportFrom(importHost);
+        require(!group.isDeleted(), "The group " + spec.name() + " is being deleted");
+        requireAccepts(importHost, spec);
+        if (group.isServing() || !group.spec().equals(spec)) {
+            putNew(group.id().name(), spec);
+        }
+    }
+
+    /** A group that has never served can begin again with other initial members, under another number. */
+    private void renew(CatalogGroup group) {
+        if (group.isBootstrapping() && !group.isDeleted()) {
+            putNew(group.id().name(), group.spec());
+        }
+    }
+
+    private void update(GroupSpec spec) {
+        List<CatalogGroup> all = matching(spec);
+        // Only its placement changes, not where a group gets its first state from.
+        GroupSpec placed = spec.withImportFrom(null);
+
+        requireHosts(spec);
+        all.forEach(group -> put(
+                group.with(group.spec().importHost().map(placed::withImportFrom).orElse(placed))));
+    }
+
+    private List<CatalogGroup> existing(String name) {
+        List<CatalogGroup> all = before.named(name);
+        require(!all.isEmpty(), "There is no group " + name);
+        require(
+                !all.get(0).isDeleted(),
+                "The group " + name + " is still being deleted: repeat the deletion to wait for it");
+        return all;
+    }
+
+    private List<CatalogGroup> matching(GroupSpec spec) {
+        List<CatalogGroup> all = existing(spec.name());
+        GroupSpec known = all.get(0).spec();
+        require(
+                known.kind().equals(spec.kind()) && known.shards() == spec.shards(),
+                "The group " + spec.name() + " has kind " + known.kind() + " and shards=" + known.shards() + ", not "
+                        + spec.kind() + " and shards=" + spec.shards()
+                        + ". Neither can be changed: keep them, or use another name");
+        return all;
+    }
+
+    private void requireHosts(GroupSpec spec) {
+        spec.hosts().forEach(host -> requireAccepts(host, spec));
+        List<NodeId> usable = usable(spec);
+        require(
+                usable.size() >= spec.replicas(),
+                "The group " + spec.name() + " needs " + spec.replicas() + " hosts that know the kind " + spec.kind()
+                        + " and are not drained, but there are " + usable
+                        + ": check the kind, add hosts, or use fewer replicas");
+    }
+
+    private List<NodeId> usable(GroupSpec spec) {
+        return hosts.values().stream()
+                .filter(host -> host.accepts(spec))
+                .map(CatalogHost::id)
+                .toList();
+    }
+
+    private void requireAccepts(NodeId host, GroupSpec spec) {
+        require(
+                before.host(host).accepts(spec),
+                host + " is no host, is drained, or does not know the kind " + spec.kind() + ": name some of "
+                        + usable(spec));
+    }
+
+    private void drain(CatalogHost host) {
+        if (!host.isActive()) {
+            return;
+        }
+        put(host.with(CatalogHost.State.DRAINING));
+        String refusal = host.id() + " cannot be drained, because ";
+        require(hosts.values().stream().anyMatch(CatalogHost::isActive), refusal + "it is the last host");
+        for (CatalogGroup group : groups.values()) {
+            GroupSpec spec = group.spec();
+            if (!group.isDeleted() && (host.accepts(spec) || group.target().contains(host.id()))) {
+                require(
+                        !spec.hosts().contains(host.id()),
+                        refusal + "the group " + spec.name() + " is pinned to it: move that first");
+                require(
+                        usable(spec).size() >= spec.replicas(),
+                        refusal + "the group " + spec.name() + " has " + spec.replicas() + " replicas, and only "
+                                + usable(spec) + " would be left: add a host first");
+            }
+        }
+    }
+
+    private void remove(CatalogHost host) {
+        require(
+                !host.isActive() && before.replicaCount(host.id()) == 0,
+                host.id() + " cannot be removed yet: drain it first, and wait until it has no replicas");
+        put(host.with(CatalogHost.State.LEAVING));
+    }
+
+    private void register(NodeId host, String zone, SortedSet<String> kinds) {
+        put(new CatalogHost(host, zone, kinds, before.host(host).state()));
+    }
+
+    private void forget(NodeId host) {
+        if (before.replicaCount(host) == 0) {
+            hosts.remove(host);
+        }
+    }
+
+    /** Ignores a plan that is out of date. Initial members never change, because two lists could bootstrap two logs. */
+    private void move(CatalogGroup group, SortedSet<NodeId> from, SortedSet<NodeId> to) {
+        boolean isAccepted = to.stream()
+                .allMatch(host -> from.contains(host) || before.host(host).accepts(group.spec()));
+        if (group.target().equals(from)
+                && !to.isEmpty()
+                && isAccepted
+                && !group.isBootstrapping()
+                && !group.isDeleted()) {
+            put(group.with(group.assignment().towards(to), group.clusterId()));
+        }
+    }
+
+    /** The first report decides which log is the group's. */
+    private void settle(CatalogGroup group, ClusterId log, SortedSet<NodeId> voters, long index) {
+        if (group.clusterId().orElse(log).equals(log)
+                && voters.equals(group.target())
+                && index >= group.assignment().settledAt()
+                && !group.isDeleted()) {
+            put(group.with(Assignment.settled(voters, index), Optional.of(log)));
+        }
+    }
+
+    private void purge(CatalogGroup group) {
+        if (group.isDeleted()) {
+            groups.remove(group.id().name());
+        }
+    }
+
+    private void put(CatalogGroup group) {
+        groups.put(group.id().name(), group);
+    }
+
+    private void put(CatalogHost host) {
+        hosts.put(host.id(), host);
+    }
+
+    private static void require(boolean holds, String reason) {
+        if (!holds) {
+            throw new IllegalArgumentException(reason);
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.github.reactiveraft.core.host.internal.plan;
+
+import io.github.reactiveraft.api.LeaderChange;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.host.GroupId;
+import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.core.host.internal.catalog.Catalog;
+import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;
+import io.github.reactiveraft.core.host.internal.catalog.CatalogHost;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * What one host knows of the cluster at one moment. Immutable.
+ *
+ * @param members those of the catalog's group, which are the hosts
+ * @param reports of the hosts that are up
+ */
+public record ClusterView(Catalog catalog, Membership members, SortedMap<NodeId, HostReport> reports) {
+    public static final ClusterView EMPTY =
+            new ClusterView(Catalog.EMPTY, Membership.NONE, Collections.emptySortedMap());
+
+    List<CatalogHost> hosts() {
+        SortedSet<NodeId> all = new TreeSet<>(members.members().keySet());
+        all.addAll(catalog.hosts().keySet());
+        return all.stream().map(catalog::host).toList();
+    }
+
+    boolean isUp(NodeId host) {
+        return reports.containsKey(host);
+    }
+
+    HostReport report(NodeId host) {
+        return reports.getOrDefault(host, HostReport.NONE);
+    }
+
+    /** Whether all hosts that stay have reported. Balancing with less would soon have to be undone. */
+    public boolean isComplete() {
+        return hosts().stream()
+                .allMatch(host -> !host.isActive()
+                        || (report(host.id()).isSettled() && !host.kinds().isEmpty()));
+    }
+
+    HostReport.Replica replica(CatalogGroup group, NodeId host) {
+        return report(host).replicas().getOrDefault(group.id().number(), HostReport.Replica.NOT_RUNNING);
+    }
+
+    public LeaderChange leader(CatalogGroup group) {
+        long term = 0;
+        NodeId leader = null;
+        for (NodeId host : group.assignment().holders()) {
+            long told = replica(group, host).leaderTerm();
+            if (told > term) {
+                term = told;
+                leader = host;
+            }
+        }
+        return new LeaderChange(term, Optional.ofNullable(leader));
+    }
+
+    /** Whether a host is known to run a replica of a group. */
+    public boolean runs(NodeId host, GroupId group) {
+        return report(host)
+                        .replicas()
+                        .getOrDefault(group.number(), HostReport.Replica.NOT_RUNNING)
+                        .state()
+                != HostReport.State.STOPPED;
+    }
+
+    boolean hasLeader(CatalogGroup group) {
+        return leader(group).term() > 0;
+    }
+
+    /** Whether the group is where it belongs, has a leader, and all its replicas are ready. */
+    boolean isHealthy(CatalogGroup group) {
+        return group.isServing()
+                && !group.assignment().isMoving()
+                && hasLeader(group)
+                && group.target().stream().allMatch(host -> replica(group, host).isReady());
+    }
+}

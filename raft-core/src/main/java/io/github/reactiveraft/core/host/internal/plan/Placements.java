@@ -1,0 +1,149 @@
+package io.github.reactiveraft.core.host.internal.plan;
+
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.host.GroupStatus;
+import io.github.reactiveraft.api.host.HostStatus;
+import io.github.reactiveraft.api.host.internal.PlacementReport;
+import io.github.reactiveraft.api.model.Member;
+import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;
+import io.github.reactiveraft.core.host.internal.catalog.CatalogHost;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Describes a view of the cluster for operators, with what is wrong and the next step. */
+public final class Placements {
+    private Placements() {}
+
+    /** Lists and counts the groups of one name, or all if it is empty. Only then it tells whether they are balanced. */
+    public static PlacementReport of(ClusterView view, String name) {
+        Collection<CatalogGroup> listed = name.isEmpty()
+                ? view.catalog().groups().values()
+                : view.catalog().named(name);
+        SortedMap<String, GroupStatus> groups = new TreeMap<>();
+        listed.forEach(group -> groups.put(group.id().name(), status(view, group)));
+        SortedMap<NodeId, HostStatus> hosts = new TreeMap<>();
+        for (CatalogHost host : view.hosts()) {
+            NodeId id = host.id();
+            long replicas = listed.stream()
+                    .filter(group -> group.assignment().holders().contains(id))
+                    .count();
+            long leaders = groups.values().stream()
+                    .filter(group -> group.leader().leader().equals(Optional.of(id)))
+                    .count();
+            String address =
+                    view.members().members().getOrDefault(id, Member.UNKNOWN).address();
+            hosts.put(
+                    id,
+                    new PlacementReport.Host(
+                            id,
+                            address,
+                            host.zone(),
+                            host.kinds(),
+                            view.isUp(id),
+                            !host.isActive(),
+                            view.members().hasVoter(id),
+                            (int) replicas,
+                            (int) leaders,
+                            problem(view, host)));
+        }
+        return new PlacementReport(
+                hosts,
+                groups,
+                name.isEmpty() && isBalanced(view),
+                view.catalog().isPaused());
+    }
+
+    private static boolean isBalanced(ClusterView view) {
+        return !view.reports().isEmpty()
+                && view.isComplete()
+                && view.catalog().groups().values().stream()
+                        .allMatch(group -> view.isHealthy(group) && !isMisplaced(view, group))
+                && ReplicaPlanner.plan(view, true).isEmpty()
+                && LeaderPlanner.plan(view).isEmpty();
+    }
+
+    private static boolean isMisplaced(ClusterView view, CatalogGroup group) {
+        return group.target().size() != group.spec().replicas()
+                || !group.target().stream()
+                        .allMatch(host -> view.catalog().host(host).isActive());
+    }
+
+    private static Optional<String> problem(ClusterView view, CatalogHost host) {
+        if (view.isUp(host.id()) && !view.report(host.id()).canWrite()) {
+            return Optional.of(
+                    "Host " + host.id()
+                            + " gets no replicas, because its disk is full or has stalled: check the device and its free space");
+        }
+        if (view.isUp(host.id())) {
+            return Optional.of(view.report(host.id()).problem()).filter(text -> !text.isEmpty());
+        }
+        return host.isActive()
+                ? Optional.of(
+                        "Host " + host.id()
+                                + " does not answer the host that was asked: if it runs, check the network; else start it, also with an empty directory if its disk is lost; drain it if it is gone for good")
+                : Optional.empty();
+    }
+
+    private static GroupStatus status(ClusterView view, CatalogGroup group) {
+        SortedSet<NodeId> ready = new TreeSet<>(group.assignment().holders());
+        ready.removeIf(host -> !view.replica(group, host).isReady());
+        return new PlacementReport.Group(
+                group.id(),
+                group.spec(),
+                group.clusterId(),
+                group.assignment().voters(),
+                group.target(),
+                Collections.unmodifiableSortedSet(ready),
+                view.leader(group),
+                problem(view, group));
+    }
+
+    public static Optional<String> problem(ClusterView view, CatalogGroup group) {
+        return Optional.ofNullable(predicate(view, group))
+                .map(text -> "Group " + group.id().name() + text);
+    }
+
+    private static @Nullable String predicate(ClusterView view, CatalogGroup group) {
+        for (NodeId host : view.reports().keySet()) {
+            String problem = view.replica(group, host).problem();
+            if (!problem.isEmpty()) {
+                return " on " + host + ": " + problem
+                        + (group.assignment().holders().contains(host)
+                                ? ""
+                                : ". It has moved away, so a restart of the group deletes that replica");
+            }
+        }
+        if (group.isDeleted()) {
+            return " is being deleted, and waits for " + CatalogPlanner.undeleted(view, group)
+                    + ": start those that are down, or drain them if they are gone for good";
+        }
+        if (group.clusterId().isEmpty()) {
+            return " is being created: a majority of its " + group.spec().replicas() + " hosts must be up";
+        }
+        if (view.hasLeader(group)) {
+            return null;
+        }
+        List<NodeId> down = group.assignment().holders().stream()
+                .filter(host -> !view.isUp(host))
+                .toList();
+        List<NodeId> empty = group.assignment().voters().stream()
+                .filter(host -> view.replica(group, host).state() == HostReport.State.EMPTY)
+                .toList();
+        if (down.isEmpty() && 2 * empty.size() >= group.assignment().voters().size()) {
+            return " has lost its majority, because its replicas on " + empty
+                    + " are empty: bring their directories back, or see docs/operate/hosts.md";
+        }
+        return " has no leader: "
+                + (down.isEmpty()
+                        ? "if that lasts, run raft diagnose --group "
+                                + group.id().name()
+                        : "start " + down);
+    }
+}

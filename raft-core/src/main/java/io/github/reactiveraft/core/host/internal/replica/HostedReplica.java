@@ -1,0 +1,241 @@
+package io.github.reactiveraft.core.host.internal.replica;
+
+import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.LeaderExecution;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.api.RaftTiming;
+import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.host.GroupId;
+import io.github.reactiveraft.api.host.LocalReplica;
+import io.github.reactiveraft.api.spi.HostTransport;
+import io.github.reactiveraft.api.spi.NodeTime;
+import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;
+import io.github.reactiveraft.core.host.internal.plan.ClusterView;
+import io.github.reactiveraft.core.host.internal.plan.HostReport;
+import io.github.reactiveraft.core.protocol.Quorum;
+import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.RunningNode;
+import io.github.reactiveraft.core.runtime.StepObserver;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.group.GroupHost;
+import io.github.reactiveraft.core.runtime.internal.node.GroupControl;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+
+/**
+ * One start of a replica, and what it shares with the others. Used on the host's loop, except as a {@link GroupHost}.
+ */
+public final class HostedReplica implements LocalReplica, GroupHost {
+    /** Background work counts for so many heartbeat intervals, because it pauses between its chunks. */
+    private static final int BACKGROUND_TICKS = 10;
+
+    private final GroupId group;
+    private final String kind;
+    private final SerialScheduler loop;
+    private final ReplicaPause pause;
+    private final IdleTracker idle;
+    private final GroupTransport transport;
+    private final HostBudgets budgets;
+    private final AtomicInteger backgroundTicks = new AtomicInteger();
+
+    private volatile boolean isApplying;
+    private long seenApplied;
+    private long keptBytes;
+    private int watchBytes = Integer.MAX_VALUE;
+    private volatile String moveRefusal = "";
+    private volatile @Nullable LeaderExecution execution;
+
+    public HostedReplica(
+            CatalogGroup entry,
+            SerialScheduler loop,
+            HostTransport host,
+            HostBudgets budgets,
+            RaftTiming timing,
+            StepObserver observer) {
+        this.group = entry.id();
+        this.kind = entry.spec().kind();
+        this.loop = loop;
+        this.budgets = budgets;
+        this.pause = new ReplicaPause(loop, observer);
+        this.idle = new IdleTracker(group.number(), loop, pause, timing);
+        this.transport = new GroupTransport(host, group, loop);
+    }
+
+    public void started(RunningNode<?, ?, ?> running) {
+        pause.started(running);
+    }
+
+    @Override
+    public GroupId group() {
+        return group;
+    }
+
+    @Override
+    public String kind() {
+        return kind;
+    }
+
+    @Override
+    public RunningNode<?, ?, ?> node() {
+        return pause.node();
+    }
+
+    public GroupControl control() {
+        return node().control();
+    }
+
+    public RaftView view() {
+        return control().loop().view();
+    }
+
+    public Scheduler loop() {
+        return loop;
+    }
+
+    /** Has to see every step of the node. */
+    public StepObserver observer() {
+        return pause;
+    }
+
+    public IdleTracker idle() {
+        return idle;
+    }
+
+    public GroupTransport transport() {
+        return transport;
+    }
+
+    /** The id of the log that it has; from any thread. */
+    public Optional<ClusterId> clusterId() {
+        return node().clusterIdentity().map(ClusterIdentity::id);
+    }
+
+    /** Why this leader cannot take its group to the target, or empty; from any thread. */
+    public void moveRefused(String reason) {
+        moveRefusal = reason;
+    }
+
+    /** Before the start, and only if the leader executes the commands. */
+    public void executesWith(LeaderExecution leaderExecution) {
+        execution = leaderExecution;
+    }
+
+    public HostReport.Replica report() {
+        RaftStatus status = node().status();
+        String problem = "";
+        if (idle.isStuck()) {
+            problem =
+                    "its tasks do not run, because a state machine blocks or the host is overloaded: look at the threads raft-groups in a thread dump";
+        } else if (!status.storage().isWritable()) {
+            problem = "its disk is " + status.storage() + ": check the device and its free space";
+        } else if (control()
+                        .context()
+                        .threads()
+                        .delay()
+                        .compareTo(control().context().timing().diskStall())
+                > 0) {
+            problem =
+                    "its state machine is blocked or far behind: look at the threads raft-state in a thread dump, and transfer the leadership if it leads";
+        }
+        boolean isReady =
+                problem.isEmpty() && (idle.isIdle() || control().isReady().getAsBoolean());
+        HostReport.State unready =
+                isReady || view().binding().isBound() ? HostReport.State.RUNNING : HostReport.State.EMPTY;
+        boolean leads = status.role() == Role.LEADER;
+        // The replica stays ready, as a single node does, because its other handlers still run.
+        if (problem.isEmpty() && execution != null) {
+            problem = execution.restartReason().orElse("");
+        }
+        return new HostReport.Replica(
+                leads ? status.term() : 0,
+                isReady ? HostReport.State.READY : unready,
+                problem.isEmpty() && leads ? moveRefusal : problem);
+    }
+
+    /**
+     * Whether a majority of its voters is known to run. One that joins has no voters yet, and nothing to do by itself.
+     */
+    boolean hasMajority(ClusterView cluster) {
+        RaftView own = view();
+        return new Quorum(own.membership()).isReached(voter -> voter.equals(own.self()) || cluster.runs(voter, group));
+    }
+
+    boolean sampleBackgroundWork() {
+        return backgroundTicks.get() > 0 && backgroundTicks.getAndDecrement() > 0;
+    }
+
+    boolean sampleApplying() {
+        long applied = idle.isIdle() ? seenApplied : node().status().lastApplied();
+        isApplying = applied != seenApplied;
+        seenApplied = applied;
+        if (isApplying) {
+            keptBytes = control().watches().keptBytes();
+        }
+        return isApplying;
+    }
+
+    /** Of the changes that watchers may need, as of the last sample. */
+    long keptBytes() {
+        return Math.min(keptBytes, watchBytes);
+    }
+
+    void limitChanges(int bytes) {
+        if (bytes != watchBytes) {
+            watchBytes = bytes;
+            control().loop().execute(() -> control().watches().limit(bytes));
+        }
+    }
+
+    @Override
+    public OptionalLong groupNumber() {
+        return OptionalLong.of(group.number());
+    }
+
+    @Override
+    public GroupContext pausable(GroupContext context) {
+        return context.with(pause.timers(), pause.timers());
+    }
+
+    @Override
+    public NodeTime contactClock(NodeTime time) {
+        return pause.contactClock();
+    }
+
+    @Override
+    public int timerSlowdown() {
+        return idle.possibleSlowdown();
+    }
+
+    @Override
+    public Duration silence(NodeId follower) {
+        return idle.silence(follower);
+    }
+
+    @Override
+    public int bufferBytes() {
+        return budgets.bufferBytes();
+    }
+
+    @Override
+    public int backgroundShares() {
+        backgroundTicks.set(BACKGROUND_TICKS);
+        return Math.max(1, budgets.backgroundCount());
+    }
+
+    @Override
+    public boolean hasOtherBusyGroup() {
+        return budgets.applyingCount() > (isApplying ? 1 : 0);
+    }
+
+    @Override
+    public <T> Mono<T> admitFetch(Mono<T> fetch) {
+        return budgets.admitFetch(fetch, loop);
+    }
+}

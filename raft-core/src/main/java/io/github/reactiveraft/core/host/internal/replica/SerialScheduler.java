@@ -1,0 +1,152 @@
+package io.github.reactiveraft.core.host.internal.replica;
+
+import io.github.reactiveraft.api.spi.NodeTime;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.Disposable;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
+
+/**
+ * Runs the tasks of one group in order, on whichever thread of a shared pool is free. After a short turn it goes to the
+ * end of the pool's queue. So a group that floods or blocks takes one thread at most. Reactor's own workers either keep
+ * to one thread or never yield it. Callers limit the queue.
+ */
+public final class SerialScheduler extends TimedScheduler {
+    private static final Logger LOG = LoggerFactory.getLogger(SerialScheduler.class);
+    private static final long TURN_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
+    private static final int TURN_TASKS = 64;
+
+    private final Scheduler pool;
+    private final Scheduler timers;
+    private final NodeTime time;
+    private final int turnTasks;
+    private final Queue<Task> tasks = new ConcurrentLinkedQueue<>();
+
+    /** Whoever raises this from 0 asks for the next turn. */
+    private final AtomicInteger pending = new AtomicInteger();
+
+    private final AtomicInteger turnCount = new AtomicInteger();
+    private final Runnable turn = this::turn;
+
+    private SerialScheduler(Scheduler pool, Scheduler timers, NodeTime time, int turnTasks) {
+        this.pool = pool;
+        this.timers = timers;
+        this.time = time;
+        this.turnTasks = turnTasks;
+    }
+
+    public static SerialScheduler loop(Scheduler pool, NodeTime time) {
+        return new SerialScheduler(pool, pool, time, TURN_TASKS);
+    }
+
+    /** For tasks that block: each has a turn of its own. */
+    public static SerialScheduler blocking(Scheduler pool, Scheduler timers, NodeTime time) {
+        return new SerialScheduler(pool, timers, time, 1);
+    }
+
+    @Override
+    public long nanos() {
+        return time.nanos();
+    }
+
+    @Override
+    public long wallMillis() {
+        return time.wallMillis();
+    }
+
+    @Override
+    public Disposable schedule(Runnable action) {
+        return schedule(action, 0, TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public Disposable schedule(Runnable action, long delay, TimeUnit unit) {
+        Task task = new Task(Schedulers.onSchedule(action));
+        if (delay > 0) {
+            task.timer = timers.schedule(() -> add(task), delay, unit);
+        } else {
+            add(task);
+        }
+        return task;
+    }
+
+    private void add(Task task) {
+        tasks.add(task);
+        if (pending.getAndIncrement() == 0) {
+            askForTurn();
+        }
+    }
+
+    private void askForTurn() {
+        try {
+            pool.schedule(turn);
+        } catch (RejectedExecutionException hostHasEnded) {
+            // Late callers still get their answers.
+            do {
+                tasks.remove().run();
+            } while (pending.decrementAndGet() > 0);
+        }
+    }
+
+    private void turn() {
+        turnCount.incrementAndGet();
+        long start = time.nanos();
+        int done = 0;
+        do {
+            tasks.remove().run();
+            if (pending.decrementAndGet() == 0) {
+                return;
+            }
+        } while (++done < turnTasks && time.nanos() - start < TURN_NANOS);
+        askForTurn();
+    }
+
+    /** -1 if there is no work. Otherwise a number that stays the same only while the work does not get on. */
+    int progress() {
+        return pending.get() == 0 ? -1 : turnCount.get() & Integer.MAX_VALUE;
+    }
+
+    private static final class Task implements Disposable {
+        private volatile @Nullable Runnable action;
+        private volatile @Nullable Disposable timer;
+
+        Task(Runnable action) {
+            this.action = action;
+        }
+
+        void run() {
+            Runnable due = action;
+            action = null;
+            try {
+                if (due != null) {
+                    due.run();
+                }
+            } catch (RejectedExecutionException hostHasEnded) {
+                LOG.debug("A timer was not set, because the host has ended", hostHasEnded);
+            } catch (RuntimeException | Error bug) {
+                LOG.error("A task of a group has failed", bug);
+            }
+        }
+
+        @Override
+        public void dispose() {
+            Disposable waiting = action == null ? null : timer;
+            action = null;
+            if (waiting != null) {
+                waiting.dispose();
+            }
+        }
+
+        @Override
+        public boolean isDisposed() {
+            return action == null;
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** Code that exists only for earlier releases. Internal: may change in any release. */
-@NullMarked
-package io.github.reactiveraft.core.internal.compat;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Starts a new history from an existing state, for a restore and for a forced recovery. Internal: may change in any
- * release.
- */
-@NullMarked
-package io.github.reactiveraft.core.internal.history;
-
-import org.jspecify.annotations.NullMarked;

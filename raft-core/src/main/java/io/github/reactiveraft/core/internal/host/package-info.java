@@ -1,5 +1,0 @@
-/** Runs a host: its heartbeats, its replicas, and its part in the placement (ADR 0056). */
-@NullMarked
-package io.github.reactiveraft.core.internal.host;
-
-import org.jspecify.annotations.NullMarked;

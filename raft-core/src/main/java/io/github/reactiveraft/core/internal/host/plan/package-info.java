@@ -1,5 +1,0 @@
-/** Decides where replicas and leaders go, and says what is wrong. Pure. */
-@NullMarked
-package io.github.reactiveraft.core.internal.host.plan;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What a host gives each of its replicas: schedulers, a clock that can pause, a transport and budgets. */
-@NullMarked
-package io.github.reactiveraft.core.internal.host.replica;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Runs the code of a fail-over before a real one needs it. Internal: may change in any release. */
-@NullMarked
-package io.github.reactiveraft.core.internal.warmup;
-
-import org.jspecify.annotations.NullMarked;
