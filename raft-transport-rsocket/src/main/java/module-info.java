@@ -22,5 +22,8 @@ open module io.github.reactiveraft.transport.rsocket {
 
     exports io.github.reactiveraft.transport.rsocket;
     exports io.github.reactiveraft.transport.rsocket.internal to
-            io.github.reactiveraft.config;
+            io.github.reactiveraft.config,
+            io.github.reactiveraft.spring;
+    exports io.github.reactiveraft.transport.rsocket.internal.connection to
+            io.github.reactiveraft.spring;
 }
