@@ -1,14 +1,18 @@
 package io.github.reactiveraft.api;
 
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers the newest state that a reader has seen, as a log index, for {@link ReadMode#local}. Reads with one token
- * never see an older state later, not even on another replica or after a restart. For any thread.
+ * never see an older state later, not even on another replica or after a restart. A token belongs to the group that is
+ * first read with it, because each has its own indexes. For any thread.
  */
 public final class ReadToken {
 
     private final AtomicLong index;
+    private final AtomicReference<@Nullable String> log = new AtomicReference<>();
 
     private ReadToken(long index) {
         if (index < 0) {
@@ -39,6 +43,22 @@ public final class ReadToken {
     /** Raises the index to that of a state or command that the reader has seen; a lower one changes nothing. */
     public void advance(long seen) {
         index.accumulateAndGet(seen, Math::max);
+    }
+
+    /**
+     * For nodes and clients, before they read with this token.
+     *
+     * @throws RaftException.Rejected if it belongs to another group
+     */
+    public void bindTo(String cluster, String group) {
+        String asked = "group " + group + " of the cluster " + cluster;
+        String own = log.compareAndExchange(null, asked);
+        if (own != null && !own.equals(asked)) {
+            throw new RaftException.Rejected(
+                    "This read token belongs to " + own + ", and cannot be used for " + asked
+                            + ": keep a token for each group or shard",
+                    null);
+        }
     }
 
     @Override

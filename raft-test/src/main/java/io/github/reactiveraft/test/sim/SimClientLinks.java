@@ -3,6 +3,7 @@ package io.github.reactiveraft.test.sim;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.api.session.ClusterBinding;
 import io.github.reactiveraft.api.session.ClusterPin;
 import io.github.reactiveraft.api.session.NodeReport;
@@ -45,6 +46,13 @@ final class SimClientLinks implements ClusterBinding.Nodes {
     /** At the node's end. Throws if a host does not serve the group. */
     ClientGateway gateway(SimTransport server) {
         return server.clients(group);
+    }
+
+    /** On hosts only: a client of single nodes knows no names. */
+    void bind(ReadToken token) {
+        if (!group.isEmpty()) {
+            token.bindTo("simulated", group);
+        }
     }
 
     ClusterBinding binding() {

@@ -123,6 +123,7 @@ final class SimGateway implements ClientGateway {
     /** The token travels as a number, and comes back as another. */
     private Mono<Bytes> localRead(Bytes query, ReadToken token) {
         return Mono.defer(() -> {
+            links.bind(token);
             long least = token.index();
             return ask("local read from " + least, gateway -> {
                         ReadToken there = ReadToken.at(least);

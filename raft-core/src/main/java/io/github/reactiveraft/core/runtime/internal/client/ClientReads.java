@@ -110,6 +110,10 @@ public final class ClientReads<Q, R> {
     /** One read of the application; waits for a leader if there is none. */
     public Mono<R> read(Q query, ReadMode mode) {
         return Mono.defer(() -> {
+            if (mode instanceof ReadMode.Local local) {
+                local.token()
+                        .bindTo(group.settings().cluster(), group.settings().group());
+            }
             Q asked = PayloadCodec.unsharedRequest(queryCodec, query);
             admit();
             return retries.work(left -> attempt(asked, mode).map(unshared), () -> {}, release);

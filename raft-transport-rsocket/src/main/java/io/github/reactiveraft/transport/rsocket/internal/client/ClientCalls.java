@@ -46,6 +46,7 @@ import reactor.core.publisher.Mono;
 public final class ClientCalls implements ClientGateway {
 
     private final ClusterLinks links;
+    private final ClientSettings settings;
     private final PinnedRequests requests;
     private final CallRouter leaderRoute;
     private final OperatorCalls operator;
@@ -56,6 +57,7 @@ public final class ClientCalls implements ClientGateway {
 
     public ClientCalls(ClusterLinks links, PinnedRequests requests, ClientSettings settings) {
         this.links = links;
+        this.settings = settings;
         this.requests = requests;
         this.leaderRoute = links.tracker();
         this.operator = new OperatorCalls(links, requests);
@@ -108,7 +110,10 @@ public final class ClientCalls implements ClientGateway {
     }
 
     private Mono<Bytes> local(Bytes query, ReadToken token) {
-        return Mono.defer(() -> ask(new ClientRequest(Operation.READ, null, token.index(), query)))
+        return Mono.defer(() -> {
+                    token.bindTo(settings.cluster(), settings.group());
+                    return ask(new ClientRequest(Operation.READ, null, token.index(), query));
+                })
                 .doOnNext(read -> token.advance(read.index()))
                 .map(Answer::data)
                 .onErrorMap(ClientErrors::ofRead);
