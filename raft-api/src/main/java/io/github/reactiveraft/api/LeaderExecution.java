@@ -38,6 +38,14 @@ public interface LeaderExecution {
     /** Why this process needs a restart, which makes its node fail the liveness check; from any thread. */
     Optional<String> restartReason();
 
+    /** About how much of the heap the state takes; from any thread. */
+    default long heapBytes() {
+        return 0;
+    }
+
+    /** Refuses commands that would make {@link #heapBytes} larger than this; from any thread. */
+    default void limitHeap(long bytes) {}
+
     /** Begins a batch on the present state. Entries that are applied later must not change what it reads. */
     Batch begin();
 

@@ -34,7 +34,10 @@ public final class Refusal extends RuntimeException {
     @StoredAs("raft-Duplicate")
     public record Duplicate(String index) {}
 
-    /** The reason if a command would make the state larger than the {@link ServiceBuilder#quota quota}. */
+    /**
+     * The reason if a command would make the state larger than the {@link ServiceBuilder#quota quota}, or than the heap
+     * of its host allows.
+     */
     @StoredAs("raft-QuotaExceeded")
     public record QuotaExceeded(long quotaBytes) {}
 

@@ -66,7 +66,7 @@ public final class Service {
                     + "), but the group " + group.name() + " was created with " + group.shards()
                     + ". The number cannot be changed: run a release with shards(" + group.shards() + ")");
         }
-        return new ServiceMachine(definition.inShard(group.shard()), CommandReplay::apply);
+        return new ServiceMachine(definition.inGroup(group), CommandReplay::apply);
     }
 
     /** The number of {@link ServiceBuilder#shards}; 1 if none are declared. */
@@ -98,8 +98,8 @@ public final class Service {
     }
 
     /**
-     * A client of the groups of {@link #groupSpec()}. Keep it: it has a session with each until the hosts' client
-     * closes.
+     * A client of the groups of {@link #groupSpec()}. Keep it: it has a session with each until it is
+     * {@link ServiceClient#close closed}, or the hosts' client is.
      */
     public ServiceClient client(HostClient hosts) {
         return client(hosts, name());
@@ -117,7 +117,7 @@ public final class Service {
                 .mapToObj(shard -> new Calls(
                         hosts.group(groups.get(shard), JsonMessage.CODECS), timers, shards() == 1 ? "" : "-s" + shard))
                 .toList();
-        return new ServiceClient(new ShardRouter(calls, definition.sharding()));
+        return new ServiceClient(ShardRouter.owning(calls, definition.sharding()));
     }
 
     /**

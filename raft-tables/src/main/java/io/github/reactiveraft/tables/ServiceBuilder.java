@@ -2,12 +2,16 @@ package io.github.reactiveraft.tables;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.tables.internal.schema.Declarations;
+import io.github.reactiveraft.tables.internal.schema.Definition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Collects the parts of a {@link Service}. Each method throws {@link IllegalArgumentException} for an unsupported type,
@@ -16,9 +20,11 @@ import java.util.function.Consumer;
  * <p>The handler of a command runs on the leader, and the log holds what it has written. So it may use a clock, random
  * numbers and configuration, and any release may change it. It must keep all state in tables and have no side effects,
  * because it may run more than once for a command, of which only one run counts. Commands run one at a time, so a
- * handler should not wait for anything. Queries run on the node's thread, and must not block.
+ * handler should not wait for anything. The same goes for queries.
  */
 public final class ServiceBuilder {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ServiceBuilder.class);
 
     private final Declarations declarations;
 
@@ -88,6 +94,31 @@ public final class ServiceBuilder {
     public ServiceBuilder shardKey(Class<?> type, String field) {
         declarations.sharding().declareKey(type, field);
         return this;
+    }
+
+    /**
+     * Declares that a table's whole key selects the shard of its row. A handler then fails if it uses a row of another
+     * shard, and {@link #build} refuses a unique index that could not be unique. If one table has a shard key, each
+     * needs one or {@link #shardLocal}. Any release may add these declarations; they move no rows.
+     */
+    public ServiceBuilder shardKey(Table<?, ?> table) {
+        declarations.sharding().tables().declareKey(table, null);
+        return table(table);
+    }
+
+    /** Like {@link #shardKey(Table)}, for one field of a key that is a record. */
+    public ServiceBuilder shardKey(Table<?, ?> table, String field) {
+        declarations.sharding().tables().declareKey(table, Objects.requireNonNull(field, "field"));
+        return table(table);
+    }
+
+    /**
+     * Declares that each shard has a table of its own with this name, such as for its totals. Its keys and unique
+     * indexes are unique only within the shard, and nothing is checked.
+     */
+    public ServiceBuilder shardLocal(Table<?, ?> table) {
+        declarations.sharding().tables().declareLocal(table);
+        return table(table);
     }
 
     /**
@@ -211,6 +242,8 @@ public final class ServiceBuilder {
     }
 
     public Service build() {
-        return new Service(declarations.build());
+        Definition built = declarations.build();
+        built.sharding().tables().warnings().forEach(warning -> LOG.warn("service={} {}", built.name(), warning));
+        return new Service(built);
     }
 }

@@ -7,7 +7,6 @@ import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.tables.internal.client.Calls;
 import io.github.reactiveraft.tables.internal.client.ShardRouter;
-import io.github.reactiveraft.tables.internal.json.ShardKey;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -85,9 +84,21 @@ public final class ServiceClient {
         return new ServiceClient(router.shard(number), keys);
     }
 
-    /** The {@link #shard} that has this value of a shard key; see {@link Service#shardOf}. */
+    /**
+     * The {@link #shard} that has this value of a shard key; see {@link Service#shardOf}.
+     *
+     * @throws IllegalArgumentException if no shard key has the type of this value
+     */
     public ServiceClient shardFor(Object key) {
-        return shard(ShardKey.shardOfKey(key, shards()));
+        return new ServiceClient(router.shardFor(key), keys);
+    }
+
+    /**
+     * Releases the connections and sessions of a {@link Service#client}, such as that of a tenant who has left. It does
+     * nothing for the client of one of its shards, or for one that was made by {@link #of}.
+     */
+    public Mono<Void> close() {
+        return UserCodeGuard.around(router.close());
     }
 
     /**
@@ -104,6 +115,9 @@ public final class ServiceClient {
      * {@link HandlerException}, until the key {@link ServiceBuilder#idempotencyKeyRetention expires}. Another command
      * with the same key is refused with {@link Refusal.KeyReused}. A rejection and a full quota are not kept, so the
      * key can be tried again. A result above 256 KiB fails the command.
+     *
+     * <p>A key that begins with a {@link Delivery#id} is kept for as long as its event can be delivered again. A
+     * {@link HandlerException} is not kept for it, so that the event gets through once the handler is fixed.
      *
      * @param idempotencyKey 1 to 255 characters. All callers share the keys of a service or shard, so begin a key that
      *     a user has chosen with the id of that user

@@ -29,7 +29,7 @@ final class ShardedCarts {
 
     static final Service CARTS = Service.named("carts")
             .shards(16)
-            .table(LINES)
+            .shardKey(LINES, "customer")
             .command(Put.class, (put, tx) -> tx.put(LINES, put.line(), put.amount()))
             .shardKey(Put.class, "line.customer")
             .query(
@@ -55,7 +55,7 @@ final class ShardedCarts {
 
     static Flux<Update<Line, Integer>> cartOf(ServiceClient carts, String customer) {
         // snippet: follow
-        return carts.shardFor(customer).follow(LINES, Range.prefix(customer));
+        return carts.follow(LINES, Range.prefix(customer));
         // end
     }
 }

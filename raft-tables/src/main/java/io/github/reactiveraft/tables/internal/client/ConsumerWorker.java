@@ -137,7 +137,7 @@ public final class ConsumerWorker<E> {
                 .timeout(CALL_TIMEOUT, calls.timers);
     }
 
-    /** A cluster that is bootstrapped again repeats indexes and numbers, so the id also has the time. */
+    /** Workers of all releases must compute the same id. Members recognize it among idempotency keys. */
     private Mono<Void> deliver(BuiltIn.Batch batch, BuiltIn.Waiting event) {
         String id = consumer.name() + "-" + event.time() + "-" + event.index() + "-" + event.number()
                 + calls.deliverySuffix;

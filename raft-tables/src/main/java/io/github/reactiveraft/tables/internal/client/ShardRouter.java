@@ -12,9 +12,14 @@ import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.Update;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
+import io.github.reactiveraft.tables.internal.json.KeyType;
+import io.github.reactiveraft.tables.internal.json.RowShardKey;
+import io.github.reactiveraft.tables.internal.json.ShardKey;
+import io.github.reactiveraft.tables.internal.protocol.RangeSpec;
 import io.github.reactiveraft.tables.internal.schema.Sharding;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -28,6 +33,7 @@ public final class ShardRouter {
 
     private final List<Calls> shards;
     private final Sharding sharding;
+    private final boolean ownsClients;
 
     private record ShardEvent<E>(Event<E> event, ShardPositions positions) implements Event<E> {
 
@@ -52,14 +58,20 @@ public final class ShardRouter {
         }
     }
 
-    public ShardRouter(List<Calls> shards, Sharding sharding) {
+    private ShardRouter(List<Calls> shards, Sharding sharding, boolean ownsClients) {
+        this.ownsClients = ownsClients;
         this.shards = shards;
         this.sharding = sharding;
     }
 
+    /** Its clients are closed with it. */
+    public static ShardRouter owning(List<Calls> shards, Sharding sharding) {
+        return new ShardRouter(shards, sharding, true);
+    }
+
     /** Sends everything to one group, and merges nothing. */
     public static ShardRouter of(Calls group) {
-        return new ShardRouter(List.of(group), new Sharding());
+        return new ShardRouter(List.of(group), new Sharding(), false);
     }
 
     public int count() {
@@ -71,6 +83,21 @@ public final class ShardRouter {
             throw new IllegalArgumentException("The shards are 0 to " + (count() - 1) + ", not " + number);
         }
         return of(shards.get(number));
+    }
+
+    public ShardRouter shardFor(Object key) {
+        KeyType type = ShardKey.typeOf(key);
+        if (count() > 1 && !sharding.hasKeyLike(type)) {
+            throw new IllegalArgumentException("No command or query has a shard key of the type " + type
+                    + ", so this value would select the wrong shard");
+        }
+        return shard(ShardKey.shardOfKey(key, count()));
+    }
+
+    public Mono<Void> close() {
+        return ownsClients
+                ? Flux.fromIterable(shards).flatMap(shard -> shard.raft.close()).then()
+                : Mono.empty();
     }
 
     public <R> Mono<R> submit(Command<R> command, @Nullable String key) {
@@ -118,6 +145,12 @@ public final class ShardRouter {
     }
 
     public <K, V> Flux<Update<K, V>> follow(Table<K, V> table, Range range, @Nullable String position) {
+        RowShardKey key = sharding.tables().keyOf(table.name());
+        OptionalInt owner =
+                key == null ? OptionalInt.empty() : key.shardOf(null, ((RangeSpec) range).prefix(), count());
+        if (owner.isPresent()) {
+            return shard(owner.getAsInt()).follow(table, range, position);
+        }
         List<TableFollower<K, V>> followers = shards.stream()
                 .map(shard -> new TableFollower<>(shard, table, range))
                 .toList();

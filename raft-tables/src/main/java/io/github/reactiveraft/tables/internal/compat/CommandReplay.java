@@ -151,7 +151,7 @@ public final class CommandReplay {
                 }
                 // A full cluster must still deliver its events, which frees space.
                 if (!handler.element().equals(Schema.SERVICE)) {
-                    commit.requireWithinQuota();
+                    commit.requireWithinQuota(Long.MAX_VALUE);
                 }
                 return outcome;
             });

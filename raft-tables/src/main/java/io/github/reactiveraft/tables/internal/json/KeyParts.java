@@ -140,6 +140,20 @@ public final class KeyParts {
         return out.toArray();
     }
 
+    /** The bytes of the parts with these names, among the first parts of a key; null if one of them is not given. */
+    byte @Nullable [] select(List<String> names, List<?> values) {
+        byte[] selected = {};
+        for (String name : names) {
+            int position = parts.stream().map(Part::name).toList().indexOf(name);
+            if (position >= values.size()) {
+                return null;
+            }
+            selected = Json.concat(
+                    selected, new KeyParts(List.of(parts.get(position))).prefix(List.of(values.get(position))));
+        }
+        return selected;
+    }
+
     /** Reads the first parts of a key from a JSON array. */
     public List<Object> read(JsonParser in) {
         if (!in.hasToken(JsonToken.START_ARRAY)) {
@@ -162,6 +176,15 @@ public final class KeyParts {
     /** Whether one of the parts is this field of the schema. */
     public boolean has(String element) {
         return parts.stream().anyMatch(part -> part.element().equals(element));
+    }
+
+    /** Whether it has all these fields of the row's key. A field of the value with the same name does not count. */
+    boolean hasOfKey(List<String> names) {
+        return parts.stream()
+                .filter(part -> !part.isOfValue())
+                .map(Part::name)
+                .toList()
+                .containsAll(names);
     }
 
     /** The stored names of the parts, separated by commas. */

@@ -81,11 +81,25 @@ public final class KeyType {
 
     /** The bytes with which all keys begin that have these first parts. A whole key may stand for all its parts. */
     public byte[] prefix(List<Object> values) {
+        return isWhole(values) ? encode(values.get(0)) : parts.prefix(values);
+    }
+
+    boolean isWhole(List<Object> values) {
         return values.size() == 1
-                        && json instanceof RecordType record
-                        && record.javaType().isInstance(values.get(0))
-                ? encode(values.get(0))
-                : parts.prefix(values);
+                && json instanceof RecordType record
+                && record.javaType().isInstance(values.get(0));
+    }
+
+    /** Whether equal values of the two types have the same bytes, as an int and a long have. */
+    public boolean isLike(KeyType other) {
+        return kinds(json).equals(kinds(other.json));
+    }
+
+    private static String kinds(JsonType type) {
+        if (type instanceof RecordType record) {
+            return record.fields().stream().map(field -> kinds(field.type())).collect(Collectors.joining(","));
+        }
+        return type instanceof EnumType ? "String" : type.name().replaceFirst("^(byte|short|int)$", "long");
     }
 
     public byte[] encode(Object key) {

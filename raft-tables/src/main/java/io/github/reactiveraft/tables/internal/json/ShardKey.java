@@ -28,7 +28,7 @@ public final class ShardKey {
         type = new KeyType(owner);
     }
 
-    private static RecordField field(JsonType owner, String name) {
+    static RecordField field(JsonType owner, String name) {
         List<RecordField> fields = owner instanceof RecordType record ? record.fields() : List.of();
         RecordField field = fields.stream()
                 .filter(each -> each.name().equals(name))
@@ -56,13 +56,22 @@ public final class ShardKey {
 
     /** Throws {@link IllegalArgumentException} if the value cannot be a key. */
     public static int shardOfKey(Object key, int shardCount) {
+        return shardOfBytes(typeOf(key).encode(key), shardCount);
+    }
+
+    /** Throws {@link IllegalArgumentException} if the value cannot be a key. */
+    public static KeyType typeOf(Object key) {
         Objects.requireNonNull(key, "key");
-        Class<?> type = key instanceof Enum<?> constant ? constant.getDeclaringClass() : key.getClass();
-        return shardOfBytes(new KeyType(TypeMapper.of(type)).encode(key), shardCount);
+        return new KeyType(
+                TypeMapper.of(key instanceof Enum<?> constant ? constant.getDeclaringClass() : key.getClass()));
+    }
+
+    public KeyType type() {
+        return type;
     }
 
     /** FNV-1a, whose low bits are weak, and then MurmurHash3's finalizer. Stored rows rely on it: never change it. */
-    private static int shardOfBytes(byte[] key, int shardCount) {
+    static int shardOfBytes(byte[] key, int shardCount) {
         long hash = FNV_OFFSET;
         for (byte each : key) {
             hash = (hash ^ Byte.toUnsignedLong(each)) * FNV_PRIME;

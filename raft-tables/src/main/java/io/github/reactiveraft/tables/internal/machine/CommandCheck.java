@@ -30,7 +30,7 @@ record CommandCheck(Binding binding, boolean logsWrites) {
             if (!logsWrites
                     && (keyed.key() != null || ofOperator != null || name.equals(ConsumerCommands.REPORT_NAME))) {
                 throw new RaftException.NewerVersion("The cluster is not at feature level " + ServiceExecution.VERSION
-                        + ", so it has no idempotency keys and no failed work" + Outcomes.NOT_YET_TEXT);
+                        + ", so it has no idempotency keys, no failed work and no holds" + Outcomes.NOT_YET_TEXT);
             }
             if (keyed.key() != null && name.startsWith(BuiltIn.PREFIX)) {
                 throw new InvalidValueException("A built-in command takes no idempotency key");

@@ -26,8 +26,8 @@ final class CommandRunner {
     private static final Map<String, Signature> OF_LEADER =
             signatures(BuiltIn.Tick.class, BuiltIn.SetSchema.class, BuiltIn.Compacted.class);
 
-    static final Map<String, Signature> OF_OPERATORS =
-            signatures(BuiltIn.RetryFailed.class, BuiltIn.DiscardFailed.class);
+    static final Map<String, Signature> OF_OPERATORS = signatures(
+            BuiltIn.RetryFailed.class, BuiltIn.DiscardFailed.class, BuiltIn.Hold.class, BuiltIn.Release.class);
 
     private final Draft draft;
     private final ServiceState state;
@@ -67,7 +67,12 @@ final class CommandRunner {
             handlers.validate(name, message);
         }
         prepare();
-        if (OF_LEADER.containsKey(name)) {
+        Holds holds = new Holds(draft);
+        if (builtIn instanceof BuiltIn.Release release) {
+            return holds.release(release.hold());
+        } else if (holds.isHeld()) {
+            return Outcomes.BUSY;
+        } else if (OF_LEADER.containsKey(name)) {
             maintain(builtIn);
             return HandlerRunner.NO_RESULT;
         }
@@ -75,7 +80,9 @@ final class CommandRunner {
             return Outcomes.BUSY;
         }
         timers.runDue();
-        if (builtIn instanceof BuiltIn.RetryFailed retry) {
+        if (builtIn instanceof BuiltIn.Hold) {
+            return holds.hold();
+        } else if (builtIn instanceof BuiltIn.RetryFailed retry) {
             return new FailedWork(draft, timers, migrations).retry(retry.id());
         } else if (builtIn instanceof BuiltIn.DiscardFailed discard) {
             return new FailedWork(draft, timers, migrations).discard(discard.id());

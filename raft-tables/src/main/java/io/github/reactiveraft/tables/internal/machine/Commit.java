@@ -50,7 +50,7 @@ public final class Commit {
             if (outbox.event().equals(event.type()) && !state.scope().hides(outbox.element())) {
                 TableDefinition table = state.definition().table(outbox.table());
                 BuiltIn.Waiting waiting = new BuiltIn.Waiting(
-                        number, state.position().index(), state.position().time(), Json.text(event.json()));
+                        number, state.position().index(), DeliveryKeys.stampOf(state, number), Json.text(event.json()));
                 byte[] key = table.keys().encode(number);
                 StoredRow row = table.row(key, table.values().encode(waiting, Scope.LENIENT), SortedRows.NEVER);
                 tables.put(table.name(), data(table).with(row));
@@ -60,12 +60,12 @@ public final class Commit {
     }
 
     /** A command that does not grow the state always passes, so that a full cluster can be emptied. */
-    public void requireWithinQuota() {
+    public void requireWithinQuota(long heapLimit) {
         long growth = 0;
         for (Map.Entry<String, TableData> table : tables.entrySet()) {
             growth += table.getValue().byteCount() - state.data(table.getKey()).byteCount();
         }
-        long quota = state.binding().schema().quota();
+        long quota = Math.min(heapLimit, state.binding().schema().quota());
         if (growth > 0 && state.byteCount() + growth > quota) {
             throw new Refusal(new Refusal.QuotaExceeded(quota));
         }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The commands with which workers take turns at a durable consumer. */
 public final class ConsumerCommands {
 
-    private static final int BATCH_EVENTS = 100;
+    static final int BATCH_EVENTS = 100;
 
     private static final Handler<Transaction> CLAIM =
             handler(BuiltIn.Claim.class, (claim, tx) -> claim((BuiltIn.Claim) claim, tx));

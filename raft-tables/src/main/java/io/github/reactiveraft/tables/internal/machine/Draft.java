@@ -22,9 +22,14 @@ final class Draft {
 
     final ServiceState state;
     final LeaderExecution.Context context;
+
+    /** The size beyond which the state must not grow, whatever its quota. */
+    final long heapLimit;
+
     private final Writes writes;
 
-    Draft(ServiceState state, LeaderExecution.Context context) {
+    Draft(ServiceState state, LeaderExecution.Context context, long heapLimit) {
+        this.heapLimit = heapLimit;
         this.state = state;
         this.context = context;
         ServiceState.Position before = state.position();

@@ -61,7 +61,7 @@ public final class FailureLog {
                 .setCause(inert(thrown, MAX_CAUSES))
                 .log(
                         "service={} index={} the {} has failed for the key {}, whose row stays as it is",
-                        state.definition().name(),
+                        state.definition().logName(),
                         state.position().index(),
                         migration,
                         key);
@@ -72,7 +72,7 @@ public final class FailureLog {
         LOG.atLevel(failedCount == 0 ? Level.INFO : Level.WARN)
                 .log(
                         "service={} index={} the migration {} is over, and has failed for {} rows",
-                        state.definition().name(),
+                        state.definition().logName(),
                         state.position().index(),
                         migration,
                         failedCount);
@@ -91,7 +91,7 @@ public final class FailureLog {
                 .setCause(inert(thrown, MAX_CAUSES))
                 .log(
                         "service={} index={} the {} has failed, and has changed nothing",
-                        state.definition().name(),
+                        state.definition().logName(),
                         position.index(),
                         handler);
     }

@@ -12,6 +12,7 @@ import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.Handler;
 import io.github.reactiveraft.tables.internal.schema.Schema;
+import io.github.reactiveraft.tables.internal.schema.ShardScope;
 import io.github.reactiveraft.tables.internal.store.BrokenStoreError;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -143,8 +144,11 @@ final class HandlerRunner {
     private Ended failed(String name, Throwable thrown) {
         String text = thrown instanceof HandlerWatch.OverdueException
                 ? String.valueOf(thrown.getMessage())
-                : "The " + name + " has failed with " + thrown.getClass().getName() + " at index " + draft.index()
-                        + ", and has changed nothing. The leader has logged the cause";
+                : thrown instanceof ShardScope.OtherShardException
+                        ? "The " + name + " has failed, and has changed nothing: " + thrown.getMessage()
+                        : "The " + name + " has failed with "
+                                + thrown.getClass().getName() + " at index " + draft.index()
+                                + ", and has changed nothing. The leader has logged the cause";
         boolean isDisabled = thrown instanceof HandlerWatch.OverdueException overdue && overdue.isDisabled;
         return new Ended(
                 isDisabled ? Kind.DISABLED : Kind.FAILED, Outcomes.failed(text), null, FailureLog.unchecked(thrown));
@@ -176,6 +180,7 @@ final class HandlerRunner {
         Refusal cause;
         PendingTransaction transaction =
                 begin(name, handler.source(), tx -> handler.code().run(command, tx), false);
+        transaction.shard = state.definition().scopeOf(command);
         try {
             JsonMessage outcome = Outcomes.result(
                     handler.signature().encodeResult(handler.code().run(command, transaction), state.scope()));
@@ -221,7 +226,7 @@ final class HandlerRunner {
     private Ended withinQuota(Ended ended, boolean hasQuota) {
         try {
             if (hasQuota && ended.commit() != null) {
-                ended.commit().requireWithinQuota();
+                ended.commit().requireWithinQuota(draft.heapLimit);
             }
             return ended;
         } catch (Refusal full) {

@@ -157,7 +157,8 @@ final class HandlerWatch {
             stuck.add(run);
             Throwable place = new IllegalStateException("This is where it is");
             place.setStackTrace(run.thread.getStackTrace());
-            LOG.warn("service={} the {} is overdue, and its thread is abandoned", definition.name(), run.name, place);
+            LOG.warn(
+                    "service={} the {} is overdue, and its thread is abandoned", definition.logName(), run.name, place);
             return true;
         }
 

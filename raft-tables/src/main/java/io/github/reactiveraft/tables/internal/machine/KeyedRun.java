@@ -13,6 +13,8 @@ import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.Handler;
 import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Executes a command once for its idempotency key. A repetition has the same JSON, whichever release reads it; or the
@@ -28,6 +30,7 @@ final class KeyedRun {
     private final ServiceState state;
     private final HandlerRunner handlers;
     private final String key;
+    private final BuiltIn.@Nullable DeliveryKey delivery;
     private final byte[] json;
     private final String textHash;
     private String valueHash = "";
@@ -37,13 +40,16 @@ final class KeyedRun {
         this.state = draft.state;
         this.handlers = handlers;
         this.key = key;
+        this.delivery = DeliveryKeys.parse(key);
         this.json = json;
         this.textHash = Hashes.of(json);
     }
 
     JsonMessage outcome() {
         String name = Json.tagOf(json);
-        BuiltIn.KeptOutcome kept = draft.get(Definition.OUTCOMES, key).orElse(null);
+        BuiltIn.KeptOutcome kept = draft.get(Definition.OUTCOMES, key)
+                .or(() -> Optional.ofNullable(delivery).flatMap(id -> draft.get(Definition.DELIVERED, id)))
+                .orElse(null);
         if (kept != null) {
             JsonMessage first = new JsonMessage(Json.utf8(kept.json()));
             return kept.text().equals(textHash)
@@ -52,12 +58,22 @@ final class KeyedRun {
                                     name,
                                     json,
                                     () -> HandlerRunner.Ended.done(
-                                            hasValue(name, kept.value()) ? first : KEY_REUSED, null))
+                                            hasValue(name, kept.value()) ? first : keyReused(), null))
                             .outcome();
         }
+        if (delivery != null && DeliveryKeys.isAcknowledged(delivery, new StateView(state, true))) {
+            return Outcomes.rejected(
+                    "This key is the id of an event that its consumer has passed long ago, so the command may have run before. If the event waits again after a restore, check that, and discard it with 'raft failed'");
+        }
         HandlerRunner.Ended ended = handlers.attemptForCaller(name, json, () -> execute(name));
+        if (delivery != null && ended.kind() == HandlerRunner.Kind.FULL) {
+            return Outcomes.rejected("The service is full: raise its quota or its host's heap, or remove rows");
+        }
         // The caller may have acted on a failure, as by paying in another way. So a repetition must not succeed.
-        if (ended.hasFailed() && state.byteCount() < state.binding().schema().quota()) {
+        // But an event is delivered until it succeeds, which it could not do even after a fix.
+        if (ended.hasFailed()
+                && delivery == null
+                && state.byteCount() < state.binding().schema().quota()) {
             draft.put(
                     Definition.OUTCOMES,
                     key,
@@ -66,6 +82,13 @@ final class KeyedRun {
                             .after(state.definition().keyRetention()));
         }
         return ended.outcome();
+    }
+
+    /** A consumer may undo its first step after a refusal, so it gets one only if the command can never take effect. */
+    private JsonMessage keyReused() {
+        return delivery == null
+                ? KEY_REUSED
+                : Outcomes.rejected("Another command has used the id of this delivery as its key: append a word to it");
     }
 
     private boolean hasValue(String name, String hash) {
@@ -99,6 +122,9 @@ final class KeyedRun {
                         "The result of a command with an idempotency key may take " + MAX_OUTCOME_BYTES + " bytes");
             }
             tx.put(Definition.OUTCOMES, key, kept(outcome), state.definition().keyRetention());
+            if (delivery != null) {
+                DeliveryKeys.keep(delivery, kept(outcome), tx);
+            }
         });
     }
 

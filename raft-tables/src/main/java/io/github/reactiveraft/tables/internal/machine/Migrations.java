@@ -106,6 +106,7 @@ final class Migrations {
         };
         return handlers.attempt("migration " + name, row.key(), () -> {
             PendingTransaction transaction = handlers.begin("migration " + name, migration.source(), call, true);
+            transaction.shard = state.definition().scopeOfMigration();
             try {
                 call.run(transaction);
                 Commit commit = new Commit(transaction);

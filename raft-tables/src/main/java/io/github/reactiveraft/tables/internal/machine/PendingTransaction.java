@@ -156,6 +156,7 @@ public final class PendingTransaction extends StateView implements Transaction {
         byte[] json = isKept ? encode(types.values(), value) : types.values().encode(value, Scope.LENIENT);
         TableData data = data(types);
         byte[] keyBytes = types.keys().encode(key);
+        shard.requireRow(types, key);
         StoredRow old = row(data, keyBytes);
         // With the old key, the garbage collector has one array less to copy.
         StoredRow row =
@@ -217,6 +218,10 @@ public final class PendingTransaction extends StateView implements Transaction {
     public <K> boolean remove(Table<K, ?> table, K key) {
         TableDefinition types = state.definition().table(table);
         StoredRow old = row(data(types), types.keys().encode(key));
+        // A row that an earlier release has put into the wrong shard can still be removed.
+        if (old == null) {
+            shard.requireRow(types, key);
+        }
         // A timer that is due has not run yet, so it can still be cancelled.
         if (old == null || !(isLive(old) || table.equals(Definition.TIMERS))) {
             return false;
@@ -256,6 +261,7 @@ public final class PendingTransaction extends StateView implements Transaction {
         }
         if (!scope.hides(handler.element())) {
 
+            shard.requireTimer(command);
             state.definition().requireOwnShard(command);
             cancelFailed(timer);
             put(

@@ -4,6 +4,7 @@ import io.github.reactiveraft.tables.Range;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Row;
 import io.github.reactiveraft.tables.Table;
+import io.github.reactiveraft.tables.Transaction;
 import io.github.reactiveraft.tables.View;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Json;
@@ -18,6 +19,7 @@ import io.github.reactiveraft.tables.internal.protocol.Signature;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.Handler;
 import io.github.reactiveraft.tables.internal.schema.Schema;
+import io.github.reactiveraft.tables.internal.schema.ShardScope;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.BrokenStoreError;
 import io.github.reactiveraft.tables.internal.store.KeyRange;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.StringJoiner;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -42,20 +45,24 @@ final class QueryRunner {
             BuiltIn.GetRows.class,
             BuiltIn.GetStatus.class,
             BuiltIn.GetBacklog.class,
-            BuiltIn.GetFailed.class);
-
+            BuiltIn.GetFailed.class,
+            BuiltIn.GetShard.class,
+            BuiltIn.GetCaptured.class);
     private static final int FAILED_PAGE = 1_000;
 
     private final ServiceState state;
     private final FailureLog failures;
     private final Supplier<String> whyCommandsAreLogged;
+    private final long capturedIndex;
     private final @Nullable HandlerInspector inspector;
 
     QueryRunner(
             ServiceState state,
             FailureLog failures,
             @Nullable HandlerInspector inspector,
-            Supplier<String> whyCommandsAreLogged) {
+            Supplier<String> whyCommandsAreLogged,
+            long capturedIndex) {
+        this.capturedIndex = capturedIndex;
         this.whyCommandsAreLogged = whyCommandsAreLogged;
         this.state = state;
         this.failures = failures;
@@ -79,7 +86,11 @@ final class QueryRunner {
             if (query instanceof BuiltIn.GetStatus) {
                 return result(status());
             }
-            if (query instanceof BuiltIn.GetFailed asked) {
+            if (query instanceof BuiltIn.GetShard asked) {
+                return Outcomes.result(Json.utf8(shardOf(Json.utf8(asked.request()))));
+            } else if (query instanceof BuiltIn.GetCaptured) {
+                return Outcomes.result(Json.utf8(String.valueOf(capturedIndex)));
+            } else if (query instanceof BuiltIn.GetFailed asked) {
                 return failed(asked.after());
             } else if (state.isMigratingAll()
                     || (query instanceof BuiltIn.GetRows asked && state.isMigrating(asked.table()))) {
@@ -109,6 +120,16 @@ final class QueryRunner {
         return signature;
     }
 
+    /** As JSON. */
+    private String shardOf(byte[] request) {
+        String name = Json.tagOf(request);
+        Handler<Transaction> command = state.definition().commands().get(name);
+        OptionalInt shard = state.definition()
+                .sharding()
+                .shardOf((command == null ? signature(name) : command.signature()).read(request, Scope.STRICT));
+        return shard.isPresent() ? String.valueOf(shard.getAsInt()) : "null";
+    }
+
     static InvalidValueException unknown(String what, String name, Collection<String> known) {
         return new InvalidValueException(
                 "The service has no " + what + " " + InvalidValueException.quoted(name) + ", only " + known);
@@ -126,6 +147,7 @@ final class QueryRunner {
                     () -> new PendingTransaction(state, 0, false));
         }
         StateView view = new StateView(state, false);
+        view.shard = state.definition().scopeOf(query);
         JsonMessage outcome;
         try {
             outcome = Outcomes.result(encode(handler.signature(), handler.code().run(query, view)));
@@ -137,8 +159,11 @@ final class QueryRunner {
             if (!view.isHeldUp()) {
                 failures.failed(name, state, FailureLog.unchecked(thrown));
             }
-            outcome = Outcomes.failed("The " + name + " has failed with "
-                    + thrown.getClass().getName() + ". The member has logged the cause");
+            outcome = Outcomes.failed(
+                    thrown instanceof ShardScope.OtherShardException
+                            ? "The " + name + " has failed: " + thrown.getMessage()
+                            : "The " + name + " has failed with "
+                                    + thrown.getClass().getName() + ". The member has logged the cause");
         }
         return view.isHeldUp() ? Outcomes.BUSY : outcome;
     }
@@ -276,6 +301,7 @@ final class QueryRunner {
                 state.byteCount(),
                 schema.quota(),
                 size(Definition.FAILED),
-                state.log().flatMap(ServiceState.LogState::handlersMayChangeFrom));
+                state.log().flatMap(ServiceState.LogState::handlersMayChangeFrom),
+                Optional.of(definition.sharding().tables().warnings()).filter(warnings -> !warnings.isEmpty()));
     }
 }

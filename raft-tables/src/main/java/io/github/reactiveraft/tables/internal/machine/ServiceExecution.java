@@ -27,6 +27,8 @@ final class ServiceExecution implements LeaderExecution {
     private volatile boolean isSwitchedOn;
     private volatile boolean isNew = true;
     private volatile long compactionIndex;
+    private volatile long byteCount;
+    private volatile long heapLimit = Long.MAX_VALUE;
 
     ServiceExecution(
             Definition definition,
@@ -46,6 +48,7 @@ final class ServiceExecution implements LeaderExecution {
 
     /** Lets other threads see what has changed. */
     void publish(ServiceState present) {
+        byteCount = present.byteCount();
         isNew = present.binding().schema().revision() == 0;
         compactionIndex = present.log()
                 .filter(log -> !log.isCompacted())
@@ -83,6 +86,16 @@ final class ServiceExecution implements LeaderExecution {
     }
 
     @Override
+    public long heapBytes() {
+        return byteCount;
+    }
+
+    @Override
+    public void limitHeap(long bytes) {
+        heapLimit = bytes;
+    }
+
+    @Override
     public Batch begin() {
         return begin(UnaryOperator.identity());
     }
@@ -105,7 +118,7 @@ final class ServiceExecution implements LeaderExecution {
         @Override
         public ByteBuffer execute(ByteBuffer command, Context context) {
 
-            Draft draft = new Draft(drafted, context);
+            Draft draft = new Draft(drafted, context, heapLimit);
             HandlerRunner handlers = new HandlerRunner(draft, runs, failures, inspector);
             return draft.finish(new CommandRunner(draft, handlers, failures).execute(bytesOf(command)));
         }

@@ -68,6 +68,8 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
     /** Whether the node has seen {@link #leaderExecution}. */
     private volatile boolean isExecutionKnown;
 
+    private volatile long capturedIndex;
+
     private boolean hasWarnedOfWrapper;
 
     // The latest values with their texts, which would be slow to make for each command.
@@ -190,14 +192,14 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
         announcedRevision = schema.revision();
         LOG.info(
                 "service={} index={} revision {} of the schema is in force",
-                definition.name(),
+                definition.logName(),
                 state.position().index(),
                 schema.revision());
         long heap = Runtime.getRuntime().maxMemory();
         if (schema.quota() > heap / 2 && state.data(Definition.TIMERS.name()) instanceof HeapTable) {
             LOG.warn(
                     "service={} has a quota of {} MiB, but the heap is only {} MiB: raise -Xmx to three times the quota, lower the quota, or set store=rocksdb",
-                    definition.name(),
+                    definition.logName(),
                     schema.quota() >> 20,
                     heap >> 20);
         }
@@ -213,7 +215,7 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
     }
 
     private QueryRunner queriesOn(ServiceState from) {
-        return new QueryRunner(from, failures, inspector, this::whyCommandsAreLogged);
+        return new QueryRunner(from, failures, inspector, this::whyCommandsAreLogged, capturedIndex);
     }
 
     private String whyCommandsAreLogged() {
@@ -228,7 +230,7 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
             hasWarnedOfWrapper = true;
             LOG.warn(
                     "service={} logs commands, so its handlers must be deterministic and must not change. {}",
-                    definition.name(),
+                    definition.logName(),
                     HIDDEN_BY_WRAPPER);
         }
         if (logsWrites && !execution.isSwitchedOn()) {
@@ -237,6 +239,10 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
         // The first schema cannot wait for all members, because a cluster may start with a majority.
         if (state.binding().schema().revision() == 0) {
             return nextSchema().map(first -> new Wakeup<>(Instant.EPOCH, first));
+        }
+        Optional<Instant> heldUntil = Holds.endOf(state);
+        if (heldUntil.isPresent()) {
+            return Optional.of(new Wakeup<>(heldUntil.get().plusMillis(TICK_MILLIS), TICK));
         }
         if (state.isMigrating() || execution.isSwitchedOn() != logsWrites) {
             // A migration whose handler is disabled gets nowhere, and must not fill the log.
@@ -272,7 +278,13 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
 
     @Override
     public Publisher<ByteBuffer> snapshot() {
-        return SnapshotWriter.chunks(state);
+        return SnapshotWriter.chunks(capture());
+    }
+
+    /** The state, for a snapshot. */
+    ServiceState capture() {
+        capturedIndex = state.position().index();
+        return state;
     }
 
     @Override

@@ -51,7 +51,7 @@ record ServiceOnDisk(ServiceMachine machine, Definition definition, AtomicBoolea
             if (count.getAndIncrement() % PROGRESS_ROWS == 0) {
                 LOG.info(
                         "service={} builds the indexes of the table {}: row {} of {}",
-                        definition.name(),
+                        definition.logName(),
                         name,
                         count,
                         saved.size());
@@ -67,7 +67,7 @@ record ServiceOnDisk(ServiceMachine machine, Definition definition, AtomicBoolea
 
     @Override
     public void save(KeyValueStore store) {
-        save(machine.state(), store);
+        save(machine.capture(), store);
     }
 
     private static void save(ServiceState state, KeyValueStore store) {

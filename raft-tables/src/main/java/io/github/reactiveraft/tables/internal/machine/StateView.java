@@ -10,6 +10,7 @@ import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.View;
 import io.github.reactiveraft.tables.internal.protocol.RangeSpec;
 import io.github.reactiveraft.tables.internal.schema.Definition;
+import io.github.reactiveraft.tables.internal.schema.ShardScope;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.KeyRange;
 import io.github.reactiveraft.tables.internal.store.SortedRows;
@@ -34,6 +35,9 @@ public class StateView implements View {
     final ServiceState state;
     private final boolean seesMigrations;
     private volatile boolean isHeldUp;
+
+    /** Set before the handler runs. */
+    ShardScope shard = ShardScope.ANY;
 
     /**
      * Most handlers read a row and then write it. It is one immutable object, because a handler may read in parallel.
@@ -91,7 +95,9 @@ public class StateView implements View {
     }
 
     final Optional<StoredRow> liveRow(TableDefinition table, Object key) {
-        StoredRow row = row(data(table), table.keys().encode(key));
+        byte[] bytes = table.keys().encode(key);
+        shard.requireRow(table, key);
+        StoredRow row = row(data(table), bytes);
         return row != null && isLive(row) ? Optional.of(row) : Optional.empty();
     }
 
@@ -167,8 +173,10 @@ public class StateView implements View {
         if (source instanceof Index<?, ?> index) {
             int position = state.definition().positionOf(index);
             TableDefinition.IndexDefinition fields = table.indexes().get(position);
+            shard.requireRange(table, fields.parts(), ((RangeSpec) range).prefix());
             return select(data(table), position, fields.name(), fields.parts()::prefix, (RangeSpec) range);
         }
+        shard.requireRange(table, null, ((RangeSpec) range).prefix());
         return select(data(table), TableData.BY_KEY, table.name(), table.keys()::prefix, (RangeSpec) range);
     }
 

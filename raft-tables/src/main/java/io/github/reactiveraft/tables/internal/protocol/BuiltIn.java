@@ -20,6 +20,9 @@ public final class BuiltIn {
     /** How long a worker keeps a durable consumer without a renewal. */
     public static final Duration LEASE = Duration.ofSeconds(10);
 
+    /** After so long, a {@link Hold} ends by itself. */
+    public static final Duration HOLD = Duration.ofSeconds(10);
+
     private BuiltIn() {}
 
     /** Moves the log time, or continues a migration. Only the leader submits it. */
@@ -47,7 +50,8 @@ public final class BuiltIn {
      *
      * @param number counts the events of the topic
      * @param index of the command that emitted it
-     * @param time of that command, in milliseconds
+     * @param time only makes the id of its delivery unique: a hash of the cluster id, or before feature level 2 the
+     *     time of that command
      */
     public record Waiting(long number, long index, long time, String json) {}
 
@@ -114,6 +118,30 @@ public final class BuiltIn {
      */
     public record KeptOutcome(String value, String text, String json) {}
 
+    /**
+     * An idempotency key that begins with the id of a delivery.
+     *
+     * @param source the consumer, and the log that has emitted the event
+     * @param number that of the event
+     */
+    public record DeliveryKey(String source, long number, String key) {}
+
+    /** Holds back all commands and timers for {@link #HOLD} at most, and answers with its index. */
+    @StoredAs("raft-hold")
+    public record Hold() implements Command<Long> {}
+
+    /** Ends the hold of an index, and answers with its own index; null if that hold had ended before. */
+    @StoredAs("raft-release")
+    public record Release(long hold) implements Command<Long> {}
+
+    /** Asks for the index of the state that the answering member has captured last for a snapshot. */
+    @StoredAs("raft-captured")
+    public record GetCaptured() implements Query<Long> {}
+
+    /** Asks which shard takes a command or query, whose JSON it has as a string; null if that has no shard key. */
+    @StoredAs("raft-shard")
+    public record GetShard(String request) implements Query<Integer> {}
+
     /** Asks where a topic stands. */
     @StoredAs("raft-head")
     public record GetHead(String topic) implements Query<Head> {}
@@ -177,7 +205,8 @@ public final class BuiltIn {
             long usedBytes,
             long quotaBytes,
             @Default("0") long failed,
-            Optional<Long> handlersMayChangeFrom) {}
+            Optional<Long> handlersMayChangeFrom,
+            Optional<List<String>> warnings) {}
 
     /** Asks whether a {@link Claim} would get events. */
     @StoredAs("raft-backlog")

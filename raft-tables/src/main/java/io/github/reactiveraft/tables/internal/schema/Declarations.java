@@ -58,6 +58,7 @@ public final class Declarations {
         own(Definition.LEASES, Schema.SERVICE);
         own(Definition.FAILED, Schema.SERVICE);
         own(Definition.OUTCOMES, Schema.SERVICE);
+        own(Definition.DELIVERED, Schema.SERVICE);
     }
 
     private void own(Table<?, ?> table, String element) {
@@ -232,6 +233,6 @@ public final class Declarations {
         copy.keyRetention = keyRetention;
         copy.isHeld = isHeld;
         copy.sharding = sharding.build(copy);
-        return new Definition(copy, Definition.ALL_SHARDS);
+        return new Definition(copy, Definition.ALL_SHARDS, name);
     }
 }

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.tables.internal.schema;
 
+import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.tables.Index;
 import io.github.reactiveraft.tables.Row;
 import io.github.reactiveraft.tables.Table;
@@ -39,11 +40,16 @@ public final class Definition {
     public static final Table<String, BuiltIn.KeptOutcome> OUTCOMES =
             Table.of("raft-outcomes", String.class, BuiltIn.KeptOutcome.class);
 
+    /** The outcomes for the ids of events that may still be delivered again. They do not expire. */
+    public static final Table<BuiltIn.DeliveryKey, BuiltIn.KeptOutcome> DELIVERED =
+            Table.of("raft-delivered", BuiltIn.DeliveryKey.class, BuiltIn.KeptOutcome.class);
+
     /** In place of a shard's number, for a group that takes all keys. */
     static final int ALL_SHARDS = -1;
 
     private final Declarations declared;
     private final int shard;
+    private final String logName;
     private final Map<Index<?, ?>, Integer> indexPositions = new HashMap<>();
     private final SortedMap<String, String> all;
     private final SortedMap<String, String> wanted;
@@ -83,8 +89,9 @@ public final class Definition {
             Table<?, ?> table, Set<String> tables, Object source, BiConsumer<Row<?, ?>, Transaction> code) {}
 
     /** @param declared must not change any more */
-    Definition(Declarations declared, int shard) {
+    Definition(Declarations declared, int shard, String logName) {
         this.shard = shard;
+        this.logName = logName;
         this.declared = declared;
         this.tables = declared.tables;
         this.outboxes = declared.outboxes;
@@ -96,6 +103,7 @@ public final class Definition {
 
     private Definition(Definition release, Map<String, TableDefinition> tables, Map<String, Outbox> outboxes) {
         this.shard = release.shard;
+        this.logName = release.logName;
         this.declared = release.declared;
         this.all = release.all;
         this.wanted = release.wanted;
@@ -233,9 +241,26 @@ public final class Definition {
         return declared.sharding;
     }
 
-    /** This release in one of its shards. */
-    public Definition inShard(int number) {
-        return sharding().count() == 1 ? this : new Definition(declared, number);
+    /** The name, and on a host that of the group too. */
+    public String logName() {
+        return logName;
+    }
+
+    /** This release in one group of a host. */
+    public Definition inGroup(GroupId group) {
+        return new Definition(
+                declared, sharding().count() == 1 ? ALL_SHARDS : group.shard(), name() + " group=" + group.name());
+    }
+
+    /** For the handler of a command or query. A group with all keys, as in a test, checks as the key's shard would. */
+    public ShardScope scopeOf(Object request) {
+        return sharding().count() == 1 || !sharding().tables().hasKeys()
+                ? ShardScope.ANY
+                : new ShardScope(sharding(), sharding().shardOf(request).orElse(ALL_SHARDS), true);
+    }
+
+    public ShardScope scopeOfMigration() {
+        return new ShardScope(sharding(), shard, false);
     }
 
     /** Throws {@link InvalidValueException} if the key of a command or query belongs to another shard. */

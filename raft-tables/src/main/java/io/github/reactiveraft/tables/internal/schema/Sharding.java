@@ -2,6 +2,7 @@ package io.github.reactiveraft.tables.internal.schema;
 
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.tables.Page;
+import io.github.reactiveraft.tables.internal.json.KeyType;
 import io.github.reactiveraft.tables.internal.json.RecordType;
 import io.github.reactiveraft.tables.internal.json.ShardKey;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
@@ -20,6 +21,8 @@ public final class Sharding {
     private final Map<Class<?>, ShardKey> keys = new LinkedHashMap<>();
     private final Map<Class<?>, BiFunction<?, ?, ?>> merges = new LinkedHashMap<>();
     private final List<KeyField> keyFields = new ArrayList<>();
+
+    private TableSharding tables = new TableSharding();
 
     /** 0 unless shards are declared. */
     private int declaredCount;
@@ -79,7 +82,18 @@ public final class Sharding {
                     "These queries need a shardKey() or a merge()",
                     queries.stream().filter(type -> !built.isRouted(type) && !isPaged(type)));
         }
+        built.tables = tables.build(declared, built);
         return built;
+    }
+
+    public TableSharding tables() {
+        return tables;
+    }
+
+    /** Whether some request has a shard key of this type, or none has any. */
+    public boolean hasKeyLike(KeyType type) {
+        return keys.isEmpty()
+                || keys.values().stream().anyMatch(key -> key.type().isLike(type));
     }
 
     private static List<Class<?>> types(Map<String, ? extends Handler<?>> handlers) {
