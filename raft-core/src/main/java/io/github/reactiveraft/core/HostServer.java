@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.host.RaftHost;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.api.spi.HostTransport;
 import io.github.reactiveraft.api.spi.NodeTime;
+import io.github.reactiveraft.core.host.internal.CatalogGuard;
 import io.github.reactiveraft.core.host.internal.CatalogTransport;
 import io.github.reactiveraft.core.host.internal.HostDirectory;
 import io.github.reactiveraft.core.host.internal.HostParts;
@@ -101,6 +102,11 @@ public final class HostServer {
         return with(next -> next.storage = background -> storage);
     }
 
+    /** Keeps the states of the groups elsewhere than on the heap. The setting {@code store} uses this. */
+    public HostServer store(ReplicaStore store) {
+        return with(next -> next.store = store);
+    }
+
     /** Hosts of one zone may fail together, so the replicas of a group are spread over as many zones as possible. */
     public HostServer zone(String name) {
         return with(next -> next.zone = GroupSpec.requireName("zone", name));
@@ -125,7 +131,8 @@ public final class HostServer {
 
     /**
      * The heap that all groups share for waiting requests, the ends of their logs, and the changes that watchers may
-     * need: 1 MiB or more, by default a quarter of the heap. The states themselves are not part of it.
+     * need: 1 MiB or more, by default a quarter of the heap. The states themselves are not part of it: the services of
+     * a host refuse writes when their rows together take two fifths of the heap.
      */
     public HostServer memory(long bytes) {
         if (bytes < MIN_MEMORY_BYTES) {
@@ -219,7 +226,9 @@ public final class HostServer {
         CatalogTransport transport = new CatalogTransport(shared);
         CatalogMachine machine = new CatalogMachine(transport::placement);
         AtomicBoolean isStarted = new AtomicBoolean();
-        return new RaftServer<>(machine, parts.catalogSettings(), setup.node)
+        NodeSetup ofCatalog = setup.node.copy();
+        ofCatalog.host = new CatalogGuard(machine);
+        return new RaftServer<>(machine, parts.catalogSettings(), ofCatalog)
                 .transport(transport)
                 .storage(storage.catalogLog())
                 .strictBootstrap()
@@ -251,10 +260,10 @@ public final class HostServer {
                 serial.apply(threads.files()),
                 Mono.empty());
         return new IoLane(threads.starts())
-                .<StateMachine<?, ?, ?>>call(() ->
-                        Objects.requireNonNull(machines.apply(replica.group()), "The kind's function returned null"))
-                .doOnNext(machine -> machine.leaderExecution().ifPresent(replica::executesWith))
-                .flatMap(machine -> new RaftServer<>(machine, own, hosted)
+                .<RaftServer<?, ?, ?>>call(() -> setup.store.server(
+                        Objects.requireNonNull(machines.apply(replica.group()), "The kind's function returned null"),
+                        own))
+                .flatMap(server -> server.on(hosted, replica::executesWith)
                         .transport(replica.transport())
                         .storage(storage.log(replica.group()))
                         .schedulers(replica.loop(), io)

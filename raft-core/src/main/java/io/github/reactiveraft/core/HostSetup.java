@@ -25,6 +25,7 @@ final class HostSetup {
     Function<Executor, HostStorage> storage;
 
     Function<GroupId, StepObserver> observers = group -> StepObserver.NONE;
+    ReplicaStore store = RaftServer::of;
     String zone = "";
     int loopCount = Math.max(2, Runtime.getRuntime().availableProcessors());
     int blockingCount = 8;
@@ -37,6 +38,7 @@ final class HostSetup {
         copy.transport = transport;
         copy.storage = storage;
         copy.observers = observers;
+        copy.store = store;
         copy.zone = zone;
         copy.loopCount = loopCount;
         copy.blockingCount = blockingCount;

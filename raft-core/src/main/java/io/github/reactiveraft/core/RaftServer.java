@@ -3,6 +3,7 @@ package io.github.reactiveraft.core;
 import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.CheckpointCodec;
 import io.github.reactiveraft.api.FileStateMachine;
+import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.RaftNode;
@@ -330,6 +331,13 @@ public final class RaftServer<C, Q, R> {
                         + Objects.toString(Mono.class.getPackage().getImplementationVersion(), "of an unknown version")
                 : failure.getMessage();
         return new RaftException.Fatal(settings.node() + " cannot start: " + reason, failure);
+    }
+
+    /** The same state machine and codec, as a replica with the options of its host. */
+    RaftServer<C, Q, R> on(NodeSetup host, Consumer<LeaderExecution> executions) {
+        machine.leaderExecution().ifPresent(executions);
+        return new RaftServer<>(machine, settings, host)
+                .with(next -> next.codec = next.codec == null ? setup.codec : next.codec);
     }
 
     private RaftServer<C, Q, R> with(Consumer<NodeSetup> change) {

@@ -22,7 +22,8 @@ public interface HostAdmin {
 
     /**
      * Creates a group or all shards, and completes when they serve. If they exist with the same kind and number of
-     * shards, they stay as they are, so an application can call this at every start.
+     * shards, they stay as they are, so an application can call this at every start, even while the catalog has no
+     * leader.
      *
      * @return fails with {@link RaftException.Unavailable} and the reason after 30 s without progress
      */
@@ -55,7 +56,8 @@ public interface HostAdmin {
 
     /**
      * Adds a running host that is set to join, and completes when the cluster is balanced. While balancing is paused or
-     * waits for a host that is down, it completes when the new one has joined. Drain it to undo this.
+     * waits for a host that is down, it completes when the new one has joined. It does not wait for groups that need an
+     * operator; the last placement has their problems. Drain it to undo this.
      */
     Flux<Placement> addHost(NodeId host, String address);
 

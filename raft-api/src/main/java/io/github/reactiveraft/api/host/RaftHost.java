@@ -28,8 +28,10 @@ public interface RaftHost extends HostClient {
     Flux<LocalReplica> replicas();
 
     /**
-     * Ready once this host has caught up with the catalog, and with each of its groups that has a leader. A failed
-     * replica does not make it unready, because the other groups still serve. Never blocks.
+     * After a start, it is ready once its replicas vote and have caught up, so that a rolling restart may go on. It
+     * does not wait for a group that cannot get a leader, unless all its replicas have failed, or all of several with
+     * one kind. From then on, a failed replica does not make it unready, because the other groups still serve. Never
+     * blocks.
      */
     Health health();
 

@@ -7,7 +7,13 @@ import picocli.CommandLine.Command;
         name = "log",
         description = "Looks into the directories of nodes that are not running.",
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = {VerifyCommand.class, DumpCommand.class, CompactCommand.class, UnsafeRecoverCommand.class})
+        subcommands = {
+            VerifyCommand.class,
+            DumpCommand.class,
+            CompactCommand.class,
+            UnsafeRecoverCommand.class,
+            UnsafeRecoverHostCommand.class
+        })
 public final class LogCommand {
 
     LogCommand() {}

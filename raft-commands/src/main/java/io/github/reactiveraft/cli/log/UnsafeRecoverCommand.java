@@ -93,7 +93,7 @@ public final class UnsafeRecoverCommand implements Callable<Integer> {
     }
 
     /** The storage's own advice is for a node that starts. Here, stopping a node may be what costs the majority. */
-    private static String stillRuns(StorageException refusal) {
+    static String stillRuns(StorageException refusal) {
         return String.valueOf(refusal.getMessage()).replaceFirst("(?s)( is in use) by .*$", "$1")
                 + ", so its node still runs, and nothing was changed. Ask 'raft diagnose' first: a cluster that has a"
                 + " leader, or can get its majority back, needs no recovery. Only if the majority is lost for good,"

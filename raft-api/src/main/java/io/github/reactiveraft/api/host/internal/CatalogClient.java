@@ -71,12 +71,15 @@ public final class CatalogClient implements HostClient, HostAdmin {
 
     @Override
     public Mono<Placement> placement() {
-        Mono<Placement> local = catalog.flatMap(
-                        client -> client.read(CatalogCodecs.PLACEMENT, ReadMode.local(ReadToken.at(0))))
-                .map(PlacementReport::decode);
+
         return UserCodeGuard.around(read("").onErrorComplete(RaftException.Unavailable.class)
                 .take(LEADER_TIMEOUT, connector.timers())
-                .switchIfEmpty(local));
+                .switchIfEmpty(local("")));
+    }
+
+    private Mono<Placement> local(String name) {
+        return catalog.flatMap(client -> client.read(CatalogCodecs.PLACEMENT + name, ReadMode.local(ReadToken.at(0))))
+                .map(PlacementReport::decode);
     }
 
     @Override
@@ -87,12 +90,31 @@ public final class CatalogClient implements HostClient, HostAdmin {
                 now -> now.groups().isEmpty() && !hasEnoughHosts(now, spec)
                         ? count(now.hosts().values(), host -> host.kinds().isEmpty() && !host.isDraining())
                         : 0);
-        return UserCodeGuard.around(registered
+        Mono<Void> created = registered
                 .then(submit("create", spec))
                 .then(await(
                         spec.name(),
                         now -> count(
-                                existing(now, spec), group -> group.clusterId().isEmpty()))));
+                                existing(now, spec), group -> group.clusterId().isEmpty())));
+        return UserCodeGuard.around(
+                spec.importHost().isPresent() ? created : Mono.firstWithSignal(created, served(spec)));
+    }
+
+    /** Completes when any host sees the groups serve, which they do without the catalog's leader. */
+    private Mono<Void> served(GroupSpec spec) {
+        return local(spec.name())
+                .onErrorComplete(RaftException.class)
+                .filter(now -> count(now.groups().values(), group -> serves(group, spec)) == spec.shards())
+                .delaySubscription(LEADER_TIMEOUT, connector.timers())
+                .repeatWhenEmpty(attempts -> attempts)
+                .then();
+    }
+
+    private static boolean serves(GroupStatus group, GroupSpec spec) {
+        return group.spec().kind().equals(spec.kind())
+                && group.spec().shards() == spec.shards()
+                && group.clusterId().isPresent()
+                && group.leader().leader().isPresent();
     }
 
     private static boolean hasEnoughHosts(Placement now, GroupSpec spec) {
@@ -172,8 +194,8 @@ public final class CatalogClient implements HostClient, HostAdmin {
                         .scheduler(connector.timers())
                         .filter(CatalogClient::isConcurrentChange)
                         .onRetryExhaustedThrow((spec, last) -> last.failure()));
-        return UserCodeGuard.around(
-                added.thenMany(progress(now -> now.isBalanced() || hasJoinedWithoutBalancing(now, host))));
+        return UserCodeGuard.around(added.thenMany(progress(now ->
+                now.isBalanced() || ((PlacementReport) now).isSettled() || hasJoinedWithoutBalancing(now, host))));
     }
 
     private static boolean hasJoinedWithoutBalancing(Placement now, NodeId host) {

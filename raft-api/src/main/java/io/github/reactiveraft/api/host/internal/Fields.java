@@ -44,6 +44,11 @@ public final class Fields {
         return field;
     }
 
+    /** An earlier release writes fewer fields. */
+    public boolean hasMore() {
+        return position <= line.length();
+    }
+
     public Optional<String> optional() {
         return Optional.of(text()).filter(text -> !text.isEmpty());
     }

@@ -20,12 +20,17 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A placement, and its form as text. Readers ignore the lines and trailing fields of later releases. */
+/**
+ * A placement, and its form as text. Readers ignore the lines and trailing fields of later releases.
+ *
+ * @param isSettled whether it is balanced, but for groups that need an operator
+ */
 public record PlacementReport(
         SortedMap<NodeId, HostStatus> hosts,
         SortedMap<String, GroupStatus> groups,
         boolean isBalanced,
-        boolean isBalancingPaused)
+        boolean isBalancingPaused,
+        boolean isSettled)
         implements Placement {
     public PlacementReport {
         hosts = Collections.unmodifiableSortedMap(hosts);
@@ -59,7 +64,8 @@ public record PlacementReport(
             implements GroupStatus {}
 
     public String encode() {
-        List<String> lines = new ArrayList<>(List.of(Fields.line("placement", isBalanced, isBalancingPaused)));
+        List<String> lines =
+                new ArrayList<>(List.of(Fields.line("placement", isBalanced, isBalancingPaused, isSettled)));
         for (HostStatus host : hosts.values()) {
             lines.add(Fields.line(
                     "host",
@@ -123,7 +129,7 @@ public record PlacementReport(
             }
         }
         Fields first = lines.get(0);
-        return new PlacementReport(hosts, groups, first.flag(), first.flag());
+        return new PlacementReport(hosts, groups, first.flag(), first.flag(), first.hasMore() && first.flag());
     }
 
     private static String escape(String text) {

@@ -13,6 +13,7 @@ import io.github.reactiveraft.core.host.internal.catalog.Catalog;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogHost;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogMachine;
+import io.github.reactiveraft.core.host.internal.catalog.RecoveredGroups;
 import io.github.reactiveraft.core.host.internal.plan.CatalogPlanner;
 import io.github.reactiveraft.core.host.internal.plan.ClusterView;
 import io.github.reactiveraft.core.host.internal.plan.HostReport;
@@ -52,6 +53,7 @@ final class CatalogSync {
     private final HostLoop loop;
     private final RaftNode<String, String, String> node;
     private final Supplier<Catalog> catalog;
+    private final RecoveredGroups recovered;
     private List<LeaderPlanner.Transfer> transfers = List.of();
     private long transfersAt;
     private ClusterView withoutWork = ClusterView.EMPTY;
@@ -59,7 +61,13 @@ final class CatalogSync {
     private Set<NodeId> upHosts = Collections.emptySet();
     private long lostHostAt = Integer.MIN_VALUE;
 
-    CatalogSync(HostParts parts, HostLoop loop, RaftNode<String, String, String> node, Supplier<Catalog> catalog) {
+    CatalogSync(
+            HostParts parts,
+            HostLoop loop,
+            RaftNode<String, String, String> node,
+            Supplier<Catalog> catalog,
+            RecoveredGroups recovered) {
+        this.recovered = recovered;
         this.parts = parts;
         this.loop = loop;
         this.node = node;
@@ -94,6 +102,9 @@ final class CatalogSync {
                 && node.health().isReady()) {
             commands.add(Fields.line("register", parts.self(), parts.zone(), parts.kinds()));
         }
+        node.clusterIdentity()
+                .ifPresent(identity ->
+                        recovered.replacements(now, identity, parts.self()).forEach(commands::add));
         for (HostedReplica replica : replicas) {
             CatalogGroup group = replica.view().role() == Role.LEADER ? now.group(replica.group()) : null;
             if (group != null && !group.isDeleted() && !group.target().isEmpty()) {

@@ -7,7 +7,6 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.Role;
-import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.LocalReplica;
@@ -23,11 +22,11 @@ import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.HostHandler;
 import io.github.reactiveraft.core.host.internal.catalog.Catalog;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogCopy;
-import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogMachine;
 import io.github.reactiveraft.core.host.internal.plan.ClusterView;
 import io.github.reactiveraft.core.host.internal.plan.HostReport;
 import io.github.reactiveraft.core.host.internal.plan.Placements;
+import io.github.reactiveraft.core.host.internal.plan.StartupReadiness;
 import io.github.reactiveraft.core.host.internal.replica.ElectionLimit;
 import io.github.reactiveraft.core.host.internal.replica.HostBudgets;
 import io.github.reactiveraft.core.host.internal.replica.HostedReplica;
@@ -37,8 +36,6 @@ import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
@@ -82,32 +79,33 @@ public final class HostRuntime implements RaftHost {
     private final Sinks.Many<ClusterView> views = Sinks.many().replay().latest();
     private final Disposable.Swap subscription = Disposables.swap();
     private volatile ClusterView view = ClusterView.EMPTY;
-    private volatile boolean hasCaughtUp;
+
+    /** What keeps this host unready after its start; empty if nothing does. */
+    private volatile String awaited = "This host is starting";
+
     private volatile boolean trustsCatalog;
     private Catalog copy;
     private long startedAt = Long.MAX_VALUE;
+    private long currentAt = Long.MAX_VALUE;
+    private boolean hasCaughtUp;
     private long awakeAt;
     private boolean isReportHealthy;
     private int reportedReplicas;
 
     private HostRuntime(
-            HostParts parts,
-            RunningNode<String, String, String> node,
-            CatalogMachine machine,
-            Catalog copy,
-            List<GroupId> onDisk) {
+            HostParts parts, RunningNode<String, String, String> node, CatalogMachine machine, StoredGroups found) {
         this.parts = parts;
         this.node = node;
         this.machine = machine;
-        this.copy = copy;
+        this.copy = found.copy();
         GroupContext context = node.control().context();
         catalogLoop = node.control().loop();
         loop = new HostLoop(parts, context.loop());
         budgets = new HostBudgets(parts.memoryBytes(), context.loop());
-        replicas = new Replicas(parts, loop, budgets, onDisk);
+        replicas = new Replicas(parts, loop, budgets, found.groups());
         heartbeats = new HostHeartbeats(
                 parts, loop, replicas.running(), context.random().nextLong(1, Long.MAX_VALUE / 2));
-        sync = new CatalogSync(parts, loop, node, machine::catalog);
+        sync = new CatalogSync(parts, loop, node, machine::catalog, found.recovered());
         client = CatalogClient.lazy(parts.transport().connector(parts.settings()));
     }
 
@@ -123,12 +121,10 @@ public final class HostRuntime implements RaftHost {
             CatalogTransport transport,
             Runnable onEnd) {
         node.terminated().onErrorComplete().doOnTerminate(onEnd).subscribe();
-        List<GroupId> onDisk = new ArrayList<>();
-        Mono<RaftHost> started = parts.onIo(() -> onDisk.addAll(parts.storage().groups()))
-                .then(new IoLane(parts.io())
-                        .call(() -> new CatalogCopy(parts.storage().catalogCopy()).read()))
-                .flatMap(copy -> node.control().loop().call(() -> {
-                    HostRuntime host = new HostRuntime(parts, node, machine, copy, onDisk);
+        Mono<RaftHost> started = new IoLane(parts.io())
+                .call(() -> StoredGroups.in(parts.storage()))
+                .flatMap(found -> node.control().loop().call(() -> {
+                    HostRuntime host = new HostRuntime(parts, node, machine, found);
                     host.subscription.update(
                             host.loop.run(host::tick, host.catalogLoop::fail).subscribe());
                     transport.attach(host);
@@ -206,10 +202,8 @@ public final class HostRuntime implements RaftHost {
         isReportHealthy = own.isHealthy();
         reportedReplicas = own.replicas().size();
         publishView();
-        if (!hasCaughtUp
-                && loop.tick() > startedAt
-                && catalog.groups().values().stream().noneMatch(group -> isBehind(group, own))) {
-            hasCaughtUp = true;
+        if (!hasCaughtUp) {
+            checkStart();
         }
         if (!node.status().hasEnded()) {
             sync.follow(replicas.running().all());
@@ -225,14 +219,27 @@ public final class HostRuntime implements RaftHost {
         }
     }
 
-    private boolean isBehind(CatalogGroup group, HostReport own) {
-        HostedReplica replica = replicas.running().get(group.id().number());
-        return replica != null
-                && group.assignment().voters().contains(id())
-                && (view.leader(group).term() > 0 || replica.view().leader() != null)
-                && !own.replicas()
-                        .getOrDefault(group.id().number(), HostReport.Replica.NOT_RUNNING)
-                        .isReady();
+    /**
+     * The reports of the other hosts take a moment, and tell which groups have a leader. A host that is cut off from
+     * them cannot know what it lacks, so it looks again later.
+     */
+    private void checkStart() {
+        StartupReadiness replicasHere = new StartupReadiness(view, id(), parts.kinds());
+        Health catalog = node.health();
+        if (loop.tick() <= startedAt || !hasReportsSince(startedAt)) {
+            awaited = id() + " is starting its replicas";
+        } else if (!catalog.isReady() && node.status().leader().isPresent()) {
+            awaited = catalog.reason();
+        } else {
+            awaited = replicasHere.awaited().orElse("");
+        }
+        currentAt = sync.isCurrent() ? Math.min(currentAt, loop.tick()) : currentAt;
+        hasCaughtUp =
+                awaited.isEmpty() && (replicasHere.isComplete() || (sync.isCurrent() && hasReportsSince(currentAt)));
+    }
+
+    private boolean hasReportsSince(long tick) {
+        return view.isEveryHostUp() || loop.tick() - parts.ticks(COPY_TIMEOUTS) >= tick;
     }
 
     private void publishView() {
@@ -277,39 +284,12 @@ public final class HostRuntime implements RaftHost {
         return replica == null ? null : replica.transport().route();
     }
 
-    /** A replica serves clients only if it has the log that the catalog names. */
     ClientGateway clients(String name) {
         if (!trustsCatalog || isRemoved()) {
             throw new RaftException.Unavailable(
                     id() + " is starting or was removed, so its list of groups may be outdated: ask another host");
         }
-        ClusterView now = view;
-        CatalogGroup group = now.catalog().groups().get(name);
-        if (group == null || !group.isServing()) {
-            throw new RaftException.Unavailable(
-                    group == null
-                            ? unknown(now.catalog(), name)
-                            : Placements.problem(now, group).orElseThrow());
-        }
-        HostedReplica replica = replicas.routed(group.id().toString());
-        HostHandler.Route route = replica != null
-                        && group.assignment().holders().contains(id())
-                        && replica.clusterId().equals(group.clusterId())
-                ? replica.transport().route()
-                : null;
-        return route == null
-                ? new RedirectingGateway(id(), group, now, views.asFlux())
-                : route.handler().clients();
-    }
-
-    private String unknown(Catalog catalog, String name) {
-        return id() + " is a host, and knows no group " + name
-                + catalog.named(name.replaceFirst("[.].*", "")).stream()
-                        .findFirst()
-                        .map(other -> ": " + other.spec().name() + " was created with shards="
-                                + other.spec().shards() + ", so the name of its first group is "
-                                + other.id().name())
-                        .orElse(": check the name, or create the group");
+        return GroupGateways.of(name, id(), view, views.asFlux(), replicas);
     }
 
     /** After the catalog's replica has stopped, and before the transport does. */
@@ -360,13 +340,9 @@ public final class HostRuntime implements RaftHost {
     @Override
     public Health health() {
         Health own = node.health();
-        if (!own.isLive() || !hasCaughtUp) {
-            return own.isReady()
-                    ? new Health(
-                            Health.Readiness.CATCHING_UP,
-                            true,
-                            id() + " is starting its replicas, or they are catching up")
-                    : own;
+        String reason = awaited;
+        if (!own.isLive() || !reason.isEmpty()) {
+            return own.isReady() ? new Health(Health.Readiness.CATCHING_UP, true, reason) : own;
         }
         // Its groups serve without the catalog's leader, unless this host is cut off or was removed.
         boolean serves = node.status().problem().isEmpty()

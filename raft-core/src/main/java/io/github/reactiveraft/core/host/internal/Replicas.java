@@ -267,7 +267,7 @@ final class Replicas {
             }
         }
         String problem = unknown.isEmpty()
-                ? bootstrapRisk()
+                ? risk()
                 : "Host " + parts.self() + " has " + unknown.size()
                         + " directories of groups that the catalog never had, such as " + unknown.get(0)
                         + ". They are left as they are: check that the host has the right directory, or move them out of it and restart the host";
@@ -275,7 +275,11 @@ final class Replicas {
                 isCurrent ? catalog.version() : 0, isSettled && isCurrent && !isClosing, canWrite, reports, problem);
     }
 
-    private String bootstrapRisk() {
+    private String risk() {
+        if (budgets.isHeapFull()) {
+            return "Host " + parts.self()
+                    + " refuses writes that need more room, because the rows of its groups fill its heap: raise -Xmx, set store=rocksdb, add hosts, or remove rows";
+        }
         return parts.settings().members().size() == 1 && catalog.hosts().size() > 1
                 ? "Host " + parts.self()
                         + " is the only initial host, so with an empty directory it would bootstrap a second cluster: set it to join"

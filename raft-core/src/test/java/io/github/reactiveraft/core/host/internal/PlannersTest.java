@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.internal.PlacementReport;
+import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;
 import io.github.reactiveraft.core.host.internal.plan.Placements;
 import java.util.List;
 import java.util.function.ToIntFunction;
@@ -43,6 +44,22 @@ class PlannersTest {
             Stream.of("", "a", "b").forEach(name -> assertEven(fixture, name));
             assertThat(fixture.catalog.replicaCount(NodeId.of("h1"))).isZero();
         }
+    }
+
+    @Test
+    void importedGroupDoesNotWaitForAHostThatHasFailedSinceItWasChosen() {
+        CatalogFixture fixture = new CatalogFixture("", "", "");
+        fixture.apply("create", GroupSpec.of("a", "k").withImportFrom(NodeId.of("h1")));
+        CatalogGroup group = fixture.group("a");
+        fixture.apply("move", group.id(), "", "h1");
+        fixture.apply("settle", group.id(), CatalogFixture.LOG, "h1", 1);
+        fixture.apply("move", group.id(), "h1", "h1,h2,h3");
+        fixture.leaders.put(group.id().number(), NodeId.of("h1"));
+        fixture.down.add(NodeId.of("h3"));
+
+        fixture.balance();
+
+        assertThat(fixture.group("a").assignment().voters()).containsExactly(NodeId.of("h1"), NodeId.of("h2"));
     }
 
     @Test

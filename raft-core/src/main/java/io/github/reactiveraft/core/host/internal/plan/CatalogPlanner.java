@@ -11,11 +11,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Chooses the voters of the catalog's own group, and the entries that it no longer needs. */
 public final class CatalogPlanner {
     private static final int MAX_VOTERS = 5;
+    private static final int MIN_ZONES = 3;
 
     private CatalogPlanner() {}
 
@@ -75,14 +77,11 @@ public final class CatalogPlanner {
         int count = voters.size() + spare.size();
         int wanted = count <= 2 ? count : Math.min(MAX_VOTERS, (count - 1) | 1);
         while (voters.size() < wanted) {
-            CatalogHost next = Collections.min(
-                    spare,
-                    Comparator.comparingLong(host -> voters.stream()
-                            .filter(voter -> voter.zone().equals(host.zone()))
-                            .count()));
+            CatalogHost next = Collections.min(spare, Comparator.comparingLong(host -> inZoneOf(host, voters)));
             spare.remove(next);
             voters.add(next);
         }
+        spreadOverZones(view, voters, spare);
         if (2 * voters.stream().filter(voter -> view.isUp(voter.id())).count() <= voters.size()) {
             return now;
         }
@@ -95,8 +94,44 @@ public final class CatalogPlanner {
                 next = host.state() == CatalogHost.State.LEAVING
                         ? next.without(host.id().value())
                         : next.withLearner(host.id().value());
+            } else if (now.voters().contains(host.id()) && !voters.contains(host)) {
+                next = next.withLearner(host.id().value());
             }
         }
         return next;
+    }
+
+    /**
+     * With three zones or more, none keeps half of the votes. Those that are down give theirs up first, then those that
+     * were chosen last.
+     */
+    private static void spreadOverZones(ClusterView view, List<CatalogHost> voters, List<CatalogHost> spare) {
+        long zoneCount = Stream.concat(voters.stream(), spare.stream())
+                .map(CatalogHost::zone)
+                .filter(zone -> !zone.isEmpty())
+                .distinct()
+                .count();
+        while (zoneCount >= MIN_ZONES) {
+            Optional<CatalogHost> crowded = voters.stream()
+                    .filter(voter -> !voter.zone().isEmpty()
+                            && inZoneOf(voter, voters) > 1
+                            && 2 * inZoneOf(voter, voters) >= voters.size())
+                    .reduce((earlier, later) -> view.isUp(earlier.id()) || !view.isUp(later.id()) ? later : earlier);
+            if (crowded.isEmpty()) {
+                return;
+            }
+            voters.remove(crowded.get());
+            spare.stream()
+                    .filter(host -> inZoneOf(host, voters) < inZoneOf(crowded.get(), voters))
+                    .min(Comparator.comparingLong(host -> inZoneOf(host, voters)))
+                    .ifPresent(host -> {
+                        spare.remove(host);
+                        voters.add(host);
+                    });
+        }
+    }
+
+    private static long inZoneOf(CatalogHost host, List<CatalogHost> voters) {
+        return voters.stream().filter(voter -> voter.zone().equals(host.zone())).count();
     }
 }

@@ -34,6 +34,10 @@ public record ClusterView(Catalog catalog, Membership members, SortedMap<NodeId,
         return reports.containsKey(host);
     }
 
+    public boolean isEveryHostUp() {
+        return hosts().stream().allMatch(host -> isUp(host.id()));
+    }
+
     HostReport report(NodeId host) {
         return reports.getOrDefault(host, HostReport.NONE);
     }

@@ -53,20 +53,45 @@ public final class Placements {
                             (int) leaders,
                             problem(view, host)));
         }
+        boolean isSettled = name.isEmpty() && isSettled(view);
         return new PlacementReport(
                 hosts,
                 groups,
-                name.isEmpty() && isBalanced(view),
-                view.catalog().isPaused());
+                isSettled && listed.stream().allMatch(group -> isInPlace(view, group)),
+                view.catalog().isPaused(),
+                isSettled);
     }
 
-    private static boolean isBalanced(ClusterView view) {
+    /** Whether the hosts have nothing left to do without an operator. */
+    private static boolean isSettled(ClusterView view) {
         return !view.reports().isEmpty()
                 && view.isComplete()
                 && view.catalog().groups().values().stream()
-                        .allMatch(group -> view.isHealthy(group) && !isMisplaced(view, group))
+                        .allMatch(group -> isInPlace(view, group) || isStuck(view, group))
                 && ReplicaPlanner.plan(view, true).isEmpty()
                 && LeaderPlanner.plan(view).isEmpty();
+    }
+
+    private static boolean isInPlace(ClusterView view, CatalogGroup group) {
+        return view.isHealthy(group) && !isMisplaced(view, group);
+    }
+
+    private static boolean isStuck(ClusterView view, CatalogGroup group) {
+        return view.reports().keySet().stream()
+                        .anyMatch(host -> !view.replica(group, host).problem().isEmpty())
+                || (group.isServing() && !view.hasLeader(group) && hasLostMajority(view, group))
+                || (view.isHealthy(group)
+                        && group.target().size() < group.spec().replicas());
+    }
+
+    private static boolean hasLostMajority(ClusterView view, CatalogGroup group) {
+        return 2 * empty(view, group).size() >= group.assignment().voters().size();
+    }
+
+    private static List<NodeId> empty(ClusterView view, CatalogGroup group) {
+        return group.assignment().voters().stream()
+                .filter(host -> view.replica(group, host).state() == HostReport.State.EMPTY)
+                .toList();
     }
 
     private static boolean isMisplaced(ClusterView view, CatalogGroup group) {
@@ -128,16 +153,18 @@ public final class Placements {
             return " is being created: a majority of its " + group.spec().replicas() + " hosts must be up";
         }
         if (view.hasLeader(group)) {
-            return null;
+            return group.target().size() < group.spec().replicas()
+                            && !group.assignment().isMoving()
+                    ? " has " + group.target().size() + " of its "
+                            + group.spec().replicas() + " replicas: start or add hosts that know the kind "
+                            + group.spec().kind()
+                    : null;
         }
         List<NodeId> down = group.assignment().holders().stream()
                 .filter(host -> !view.isUp(host))
                 .toList();
-        List<NodeId> empty = group.assignment().voters().stream()
-                .filter(host -> view.replica(group, host).state() == HostReport.State.EMPTY)
-                .toList();
-        if (down.isEmpty() && 2 * empty.size() >= group.assignment().voters().size()) {
-            return " has lost its majority, because its replicas on " + empty
+        if (down.isEmpty() && hasLostMajority(view, group)) {
+            return " has lost its majority, because its replicas on " + empty(view, group)
                     + " are empty: bring their directories back, or see docs/operate/hosts.md";
         }
         return " has no leader: "

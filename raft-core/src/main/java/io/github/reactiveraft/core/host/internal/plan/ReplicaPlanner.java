@@ -88,14 +88,26 @@ public final class ReplicaPlanner {
                         : !view.hasLeader(group) || (!isUnderWay && moveCount >= MAX_MOVES))) {
             return;
         }
-        SortedSet<NodeId> target = group.spec().hosts().isEmpty()
-                ? repaired(group, isNew)
-                : group.spec().hosts();
-        if (!target.equals(group.target()) && target.size() == group.spec().replicas() && hasMajority(group, target)) {
+        SortedSet<NodeId> target = group.spec().hosts().isEmpty() ? repaired(group, isNew) : pinned(group);
+        // A group with data takes the hosts that there are, and the others when they come.
+        boolean isEnough = target.size() == group.spec().replicas()
+                || (!isNew
+                        && target.size()
+                                >= Math.max(1, group.assignment().voters().size()));
+        if (!target.equals(group.target()) && isEnough && hasMajority(group, target)) {
             add(group, target);
             bootstrapCount += isNew ? 1 : 0;
             moveCount += isNew || isUnderWay ? 0 : 1;
         }
+    }
+
+    /** An imported group does not wait for hosts that are down. */
+    private SortedSet<NodeId> pinned(CatalogGroup group) {
+        SortedSet<NodeId> target = new TreeSet<>(group.spec().hosts());
+        if (group.spec().importHost().isPresent() && group.assignment().voters().size() < target.size()) {
+            target.removeIf(host -> isFailedNewcomer(group, host));
+        }
+        return target.isEmpty() ? group.assignment().voters() : target;
     }
 
     /** Only a new group may count on a host that is down: an existing one admits only hosts that answer. */

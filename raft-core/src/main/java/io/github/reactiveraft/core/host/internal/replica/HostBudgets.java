@@ -20,6 +20,9 @@ public final class HostBudgets {
 
     private static final int MIN_BUFFER_BYTES = 64 * 1024;
 
+    /** For the states of all groups. The rest is for buffers, snapshots, the application and the garbage collector. */
+    private static final long MAX_STATE_BYTES = Runtime.getRuntime().maxMemory() / 5 * 2;
+
     /** For buffers, and as much again for the changes that watchers may need. */
     private final long halfBytes;
 
@@ -28,6 +31,7 @@ public final class HostBudgets {
     private volatile int bufferBytes = Integer.MAX_VALUE;
     private volatile int backgroundCount;
     private volatile int applyingCount;
+    private long stateBytes;
 
     public HostBudgets(long memoryBytes, Scheduler loop) {
         this.halfBytes = memoryBytes / 2;
@@ -52,6 +56,13 @@ public final class HostBudgets {
         applyingCount = applying;
         int watchBytes = Integer.highestOneBit(share(halfBytes / 2, watched));
         replicas.forEach(replica -> replica.limitChanges(watchBytes));
+        stateBytes = replicas.stream().mapToLong(HostedReplica::heapBytes).sum();
+        replicas.forEach(replica -> replica.allowGrowth(MAX_STATE_BYTES - stateBytes));
+    }
+
+    /** Whether the states have taken almost all the heap that they may; on the host's loop. */
+    public boolean isHeapFull() {
+        return stateBytes > MAX_STATE_BYTES - MAX_STATE_BYTES / 20;
     }
 
     private static int share(long bytes, int count) {

@@ -186,6 +186,18 @@ public final class HostedReplica implements LocalReplica, GroupHost {
         return Math.min(keptBytes, watchBytes);
     }
 
+    long heapBytes() {
+        LeaderExecution own = execution;
+        return own == null ? 0 : own.heapBytes();
+    }
+
+    void allowGrowth(long bytes) {
+        LeaderExecution own = execution;
+        if (own != null) {
+            own.limitHeap(own.heapBytes() + Math.max(0, bytes));
+        }
+    }
+
     void limitChanges(int bytes) {
         if (bytes != watchBytes) {
             watchBytes = bytes;

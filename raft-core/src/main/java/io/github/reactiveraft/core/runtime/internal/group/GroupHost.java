@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.runtime.internal.group;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.spi.NodeTime;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 import reactor.core.publisher.Mono;
 
@@ -19,6 +20,11 @@ public interface GroupHost {
 
     default boolean isShared() {
         return groupNumber().isPresent();
+    }
+
+    /** Why a member must not be removed from this group; empty if it may be. */
+    default Optional<String> refusalToRemove(NodeId member) {
+        return Optional.empty();
     }
 
     /** See {@link GroupContext#pausable}. */

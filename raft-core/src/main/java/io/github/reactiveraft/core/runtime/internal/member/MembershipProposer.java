@@ -93,6 +93,13 @@ final class MembershipProposer {
         if (expected != 0) {
             requireAsRead(expected, wanted, now);
         }
+        now.members().keySet().stream()
+                .filter(node -> !asked.hasMember(node))
+                .flatMap(node -> group.host().refusalToRemove(node).stream())
+                .findFirst()
+                .ifPresent(reason -> {
+                    throw new RaftException.Rejected(reason, null);
+                });
         List<NodeId> silent = silent(wanted, newcomers);
         if (2 * silent.size() >= wanted.voters().size()) {
             throw new RaftException.Rejected(

@@ -49,7 +49,7 @@ public final class Handovers {
                 .map(reply -> reply.response() instanceof Standing answer && answer.isStanding())
                 .defaultIfEmpty(false)
                 .filter(isStanding -> !isStanding)
-                .doOnNext(refused -> LOG.info("{} does not take over", handover.successor()))
+                .doOnNext(refused -> LOG.info("node={} {} does not take over", group.logName(), handover.successor()))
                 .map(refused -> new HandoverLapsed(epoch));
     }
 

@@ -85,7 +85,7 @@ final class VoteRound {
         refusals.keySet().retainAll(voters.get().stream().map(RaftPeer::id).toList());
         if (!ClusterBindingState.asksForHandshake(reply.response())
                 && !reply.response().equals(refusals.put(voter, reply.response()))) {
-            LOG.warn("No vote from peer={} but {}", voter, reply.response());
+            LOG.warn("node={} gets no vote from peer={} but {}", group.logName(), voter, reply.response());
         }
         return new Ballot(reply.from(), 0, false);
     }
