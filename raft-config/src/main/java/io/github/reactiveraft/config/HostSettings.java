@@ -37,12 +37,6 @@ record HostSettings(SettingValues values) {
     }
 
     private void refuseUnsupported() {
-        if (new StoreSettings(values).isOnDisk()) {
-            throw new IllegalArgumentException(values.label(Setting.STORE)
-                    + " cannot be rocksdb on a host, because the databases of its groups would have no common limit"
-                    + " of memory. Remove it, or run the large state on single nodes");
-        }
-        refuse(Setting.STORE_MEMORY, "its groups keep their rows on the heap");
         refuse(Setting.GROUP, "each group gets its name when it is created");
         refuse(Setting.SEGMENT_BYTES, "its log files start small and grow");
 

@@ -116,6 +116,7 @@ public final class NodeConfig {
         warnOfEmptySwitches();
         new HostSettings(values).warnOnSingleNode();
         RaftServer<C, Q, R> server = new StoreSettings(values)
+                .store(node(), false)
                 .server(machine, settings())
                 .transport(transport)
                 .storage(RaftStorage.in(directory()).with(tuning.storage()).log());
@@ -127,7 +128,7 @@ public final class NodeConfig {
     /**
      * Describes a host, with its transport and its directory. Add its {@link HostServer#kind kinds}, and start it.
      *
-     * @throws IllegalArgumentException also for a setting that a host cannot apply, such as {@code store=rocksdb}
+     * @throws IllegalArgumentException also for a setting that a host cannot apply, such as {@code group}
      */
     public HostServer host() {
         return host(transport());
@@ -138,6 +139,7 @@ public final class NodeConfig {
         warnOfEmptySwitches();
         return new HostSettings(values)
                 .appliedTo(HostServer.of(settings()))
+                .store(new StoreSettings(values).store(node(), true))
                 .transport(transport)
                 .directory(directory());
     }

@@ -3,10 +3,12 @@ package io.github.reactiveraft.config;
 import static io.github.reactiveraft.config.internal.Setting.STORE;
 import static io.github.reactiveraft.config.internal.Setting.STORE_MEMORY;
 
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.config.internal.SettingValues;
 import io.github.reactiveraft.core.RaftServer;
+import io.github.reactiveraft.core.ReplicaStore;
 import io.github.reactiveraft.rocksdb.RocksDbStore;
 import java.util.Locale;
 import org.slf4j.Logger;
@@ -26,7 +28,7 @@ record StoreSettings(SettingValues values) {
     }
 
     /** A member on the heap gets a codec if it can, so that it reads the snapshots of members on disk. */
-    <C, Q, R> RaftServer<C, Q, R> server(StateMachine<C, Q, R> machine, RaftSettings settings) {
+    ReplicaStore store(NodeId node, boolean isOfHost) {
         boolean isOnDisk = isOnDisk();
         RocksDbStore defaults;
         try {
@@ -38,14 +40,24 @@ record StoreSettings(SettingValues values) {
                                 + " io.github.reactiveraft:raft-rocksdb, and on the module path, require its module",
                         missing);
             }
-            return RaftServer.of(machine, settings);
+            return RaftServer::of;
         }
-        RocksDbStore store = values.checked(() -> defaults.memory(values.number(STORE_MEMORY)), STORE_MEMORY);
+        RocksDbStore own = values.checked(() -> defaults.memory(values.number(STORE_MEMORY)), STORE_MEMORY);
+        RocksDbStore store = isOfHost ? own.shared() : own;
         if (isOnDisk) {
-            LOG.info("node={} store=rocksdb store-memory={}", settings.node(), values.text(STORE_MEMORY));
-            return RaftServer.of(values.checked(() -> store.onDisk(machine), STORE), settings);
+            LOG.info("node={} store=rocksdb store-memory={}", node, values.text(STORE_MEMORY));
         }
-        RaftServer<C, Q, R> onHeap = RaftServer.of(machine, settings);
-        return RocksDbStore.supports(machine) ? onHeap.checkpointCodec(store.checkpointCodec(machine)) : onHeap;
+        return new ReplicaStore() {
+            @Override
+            public <C, Q, R> RaftServer<C, Q, R> server(StateMachine<C, Q, R> machine, RaftSettings settings) {
+                boolean isSupported = RocksDbStore.supports(machine);
+                // On a host, the other kinds keep their state in their own way.
+                if (isOnDisk && (isSupported || !isOfHost)) {
+                    return RaftServer.of(values.checked(() -> store.onDisk(machine), STORE), settings);
+                }
+                RaftServer<C, Q, R> onHeap = RaftServer.of(machine, settings);
+                return isSupported ? onHeap.checkpointCodec(store.checkpointCodec(machine)) : onHeap;
+            }
+        };
     }
 }

@@ -10,8 +10,8 @@ class HostSettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "store, rocksdb, cannot be rocksdb on a host",
-        "store-memory, 1GiB, does not apply to a host",
+        "store, tape, is not valid",
+        "store-memory, 1MiB, is not valid",
         "group, orders, does not apply to a host",
         "segment-bytes, 1MiB, does not apply to a host",
         "max-feature-level, 0, is not valid",

@@ -13,13 +13,11 @@ import org.rocksdb.SstFileReader;
 /** Checks a checkpoint by RocksDB's own checksums, which it has computed before the bytes reached the disk. */
 final class CheckpointVerifier {
 
-    private static final long READER_BYTES = 2 << 20;
-
     private CheckpointVerifier() {}
 
     /** Throws a {@link StorageException} if another member could not open or read it. */
     static void verify(Path checkpoint, List<String> newFiles) throws IOException {
-        Database opened = Database.open(checkpoint, READER_BYTES, true);
+        Database opened = Database.read(checkpoint);
         try (Options options = new Options()) {
             // A damaged length makes the manifest seem to end early, which RocksDB takes for a crash.
             Set<String> listed = opened.db().getLiveFilesMetaData().stream()

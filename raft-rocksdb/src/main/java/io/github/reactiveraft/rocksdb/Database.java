@@ -58,7 +58,7 @@ final class Database extends DatabaseReader implements KeyValueStore {
      * Needs {@link NativeLibrary#load} first, which also reports missing classes. Creates a database only in an empty
      * directory, so that the files of another store never pass for an empty state.
      */
-    static Database open(Path directory, long memoryBytes, boolean isReadOnly) throws IOException {
+    static Database open(Path directory, StoreMemory memory, boolean isReadOnly) throws IOException {
         if (!directory.toString().codePoints().allMatch(Character::isBmpCodePoint)) {
             throw new StorageException(
                     StorageException.Reason.IO,
@@ -75,20 +75,22 @@ final class Database extends DatabaseReader implements KeyValueStore {
             throw new IllegalStateException(
                     "The snapshot has no files of RocksDB: it was written by another state machine");
         }
-        RowCache cache =
-                new RowCache(Math.min(memoryBytes / 2, Runtime.getRuntime().maxMemory() / 8));
-        DatabaseOptions options = new DatabaseOptions(memoryBytes, isNew);
+        DatabaseOptions options = new DatabaseOptions(memory, isNew);
         try {
             String path = directory.toString();
-            return new Database(
-                    isReadOnly ? RocksDB.openReadOnly(options.options(), path) : RocksDB.open(options.options(), path),
-                    directory,
-                    options,
-                    cache);
+            RocksDB db =
+                    isReadOnly ? RocksDB.openReadOnly(options.options(), path) : RocksDB.open(options.options(), path);
+            options.share.use(isReadOnly ? null : db);
+            return new Database(db, directory, options, new RowCache(options.share.rowCacheBytes));
         } catch (RocksDBException e) {
             options.close();
             throw typed(directory, e);
         }
+    }
+
+    /** Opens a checkpoint to read each block once, which needs next to no cache. */
+    static Database read(Path checkpoint) throws IOException {
+        return open(checkpoint, new StoreMemory(2 << 20, false), true);
     }
 
     @Override
@@ -155,6 +157,7 @@ final class Database extends DatabaseReader implements KeyValueStore {
         frozen.forEach(DatabaseReader::close);
         super.close();
         compactor.close(open);
+        options.share.use(null);
         open.close();
         writes.close();
         options.close();

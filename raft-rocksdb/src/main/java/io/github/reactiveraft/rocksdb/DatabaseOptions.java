@@ -6,7 +6,6 @@ import org.rocksdb.BloomFilter;
 import org.rocksdb.CompressionType;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
-import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,10 +22,8 @@ final class DatabaseOptions implements AutoCloseable {
     /** Fixed, so that a member with an earlier RocksDB can read the files of one with a later. */
     private static final int FORMAT_VERSION = 6;
 
-    private static final long MAX_WRITE_BUFFER_BYTES = 64L << 20;
-    private static final int MAX_OPEN_FILES = 500;
+    final StoreMemory.Share share;
 
-    private final LRUCache cache;
     private final BloomFilter filter = new BloomFilter(10);
 
     private final Options options = new Options();
@@ -43,14 +40,14 @@ final class DatabaseOptions implements AutoCloseable {
         }
     };
 
-    DatabaseOptions(long memoryBytes, boolean isNew) {
-        cache = new LRUCache(memoryBytes / 4, 2, false, 0.5);
+    DatabaseOptions(StoreMemory memory, boolean isNew) {
+        share = memory.take();
         options.setTableFormatConfig(new BlockBasedTableConfig()
                         .setFormatVersion(FORMAT_VERSION)
                         // Otherwise index blocks get a flag that an earlier RocksDB takes for damage, whatever the
                         // format version.
                         .setUniformCvThreshold(-1)
-                        .setBlockCache(cache)
+                        .setBlockCache(share.blockCache)
                         .setFilterPolicy(filter)
                         .setCacheIndexAndFilterBlocks(true)
                         .setIndexType(IndexType.kTwoLevelIndexSearch)
@@ -63,12 +60,13 @@ final class DatabaseOptions implements AutoCloseable {
                 .setBottommostCompressionType(CompressionType.LZ4_COMPRESSION)
                 // Each snapshot makes a file, however small.
                 .setLevel0FileNumCompactionTrigger(8)
-                .setWriteBufferSize(Math.min(MAX_WRITE_BUFFER_BYTES, memoryBytes / 8))
+                .setWriteBufferSize(memory.writeBufferBytes())
+                .setArenaBlockSize(memory.arenaBytes())
                 .setMaxWriteBufferNumber(2)
                 .setMemtableWholeKeyFiltering(true)
                 .setMemtablePrefixBloomSizeRatio(0.02)
                 .setAllowConcurrentMemtableWrite(false)
-                .setMaxOpenFiles(MAX_OPEN_FILES)
+                .setMaxOpenFiles(memory.openFiles())
                 // Each snapshot copies the manifest.
                 .setMaxManifestFileSize(1 << 20)
                 // A sync of a whole file would delay the syncs of the log.
@@ -97,6 +95,6 @@ final class DatabaseOptions implements AutoCloseable {
         errors.close();
         filter.close();
 
-        cache.close();
+        share.release();
     }
 }

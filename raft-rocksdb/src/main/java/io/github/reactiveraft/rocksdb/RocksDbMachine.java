@@ -26,19 +26,19 @@ import reactor.core.publisher.Mono;
 final class RocksDbMachine<C, Q, R> extends ForwardingStateMachine<C, Q, R> implements FileStateMachine<C, Q, R> {
 
     private final StoredState<Q, R> state;
-    private final long memoryBytes;
+    private final StoreMemory memory;
     private @Nullable Database database;
 
-    RocksDbMachine(StateMachine<C, Q, R> machine, StoredState<Q, R> state, long memoryBytes) {
+    RocksDbMachine(StateMachine<C, Q, R> machine, StoredState<Q, R> state, StoreMemory memory) {
         super(machine);
         this.state = state;
-        this.memoryBytes = memoryBytes;
+        this.memory = memory;
     }
 
     @Override
     public void open(Path directory) throws IOException {
         NativeLibrary.load();
-        Database opened = Database.open(directory, memoryBytes, false);
+        Database opened = Database.open(directory, memory, false);
         try {
             state.open(opened);
         } catch (RuntimeException | Error unusable) {
@@ -114,7 +114,7 @@ final class RocksDbMachine<C, Q, R> extends ForwardingStateMachine<C, Q, R> impl
 
     @Override
     public CheckpointCodec checkpointCodec() {
-        return new RocksDbCodec(state, memoryBytes);
+        return new RocksDbCodec(state, memory);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.CheckpointCodec;
 import io.github.reactiveraft.api.FileStateMachine;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.tables.internal.store.StoredState;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the tables of a service, or the recipes, in RocksDB. The setting {@code store=rocksdb} uses this class; call it
@@ -21,13 +22,17 @@ public final class RocksDbStore {
 
     private final long memoryBytes;
 
-    private RocksDbStore(long memoryBytes) {
+    /** Null if each state machine has a budget of its own. */
+    private final @Nullable StoreMemory shared;
+
+    private RocksDbStore(long memoryBytes, @Nullable StoreMemory shared) {
+        this.shared = shared;
         this.memoryBytes = memoryBytes;
     }
 
     /** A store with 256 MiB of memory. */
     public static RocksDbStore defaults() {
-        return new RocksDbStore(DEFAULT_MEMORY_BYTES);
+        return new RocksDbStore(DEFAULT_MEMORY_BYTES, null);
     }
 
     /**
@@ -40,7 +45,16 @@ public final class RocksDbStore {
             throw new IllegalArgumentException(
                     "The memory of the store takes 32 MiB to 1,024 GiB, but is " + bytes + " bytes");
         }
-        return new RocksDbStore(bytes);
+        return new RocksDbStore(bytes, shared == null ? null : new StoreMemory(bytes, true));
+    }
+
+    /** The same with one budget for all state machines that are made with the result, such as those of a host. */
+    public RocksDbStore shared() {
+        return new RocksDbStore(memoryBytes, new StoreMemory(memoryBytes, true));
+    }
+
+    private StoreMemory budget() {
+        return shared == null ? new StoreMemory(memoryBytes, false) : shared;
     }
 
     /** Whether this is the state machine of a service or of the recipes. */
@@ -55,7 +69,7 @@ public final class RocksDbStore {
      * @throws IllegalArgumentException unless it is {@link #supports supported}
      */
     public <C, Q, R> FileStateMachine<C, Q, R> onDisk(StateMachine<C, Q, R> machine) {
-        return new RocksDbMachine<>(machine, stateOf(machine), memoryBytes);
+        return new RocksDbMachine<>(machine, stateOf(machine), budget());
     }
 
     /**
@@ -65,7 +79,7 @@ public final class RocksDbStore {
      * @throws IllegalArgumentException unless it is {@link #supports supported}
      */
     public CheckpointCodec checkpointCodec(StateMachine<?, ?, ?> machine) {
-        return new RocksDbCodec(stateOf(machine), memoryBytes);
+        return new RocksDbCodec(stateOf(machine), budget());
     }
 
     @SuppressWarnings("unchecked") // An owner names the types that it has as a state machine.

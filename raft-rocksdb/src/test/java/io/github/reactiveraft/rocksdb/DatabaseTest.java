@@ -133,7 +133,7 @@ class DatabaseTest {
 
     private Database open() throws IOException {
         NativeLibrary.load();
-        return Database.open(directory, 32 << 20, false);
+        return Database.open(directory, new StoreMemory(32 << 20, false), false);
     }
 
     private Database filled() throws IOException {
