@@ -40,6 +40,14 @@ public interface Authorizer {
     }
 
     /**
+     * On a host: whether the caller must not learn anything of a group or shard, such as its leader or whether it
+     * exists. All its requests for that name are then denied. By default, no group is hidden.
+     */
+    default boolean hides(Caller caller, String group) {
+        return false;
+    }
+
+    /**
      * What a client asks for. Its contents are not checked yet, so they may be malformed. The factories are public for
      * tests.
      */

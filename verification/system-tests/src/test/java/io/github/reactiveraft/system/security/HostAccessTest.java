@@ -13,6 +13,7 @@ import io.github.reactiveraft.transport.rsocket.Authorizer;
 import io.github.reactiveraft.transport.rsocket.Authorizer.Access;
 import io.github.reactiveraft.transport.rsocket.Caller;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
@@ -25,6 +26,11 @@ class HostAccessTest extends SecuredFixture {
             @Override
             public boolean allows(Caller caller, Access access) {
                 return access != Access.ADMIN;
+            }
+
+            @Override
+            public boolean hides(Caller caller, String group) {
+                return group.startsWith("secret");
             }
 
             @Override
@@ -41,7 +47,7 @@ class HostAccessTest extends SecuredFixture {
                 .blockOptional(LIMIT)
                 .orElseThrow();
         closing.push(host.close());
-        Flux.just("own", "other")
+        Flux.just("own", "other", "secret")
                 .flatMap(name ->
                         host.admin().createGroup(GroupSpec.of(name, "tally").withReplicas(1)))
                 .blockLast(LIMIT);
@@ -55,6 +61,9 @@ class HostAccessTest extends SecuredFixture {
         assertThat(client.group("own", new Tally()).submit(5L).block(LIMIT)).isEqualTo(5);
         assertDenied(client.group("other", new Tally()).submit(5L), RaftException.Denied.Reason.FORBIDDEN);
         assertDenied(client.group("other", new Tally()).watch(1), RaftException.Denied.Reason.FORBIDDEN);
+        for (String hidden : List.of("secret", "secret-that-does-not-exist")) {
+            assertDenied(client.group(hidden, new Tally()).submit(5L), RaftException.Denied.Reason.FORBIDDEN);
+        }
         assertDenied(client.admin().deleteGroup("own"), RaftException.Denied.Reason.FORBIDDEN);
         assertThat(host.group("other", new Tally()).submit(1L).block(LIMIT)).isEqualTo(1);
     }

@@ -81,6 +81,10 @@ final class ClientGroupRouter implements RSocket {
     }
 
     private RSocket handlerOf(String group) {
+        RaftException hidden = permissions.refusalOfGroup(group);
+        if (hidden != null) {
+            throw hidden;
+        }
         ClientGateway gateway = host.clients(group);
         if (inFlight.size() > KEPT_COUNTERS) {
             inFlight.values().removeIf(count -> count.get() == 0);

@@ -136,7 +136,22 @@ public final class ConnectionAuthorizer {
             }
         });
         String peer = caller + " at " + DenialLog.host(channel);
-        return request -> authorize(peer, caller, request);
+        return new Permissions<>() {
+            @Override
+            public @Nullable Denied refusalOf(Authorizer.Request request) {
+                return authorize(peer, () -> authorizer.refusal(caller, request));
+            }
+
+            @Override
+            public @Nullable Denied refusalOfGroup(String group) {
+                return authorize(
+                        peer,
+                        () -> authorizer.hides(caller, group)
+                                ? Optional.of("'" + caller
+                                        + "' has no access to this group: check its name, or use other credentials")
+                                : Optional.empty());
+            }
+        };
     }
 
     private static boolean isPlain(Channel channel) {
@@ -178,10 +193,9 @@ public final class ConnectionAuthorizer {
         return name.orElseThrow(() -> new Denied(Reason.INVALID_TOKEN, "The token is not valid: get a new one"));
     }
 
-    private @Nullable Denied authorize(String peer, Caller caller, Authorizer.Request request) {
+    private @Nullable Denied authorize(String peer, Supplier<Optional<String>> refusal) {
         try {
-            return authorizer
-                    .refusal(caller, request)
+            return refusal.get()
                     .map(reason -> counted(peer, new Denied(Reason.FORBIDDEN, reason)))
                     .orElse(null);
         } catch (RuntimeException thrown) {

@@ -14,6 +14,11 @@ public interface Permissions<T> {
     @Nullable
     Denied refusalOf(T claim);
 
+    /** Null if it may learn of this group of a host. */
+    default @Nullable Denied refusalOfGroup(String group) {
+        return null;
+    }
+
     /** Of a plain connection, whose other side is unknown. */
     static <T> Permissions<T> all() {
         return claim -> null;
