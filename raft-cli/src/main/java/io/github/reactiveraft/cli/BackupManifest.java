@@ -56,6 +56,11 @@ record BackupManifest(int format, List<Group> groups, Map<String, String> checks
         }
     }
 
+    /** Exists if the shards of this name are not of one moment. */
+    static Path warning(Path directory, String name) {
+        return directory.resolve(name + ".warning");
+    }
+
     static Path file(Path directory, String group) {
         return directory.resolve(group + ".backup");
     }

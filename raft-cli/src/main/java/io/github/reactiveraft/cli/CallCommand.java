@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -83,9 +84,10 @@ final class CallCommand extends ServiceCommand {
     @Override
     protected int run() {
         String request = "{" + Json.line(name) + ":" + fields() + "}";
-        return withService((client, status) -> {
+        List<String> shards = shardsOfGroup();
+        return withService(shards.isEmpty() ? group() : shards.get(0), (client, status) -> {
             try {
-                return show(call(request, client, status));
+                return shards.isEmpty() ? callGroup(request, client, status) : route(request, client, shards);
             } catch (RaftException.Denied denied) {
                 throw denied;
             } catch (RaftException.Rejected rejected) {
@@ -100,6 +102,61 @@ final class CallCommand extends ServiceCommand {
                 return OUTCOME_UNKNOWN;
             }
         });
+    }
+
+    private int callGroup(
+            String request, RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> client, JsonText status) {
+        int exitCode = show(call(request, client, status));
+        JsonText shard = status.field("schema").fields().get("raft-shard");
+        if (exitCode == ExitCodes.DONE
+                && shard != null
+                && !shard.string().startsWith("all")
+                && isQuery(status)
+                && !hasShardKey(request, client)) {
+            tell("This is only the part of shard " + shard.string()
+                    + ". For all parts, give --group the name that the shards share");
+        }
+        return exitCode;
+    }
+
+    /** False also if the members are too old to tell. */
+    private boolean hasShardKey(String request, RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> client) {
+        Map.Entry<String, JsonText> shard = shardOf(request, client);
+        return shard.getKey().equals("result") && !shard.getValue().text().equals("null");
+    }
+
+    private Map.Entry<String, JsonText> shardOf(
+            String request, RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> client) {
+        return send(() -> client.read(ServiceMessage.of("{\"raft-shard\":{\"request\":" + Json.line(request) + "}}")));
+    }
+
+    /** Only the service's own client can merge the answers to a query without a shard key. */
+    private int route(
+            String request, RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> any, List<String> shards) {
+        String owner = result(shardOf(request, any)).text();
+        if (!owner.equals("null")) {
+            return withService(
+                    shards.get(Integer.parseInt(owner)), (client, status) -> show(call(request, client, status)));
+        }
+        StringJoiner parts = new StringJoiner(",", "{", "}");
+        for (String shard : shards) {
+            int exitCode = withService(shard, (client, status) -> {
+                Map.Entry<String, JsonText> outcome = call(request, client, status);
+                parts.add(Json.line(shard) + ":" + outcome.getValue().text());
+                return outcome.getKey().equals("result") ? ExitCodes.DONE : show(outcome);
+            });
+            if (exitCode != ExitCodes.DONE) {
+                return exitCode;
+            }
+        }
+        tell(name + " has no shard key, so this is the part of each shard");
+        printJson(new JsonText(parts.toString()));
+        return ExitCodes.DONE;
+    }
+
+    private boolean isQuery(JsonText status) {
+        return BUILT_IN_QUERIES.contains(name)
+                || ServiceStatusCommand.strings(status.field("queries")).contains(name);
     }
 
     /** They are checked here, so that an error has the line and the column of the user's own text. */
@@ -140,7 +197,7 @@ final class CallCommand extends ServiceCommand {
     private Map.Entry<String, JsonText> call(
             String request, RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> client, JsonText status) {
         List<String> queries = ServiceStatusCommand.strings(status.field("queries"));
-        if (queries.contains(name) || BUILT_IN_QUERIES.contains(name)) {
+        if (isQuery(status)) {
             if (key != null) {
                 throw new IllegalArgumentException("--idempotency-key is for commands, but " + name + " is a query");
             }

@@ -98,6 +98,10 @@ final class GroupsRestoreCommand extends HostClusterCommand {
         if (kind != null) {
             throw new IllegalArgumentException("The manifest has the kinds: leave out --kind");
         }
+        chosen.stream()
+                .filter(name -> Files.exists(BackupManifest.warning(source, name)))
+                .forEach(name -> tell("The shards of " + name
+                        + " are not of one moment: what was on its way between them may be lost or repeated"));
         return manifest.groups().stream()
                 .filter(group -> chosen.contains(group.name()))
                 .map(group -> new Wanted(

@@ -26,10 +26,15 @@ abstract class ServiceCommand extends ConnectedCommand {
 
     /** Asks for the status first, so that no command goes to another state machine that would accept its bytes. */
     final int withService(Work work) {
-        return connected(ServiceMessage.codecs(), client -> work.run(client, status(client)));
+        return withService(group(), work);
     }
 
-    private static JsonText status(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> client) {
+    final int withService(String group, Work work) {
+        return connected(group, ServiceMessage.codecs(), client -> work.run(client, status(client)));
+    }
+
+    /** Throws {@link IllegalArgumentException} if the group runs no service. */
+    static JsonText status(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> client) {
         ServiceMessage answer =
                 await(client.read(STATUS).onErrorMap(RaftException.Rejected.class, ServiceCommand::explained));
         try {

@@ -66,6 +66,10 @@ final class ServiceStatusCommand extends ServiceCommand {
         lines.add("Handlers", from == null ? "must not change yet" : "may change from index " + from.text());
         List<String> pending = strings(status.field("pending"));
         (pending.isEmpty() ? List.of("nothing") : pending).forEach(step -> lines.add("Pending", step));
+        JsonText warnings = status.fields().get("warnings");
+        if (warnings != null && warnings.text().startsWith("[")) {
+            strings(warnings).forEach(warning -> lines.add("Warning", warning));
+        }
         return lines;
     }
 

@@ -6,68 +6,25 @@ import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
-import io.github.reactiveraft.api.host.RaftHost;
-import io.github.reactiveraft.core.HostServer;
 import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.core.storage.MemoryStorage;
-import io.github.reactiveraft.processes.FreePorts;
-import io.github.reactiveraft.tables.Command;
-import io.github.reactiveraft.tables.Query;
-import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
-import java.util.concurrent.Semaphore;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Flux;
 import reactor.core.scheduler.Schedulers;
 
 /** The procedures of docs/operate/hosts.md, with hosts on real sockets. */
 @Timeout(120)
-class HostCommandsTest {
-
-    private static final Duration LIMIT = Duration.ofSeconds(60);
-
-    record Greet() implements Query<String> {}
-
-    record Hang(int number) implements Command<Void> {}
-
-    private final Semaphore hanging = new Semaphore(0);
-    private int maxFeatureLevel = Integer.MAX_VALUE;
-    private final Service greeter = Service.named("greeter")
-            .handlerTimeout(Duration.ofMillis(200))
-            .voidCommand(Hang.class, (hang, tx) -> hanging.acquireUninterruptibly())
-            .query(Greet.class, (greet, view) -> "hello")
-            .build();
-    private final List<Integer> ports = FreePorts.find(5);
-    private final Map<Integer, RaftHost> running = new TreeMap<>();
-    private int initialCount;
-
-    @TempDir
-    private Path root = Path.of("given by JUnit");
-
-    @AfterEach
-    void stopAll() {
-        hanging.release(2);
-        Flux.fromIterable(running.values()).flatMap(RaftHost::close).blockLast(LIMIT);
-    }
+class HostCommandsTest extends HostFixture {
 
     @Test
     void restoreCanBeRepeatedAndNeverReplacesAGroup() throws IOException {
@@ -281,6 +238,64 @@ class HostCommandsTest {
     }
 
     @Test
+    void groupIsRestoredWhileAHostIsDownAndGetsItsLastReplicaLater() {
+        bootstrap(3);
+        raft("groups create a --kind echo").done();
+        write("a", "kept");
+        raft("groups backup DIR/all").done();
+        stop(3);
+
+        raft("groups restore DIR/all a --as copy --directory DIR/h1").done();
+
+        assertThat(read("copy")).isEqualTo("kept");
+        until(now -> now.problems().toString().contains("copy has 2 of its 3 replicas"));
+        start(3);
+        until(Placement::isBalanced);
+    }
+
+    @Test
+    void lastHostIsRecoveredWithAllItsGroups() {
+        bootstrap(3);
+        raft("groups create a --kind echo --shards 2").done();
+        raft("groups create own --kind echo --hosts h1").done();
+        raft("groups create pinned --kind echo --hosts h1,h2,h3").done();
+        raft("groups create gone --kind echo --hosts h2").done();
+        List<String> kept = List.of("a.0of2", "a.1of2", "own", "pinned");
+        until(now -> now.groups().size() == 5 && now.isBalanced());
+        for (String group : kept) {
+            write(group, "in " + group);
+            // This waits until h1 has the write.
+            raft("backup DIR/" + group + ".backup --node h1 --group " + group).done();
+        }
+        assertThat(offline("").failed(2)).contains("still runs");
+        List.of(1, 2, 3).forEach(this::stop);
+
+        assertThat(offline("").done())
+                .contains(
+                        "[a.0of2, a.1of2, pinned]",
+                        "lose nothing: [own]",
+                        "gone is not recovered",
+                        "Nothing was changed");
+        offline(" --accept-data-loss").done();
+        assertThat(offline(" --accept-data-loss").done()).contains("only voter");
+        start(1);
+
+        kept.forEach(group -> assertThat(read(group)).isEqualTo("in " + group));
+        for (int host = 2; host <= 3; host++) {
+            start(host, root.resolve("empty" + host));
+            raft("hosts add h" + host + "=" + address(host)).done();
+        }
+        until(now -> now.groups().values().stream()
+                        .filter(group -> group.readyHosts().size() == 3)
+                        .count()
+                == 3);
+    }
+
+    private Run offline(String options) {
+        return raft("log unsafe-recover-host DIR/h1" + options);
+    }
+
+    @Test
     @Tag("sweep")
     void lastHostIsSavedWithoutTheCatalog() {
         bootstrap(3);
@@ -301,83 +316,5 @@ class HostCommandsTest {
         assertThat(raft("groups restore DIR/last --directory DIR/h1").failed(2)).contains("not the directory");
         raft("groups restore DIR/last --directory DIR/new --replicas 1").done();
         assertThat(read("a")).isEqualTo("kept");
-    }
-
-    private Run raft(String line) {
-        return raft(line, "");
-    }
-
-    private Run raft(String line, String input) {
-        String seeds =
-                IntStream.rangeClosed(1, initialCount).mapToObj(this::address).collect(Collectors.joining(","));
-        return Run.of(
-                Map.of("RAFT_CLUSTER", "shop", "RAFT_SEEDS", seeds),
-                input.getBytes(StandardCharsets.UTF_8),
-                Stream.of(line.split(" "))
-                        .map(word -> word.replace("DIR", root.toString()))
-                        .toArray(String[]::new));
-    }
-
-    private void bootstrap(int count) {
-        initialCount = count;
-        IntStream.rangeClosed(1, count).forEach(this::start);
-        until(Placement::isBalanced);
-    }
-
-    private void start(int host) {
-        start(host, root.resolve("h" + host));
-    }
-
-    private void start(int host, Path directory) {
-        String[] initial = IntStream.rangeClosed(1, initialCount)
-                .mapToObj(each -> "h" + each)
-                .toArray(String[]::new);
-        RSocketRaftTransport transport = RSocketRaftTransport.listening(address(host));
-        for (int peer = 1; peer <= initialCount; peer++) {
-            transport = transport.peer("h" + peer, address(peer));
-        }
-        HostServer server = HostServer.of(
-                        RaftSettings.of(spec -> (host <= initialCount ? spec.members(initial) : spec.joining())
-                                .cluster("shop")
-                                .node("h" + host)
-                                .timing(Duration.ofMillis(40), Duration.ofMillis(200), Duration.ofMillis(400))))
-                .kind("echo", group -> new Echo())
-                .kind("greeter", group -> greeter.machine())
-                .transport(transport)
-                .directory(directory)
-                .maxFeatureLevel(maxFeatureLevel)
-                .warmUp(false);
-        running.put(host, Objects.requireNonNull(server.start().block(LIMIT)));
-    }
-
-    private void stop(int host) {
-        Objects.requireNonNull(running.remove(host)).close().block(LIMIT);
-    }
-
-    private String address(int host) {
-        return "127.0.0.1:" + ports.get(host - 1);
-    }
-
-    private RaftHost first() {
-        return Objects.requireNonNull(running.get(1));
-    }
-
-    private Path replica(int host, String group) {
-        return root.resolve(
-                "h" + host + "/groups/" + first().replica(group).orElseThrow().group());
-    }
-
-    private void until(Predicate<Placement> condition) {
-        Flux.interval(Duration.ofMillis(20))
-                .takeUntil(tick -> condition.test(first().placement()))
-                .blockLast(LIMIT);
-    }
-
-    private void write(String group, String value) {
-        first().group(group, new Echo()).submit(value).block(LIMIT);
-    }
-
-    private @Nullable String read(String group) {
-        return first().group(group, new Echo()).read("").block(LIMIT);
     }
 }
