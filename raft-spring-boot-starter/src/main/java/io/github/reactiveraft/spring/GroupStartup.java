@@ -45,12 +45,12 @@ final class GroupStartup {
         this.replicaCount = replicaCount;
     }
 
-    /** Completes when all groups exist, or the host ends. */
+    /** Completes when all groups exist with the replicas that they are to have, or the host ends. */
     Mono<Void> createAll() {
         return Mono.fromSupplier(() -> host.health().isReady() && activeHostCount() > 0)
                 .filter(isReady -> isReady)
                 .repeatWhenEmpty(attempts -> attempts.delayElements(FIRST_PAUSE, SharedSchedulers.timers()))
-                .thenMany(Flux.fromIterable(specs).flatMap(this::create))
+                .thenMany(Flux.fromIterable(specs).flatMap(spec -> create(spec).then(grow(spec))))
                 .takeUntilOther(host.terminated().onErrorComplete())
                 .then();
     }
@@ -65,7 +65,51 @@ final class GroupStartup {
                                 own.shards() != known.shards() || !own.kind().equals(known.kind()))
                         .map(own -> "The application declares '" + own.name() + "' with " + shape(own)
                                 + ", but the cluster has it with " + shape(known)))
-                .findFirst();
+                .findFirst()
+                .or(this::misnamed);
+    }
+
+    /** A service would begin again in an empty group, beside the one into which its backup was restored. */
+    private Optional<String> misnamed() {
+        Placement now = host.placement();
+        return Optional.ofNullable(now.groups().get("main"))
+                .flatMap(main -> specs.stream()
+                        .filter(own -> own.kind().equals(main.spec().kind())
+                                && !now.groups().containsKey(own.groupNames().get(0)))
+                        .findFirst())
+                .map(own -> "The data of '" + own.name()
+                        + "' is in the group 'main', where the application does not look for it");
+    }
+
+    /** A group that was created on fewer hosts gets the usual replicas when there are enough. */
+    private Mono<Void> grow(GroupSpec spec) {
+        if (replicaCount != null) {
+            return Mono.empty();
+        }
+        return Mono.fromSupplier(host::placement)
+                .filter(now -> now.hosts().values().stream()
+                                .filter(one -> one.isUp()
+                                        && !one.isDraining()
+                                        && one.kinds().contains(spec.kind()))
+                                .count()
+                        >= DeclaredGroups.USUAL_REPLICA_COUNT)
+                .mapNotNull(now -> now.groups().get(spec.groupNames().get(0)))
+                .flatMap(group -> group.spec().replicas() >= DeclaredGroups.USUAL_REPLICA_COUNT
+                                || !group.spec().hosts().isEmpty()
+                        ? Mono.just(true)
+                        : host.admin()
+                                .moveGroup(spec.withReplicas(DeclaredGroups.USUAL_REPLICA_COUNT))
+                                .hasElements())
+                .doOnError(
+                        RaftException.class,
+                        failure -> LOG.debug(
+                                "node={} cannot add replicas to {} yet: {}",
+                                host.id(),
+                                spec.name(),
+                                failure.getMessage()))
+                .onErrorComplete(RaftException.class)
+                .repeatWhenEmpty(attempts -> attempts.delayElements(LONGEST_PAUSE, SharedSchedulers.timers()))
+                .then();
     }
 
     /**
@@ -88,7 +132,9 @@ final class GroupStartup {
     }
 
     private Mono<Void> create(GroupSpec spec) {
-        return Mono.defer(() -> host.admin().createGroup(spec.withReplicas(replicaCount())))
+        return Mono.defer(() -> misnamed()
+                        .map(reason -> Mono.<Void>error(new RaftException.Rejected(reason, null)))
+                        .orElseGet(() -> host.admin().createGroup(spec.withReplicas(replicaCount()))))
                 .retryWhen(Retry.backoff(Long.MAX_VALUE, FIRST_PAUSE)
                         .maxBackoff(LONGEST_PAUSE)
                         .scheduler(SharedSchedulers.timers())

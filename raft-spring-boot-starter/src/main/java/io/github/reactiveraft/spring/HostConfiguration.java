@@ -54,7 +54,7 @@ final class HostConfiguration {
         for (RaftCustomizer customizer : customizers) {
             server = customizer.host(server);
         }
-        RecipeQuota quota = properties.quota();
+        RecipeQuota quota = member.config().isStoreOnDisk() ? properties.quota().onDisk() : properties.quota();
         RaftHost host = member.start(server::start);
         startup = startGroups(host);
         if (runsRecipes) {
@@ -81,7 +81,9 @@ final class HostConfiguration {
                 member.runsAlone() ? null : properties.hosting().replicas());
         Optional<String> conflict = begun.conflict();
         if (conflict.isPresent()) {
-            String action = "Neither can be changed: declare the service as before, or give the new one another name";
+            String action = conflict.get().contains("shards=")
+                    ? "Neither can be changed: declare the service as before, or give the new one another name"
+                    : "Restore the backup with --as and the name of the service, and then delete the group 'main'";
             started(() -> host.close().thenReturn(host), action);
             throw new RaftStartException(conflict.get(), action, null);
         }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.host.RaftHost;
 import io.github.reactiveraft.tables.Range;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -117,6 +119,23 @@ class HostingTest extends ApplicationFixture {
         assertThat(buy(hosts.get(0))).isOne();
         hosts.get(0).close();
         assertThat(buy(hosts.get(1))).isEqualTo(2);
+    }
+
+    @Test
+    @Tag("sweep")
+    void groupsGainReplicasAsHostsArrive() {
+        var first = start(node(1, 1) + HOSTING, Stock.class);
+        first.getBean(ServiceClient.class).submit(new Stock.Add("tea", 5, 1)).block(LIMIT);
+        RaftHost host = first.getBean(RaftHost.class);
+
+        for (int n = 2; n <= 3; n++) {
+            start(node(n, 3) + HOSTING + " raft.join=true", Stock.class);
+            host.admin().addHost(NodeId.of("n" + n), address(n)).blockLast(LIMIT);
+        }
+
+        await().atMost(LIMIT)
+                .until(() -> host.placement().groups().values().stream()
+                        .allMatch(group -> group.readyHosts().size() == 3));
     }
 
     @Test
