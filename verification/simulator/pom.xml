@@ -117,7 +117,6 @@
                                     <exclude>org.junit.*:*</exclude>
                                     <exclude>org.apiguardian:*</exclude>
                                     <exclude>org.opentest4j:*</exclude>
-                                    <exclude>io.projectreactor:reactor-test</exclude>
                                 </excludes>
                             </artifactSet>
                         </configuration>
