@@ -60,11 +60,31 @@ class OtherClusterTest {
 
         assertThat(n2.add(10)).isEqualTo(11);
         assertThatThrownBy(n1::sum).isInstanceOf(RaftException.Unavailable.class);
-        assertThat(n1.node().diagnosis().sentence()).contains("has bootstrapped a cluster alone");
+        assertThat(n1.node().diagnosis().sentence()).contains("has probably lost its disk and bootstrapped again");
         assertReportsOtherCluster(n2.isLeader() ? n2 : n3, n1);
         n3.kill();
         hosts.advance(A_WHILE);
         assertThat(n2.isLeader()).as("n1 gives it no vote").isFalse();
+    }
+
+    @Test
+    void memberThatBootstrappedAloneKeepsItsClusterIfTheOthersAreStopped() {
+        growFromOneNode();
+        n2.kill();
+        n3.kill();
+        n1.wipe().start();
+        hosts.awaitReady("n1");
+        n1.add(500);
+        n2.start();
+        hosts.advance(A_WHILE);
+        assertThat(n1.node().diagnosis().sentence()).contains("stop the nodes of the other one, and restart n1");
+
+        n2.kill();
+        n1.kill();
+        n1.start();
+        hosts.awaitReady("n1");
+
+        assertThat(n1.add(1)).isEqualTo(501);
     }
 
     @Test

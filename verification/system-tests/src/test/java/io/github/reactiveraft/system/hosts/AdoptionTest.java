@@ -190,6 +190,21 @@ class AdoptionTest {
     }
 
     @Test
+    void adoptionThatWasGivenUpCanBeTriedAgainAsTheHostAdvises() throws IOException {
+        RaftNode<Long, Long, Long> first = node(1, new SumMachine());
+        RaftNode<Long, Long, Long> second = node(2, new SumMachine());
+        await(first.admin().changeMembers(Members.of("n1", "n2").at("n2", address(2))));
+        await(first.submit(5L).then(second.read(0L)));
+        assertThat(sumHost(2).health().reason()).contains("delete the directory _hosts of each");
+
+        assertThat(value(node(2, new SumMachine()).submit(1L))).isEqualTo(6);
+        Files.move(directory(2).resolve("_hosts"), root.resolve("deleted"));
+
+        sumHost(1);
+        assertThat(value(sumHost(2).group("sum", new SumMachine()).submit(1L))).isEqualTo(7);
+    }
+
+    @Test
     void learnersAndPreferredLeadersStayWhatTheyAre() {
         RaftNode<Long, Long, Long> first = node(1, new SumMachine());
         RaftNode<Long, Long, Long> second = node(2, new SumMachine());
@@ -317,7 +332,7 @@ class AdoptionTest {
         until(() ->
                 alone.status().problem().isPresent() && alone.status().leader().isEmpty());
         assertThat(alone.health().isReady()).isFalse();
-        assertThat(alone.diagnosis().sentence()).contains("has bootstrapped a cluster alone, but n2");
+        assertThat(alone.diagnosis().sentence()).contains("but n2 knows it with another directory");
     }
 
     @Test

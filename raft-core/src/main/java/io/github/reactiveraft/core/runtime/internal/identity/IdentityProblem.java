@@ -84,7 +84,8 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
 
     /**
      * A node whose settings list only itself bootstraps again after it has lost its disk, although the cluster may have
-     * grown since. It learns that when a former peer asks for it.
+     * grown since. It learns that when a former peer asks for it. After a snapshot, such a node cannot be told from one
+     * whose cluster has shrunk to it, so that stops too.
      */
     private static @Nullable IdentityProblem ofFormerCluster(RaftView view, ClusterIdentity cluster) {
         if (view.membership().members().size() != 1 || !view.membership().hasVoter(view.self())) {
@@ -101,11 +102,12 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
                         view,
                         Cause.OTHER_CLUSTER,
                         true,
-                        " does not serve, because it has bootstrapped a cluster alone, but "
+                        " does not serve, because it is the only member of cluster " + cluster + ", but "
                                 + received.from().node()
                                 + " knows it with another directory as a member of cluster " + told.cluster()
-                                + ". To return to that cluster, move the directory of " + view.self()
-                                + " aside, which may have writes of its own, and start it empty with all members in its settings. To keep the new cluster, stop the nodes of the other one, and restart "
+                                + ". It has probably lost its disk and bootstrapped again. To return to that cluster, move the directory of "
+                                + view.self()
+                                + " aside, which may have writes of its own, and start it empty with all members in its settings. To keep its present cluster, stop the nodes of the other one, and restart "
                                 + view.self());
             }
         }
