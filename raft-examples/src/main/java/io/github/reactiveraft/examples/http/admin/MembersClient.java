@@ -1,5 +1,6 @@
 package io.github.reactiveraft.examples.http.admin;
 
+import io.github.reactiveraft.cli.report.TextTable;
 import io.github.reactiveraft.examples.members.Address;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -63,9 +63,9 @@ final class MembersClient {
     /** A line for each node, the change under way, and what is wrong. */
     List<String> show() throws Failure {
         JsonNode cluster = body(HttpRequest.newBuilder().GET(), "/cluster");
-        List<List<String>> rows = new ArrayList<>();
-        cluster.path("nodes").forEach(node -> rows.add(row(node)));
-        List<String> lines = new ArrayList<>(aligned(rows));
+        TextTable table = new TextTable();
+        cluster.path("nodes").forEach(node -> addRow(table, node));
+        List<String> lines = new ArrayList<>(table.toString().lines().toList());
         JsonNode change = cluster.path("change");
         if (change.isObject()) {
             String learners = names(change.path("learners"));
@@ -80,7 +80,7 @@ final class MembersClient {
         return lines;
     }
 
-    private static List<String> row(JsonNode node) {
+    private static void addRow(TextTable table, JsonNode node) {
         String vote = switch (node.path("vote").asString("")) {
             case "VOTER" -> "voter";
             case "LEARNER" -> "learner";
@@ -89,27 +89,11 @@ final class MembersClient {
         };
         boolean isReachable = node.path("reachable").asBoolean();
         String role = isReachable ? node.path("role").asString("").toLowerCase(Locale.ROOT) : "no answer";
-        return List.of(
-                node.path("id").asString(""), vote, role, node.path("address").asString(""));
+        table.add(node.path("id").asString(""), vote, role, node.path("address").asString(""));
     }
 
     private static String names(JsonNode names) {
         return names.valueStream().map(name -> name.asString("")).collect(Collectors.joining(", "));
-    }
-
-    private static List<String> aligned(List<List<String>> rows) {
-        return rows.stream()
-                .map(row -> IntStream.range(0, row.size())
-                        .mapToObj(column -> padded(row.get(column), rows, column))
-                        .collect(Collectors.joining("  "))
-                        .stripTrailing())
-                .toList();
-    }
-
-    private static String padded(String cell, List<List<String>> rows, int column) {
-        int width =
-                rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(0);
-        return cell + " ".repeat(width - cell.length());
     }
 
     /** The steps that {@link #change} would take. */
