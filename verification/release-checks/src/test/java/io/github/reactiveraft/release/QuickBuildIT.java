@@ -20,6 +20,7 @@ class QuickBuildIT {
 
     private static final Path CHECKOUT = Path.of("../..");
     private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
+    private static final String ONLY_OUR_MODULES = "<includes><include>io.github.reactiveraft:*</include></includes>";
 
     @TempDir
     Path copy;
@@ -46,12 +47,16 @@ class QuickBuildIT {
         assertThat(maven.directoryOf("raft-test")).isDirectoryRecursivelyContaining("glob:**.jar");
     }
 
-    /** The copy gets a version of its own, so that no jar of another build can stand in for a missing one. */
+    /**
+     * The copy gets a version of its own, so that no jar of another build can stand in for a missing one. Its programs
+     * resolve all their libraries but pack only our modules, because packing RocksDB would take most of the time.
+     */
     private void copyPoms(Path module) throws IOException {
         String pom = Files.readString(CHECKOUT.resolve(module).resolve("pom.xml"));
         Files.writeString(
                 Files.createDirectories(copy.resolve(module)).resolve("pom.xml"),
-                pom.replace("<version>" + System.getProperty("release.version") + "<", "<version>0-quick<"));
+                pom.replace("<version>" + System.getProperty("release.version") + "<", "<version>0-quick<")
+                        .replace("<artifactSet>", "<artifactSet>" + ONLY_OUR_MODULES));
         Matcher children = MODULE.matcher(pom);
         while (children.find()) {
             copyPoms(module.resolve(children.group(1)));
