@@ -20,11 +20,12 @@ class BootFourConsumerIT {
     @TempDir
     Path directory;
 
+    /** The starter's own tests run with these versions, so only the sweep runs the tests of this application. */
     @Test
-    void runsItsTestsAndTakesItsRoleAtRunTime() throws IOException {
+    void takesItsRoleAtRunTime() throws IOException {
         ConsumerProject project = ConsumerProject.ofSpringBoot(directory, "4.2.1");
 
-        project.build(6, "spring-boot:process-aot");
+        project.buildWithoutTests("spring-boot:process-aot");
 
         assertThat(project.versionsOf("netty-")).singleElement().asString().startsWith("4.2.");
         assertThat(project.versionsOf("junit-jupiter"))

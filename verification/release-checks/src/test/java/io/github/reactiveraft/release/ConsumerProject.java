@@ -41,6 +41,15 @@ final class ConsumerProject {
 
     /** Runs the tests, which must all pass, and then further goals. */
     void build(int testCount, String... goals) {
+        assertThat(runMaven(goals)).contains("[INFO] Tests run: " + testCount + ", Failures: 0, Errors: 0, Skipped: 0");
+    }
+
+    /** Only compiles the tests, and then runs a further goal. */
+    void buildWithoutTests(String goal) {
+        runMaven("-DskipTests", goal);
+    }
+
+    private List<String> runMaven(String... goals) {
         List<String> arguments = new ArrayList<>(List.of(
                 "-DargLine=" + String.join(" ", Maven.JVM_OPTIONS),
                 "-Drelease.version=" + System.getProperty("release.version"),
@@ -48,11 +57,11 @@ final class ConsumerProject {
                 "test",
                 "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath"));
         arguments.addAll(List.of(goals));
-        assertThat(maven.run(directory, List.of(port), arguments))
-                .contains("[INFO] Tests run: " + testCount + ", Failures: 0, Errors: 0, Skipped: 0");
+        List<String> output = maven.run(directory, List.of(port), arguments);
         assertThat(maven.directoryOf("raft-core"))
                 .as("fetched from the release folder")
                 .isDirectoryRecursivelyContaining("glob:**.jar");
+        return output;
     }
 
     /** The jars that Maven has chosen, with those for tests. */
