@@ -26,6 +26,7 @@ import reactor.core.scheduler.Schedulers;
 
 /** Runs commands of docs/operate/members.md as they stand there, with loopback ports in place of the machines. */
 @Tag("process")
+@Tag("sweep")
 class OperationsIT {
 
     private static final String JAR = System.getProperty("raft-server.jar", "target/raft-server.jar");

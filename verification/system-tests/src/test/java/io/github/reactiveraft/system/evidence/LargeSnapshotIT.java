@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A small {@code scripts/evidence large-snapshot}. */
 @Tag("process")
+@Tag("sweep")
 class LargeSnapshotIT {
 
     @TempDir

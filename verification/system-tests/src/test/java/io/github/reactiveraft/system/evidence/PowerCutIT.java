@@ -25,6 +25,7 @@ class PowerCutIT {
 
     /** The log is one file, so that no start can tell that there was more of it. */
     @Test
+    @Tag("sweep")
     void logThatIsNeverForcedIsLostAndThatIsNoticed() {
         PowerCutRun.Result result = new PowerCutRun(directory, 1, 1024 * 1024, ".log", line -> {}).run(3);
 

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A short {@code scripts/evidence rolling-restart}. */
 @Tag("process")
+@Tag("sweep")
 class RollingRestartIT {
 
     @TempDir

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A short {@code scripts/evidence slow-subscriber}: as long as the ring still has everything. */
 @Tag("process")
+@Tag("sweep")
 class SlowSubscriberIT {
 
     private static final int CHANGE_COUNT = 5_000;

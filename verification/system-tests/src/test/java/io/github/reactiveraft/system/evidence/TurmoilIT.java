@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A short {@code scripts/evidence turmoil}. */
 @Tag("process")
+@Tag("sweep")
 class TurmoilIT {
 
     @TempDir

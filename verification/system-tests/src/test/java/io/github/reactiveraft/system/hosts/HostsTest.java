@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Flux;
@@ -37,6 +38,7 @@ class HostsTest {
     Path root;
 
     @Test
+    @Tag("sweep")
     void hostsComeAndGoUnderLoad() {
         try (LocalHosts hosts = new LocalHosts(root, server -> server)) {
             GroupSpec spec = GroupSpec.of("orders", "sum").withShards(10);
