@@ -213,10 +213,13 @@ class HostileFilesTest {
         if (isWhole && inspection != null && inspection.identity() != null) {
             assertThat(looked).isEqualTo(opened.entries());
         }
-        assertThat(opened(directory))
+        Content again = opened(directory);
+        assertThat(again.recovered())
                 .usingRecursiveComparison()
-                .ignoringFields("recovered.incarnation")
-                .isEqualTo(opened);
+                .ignoringFields("incarnation")
+                .isEqualTo(opened.recovered());
+        assertThat(again.entries()).isEqualTo(opened.entries());
+        assertThat(again.stateBytes()).isEqualTo(opened.stateBytes());
         return true;
     }
 
