@@ -37,6 +37,9 @@ class RandomFaultsTest {
     void nobodyIsBlamedWithoutReason() {
         assertThat(wrong(1, 10)).isEmpty();
         assertThat(wrong(53, 53)).as("the slowest way to a cause").isEmpty();
+        assertThat(wrong(320, 320))
+                .as("paused members answer for their digests")
+                .isEmpty();
     }
 
     @Test

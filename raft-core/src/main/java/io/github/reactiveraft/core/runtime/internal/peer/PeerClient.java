@@ -194,17 +194,18 @@ public final class PeerClient implements RaftPeer {
     }
 
     private Mono<PeerReply> recorded(RaftRequest request, Supplier<Mono<PeerReply>> call) {
-        if (request instanceof RaftRequest.Introduce) {
-            // A transport of release 0.1 fails at it, which says nothing about the peer.
+        // Neither says how the peer is: a transport of release 0.1 fails at the first, and a peer whose loop or disk
+        // has
+        // stalled still answers the second.
+        if (request instanceof RaftRequest.Introduce || request instanceof RaftRequest.GetDigest) {
             return Mono.defer(call);
         }
         return Mono.defer(() -> {
-                    contact.asked(request);
-                    return call.get();
+                    long sentAt = contact.asked(request);
+                    return call.get().doOnCancel(() -> contact.cancelled(sentAt));
                 })
                 .doOnNext(reply -> answered(request, reply))
-                .doOnError(contact::failed)
-                .doOnCancel(contact::cancelled);
+                .doOnError(contact::failed);
     }
 
     private void answered(RaftRequest request, PeerReply reply) {

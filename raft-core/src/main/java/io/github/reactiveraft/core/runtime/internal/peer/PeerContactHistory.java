@@ -61,7 +61,8 @@ public final class PeerContactHistory {
         this.origin = time.nanos() - 1;
     }
 
-    void asked(RaftRequest request) {
+    /** Returns the time of the request, for {@link #cancelled}. */
+    long asked(RaftRequest request) {
         long now = now();
         if (unansweredSince == 0 || !isFresh(askedAt, now)) {
             unansweredSince = now;
@@ -75,6 +76,7 @@ public final class PeerContactHistory {
             statusAskedAt = now;
         }
         askedAt = now;
+        return now;
     }
 
     void answered(RaftRequest request, PeerReply reply, boolean isUnrecognised) {
@@ -109,9 +111,15 @@ public final class PeerContactHistory {
         failure = cause;
     }
 
-    /** The answer is not needed any more: that there was no time for it proves nothing. */
-    void cancelled() {
+    /**
+     * The answer is not needed any more: that there was no time for it proves nothing. A request that has timed out is
+     * cancelled too, but does not excuse the later ones.
+     */
+    void cancelled(long sentAt) {
         long earliest = now() - timing.electionTimeoutMin().toNanos();
+        if (sentAt <= earliest) {
+            return;
+        }
         if (failure == null && unansweredSince > earliest) {
             unansweredSince = 0;
         }
