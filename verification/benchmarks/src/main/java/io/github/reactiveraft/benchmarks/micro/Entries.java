@@ -3,11 +3,9 @@ package io.github.reactiveraft.benchmarks.micro;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryBatch;
-import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.api.model.Ticket;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** The data of all benchmarks: batches of a hundred commands of 256 bytes. */
@@ -16,7 +14,6 @@ final class Entries {
     static final int COUNT = 100;
     static final NodeId SELF = NodeId.of("n1");
     static final NodeId OTHER = NodeId.of("n2");
-    static final Membership MEMBERS = new Membership(new TreeSet<>(List.of(SELF, OTHER, NodeId.of("n3"))));
 
     private static final Bytes PAYLOAD = Bytes.of(new byte[256]);
 
