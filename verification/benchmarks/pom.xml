@@ -54,10 +54,6 @@
             <artifactId>micrometer-registry-prometheus</artifactId>
         </dependency>
         <dependency>
-            <groupId>io.github.reactiveraft</groupId>
-            <artifactId>raft-test</artifactId>
-        </dependency>
-        <dependency>
             <groupId>org.openjdk.jmh</groupId>
             <artifactId>jmh-core</artifactId>
         </dependency>
@@ -109,8 +105,6 @@
                                 <exclude>**/jmh_generated/**</exclude>
                                 <!-- Measured systems block while they start, and have their own threads. -->
                                 <exclude>io/github/reactiveraft/benchmarks/ours/Ours*.class</exclude>
-                                <exclude>io/github/reactiveraft/benchmarks/micro/LoopBenchmark.class</exclude>
-                                <exclude>io/github/reactiveraft/benchmarks/micro/SimulatorBenchmark.class</exclude>
                             </excludes>
                         </configuration>
                     </execution>

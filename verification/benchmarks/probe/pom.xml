@@ -11,7 +11,7 @@
     <artifactId>raft-benchmarks-probe</artifactId>
 
     <name>Reactive Raft: benchmark probe</name>
-    <description>Starts and measures processes, and runs within every measured one. Has few dependencies, so that they do not conflict with those of the measured systems.</description>
+    <description>Runs within every measured process. Has few dependencies, so that they do not conflict with those of the measured systems.</description>
 
     <properties>
         <module.name>io.github.reactiveraft.benchmarks.probe</module.name>
@@ -45,7 +45,7 @@
                             <!-- The rules for Reactor name classes that are not on this class path. -->
                             <ignoreSignaturesOfMissingClasses>true</ignoreSignaturesOfMissingClasses>
                             <excludes>
-                                <!-- Main classes read the clock, end the process and load systems from the class path. -->
+                                <!-- Main classes read the clock, end the process and create systems by the names of their classes. -->
                                 <exclude>io/github/reactiveraft/benchmarks/probe/*Main.class</exclude>
                                 <exclude>io/github/reactiveraft/benchmarks/probe/*Main$*.class</exclude>
                                 <!-- No portable class reports the allocation of threads. -->

@@ -52,8 +52,6 @@ public final class BenchmarksApp {
 
     /** Runs the command line and ends the process with its exit code. */
     public static void main(String[] arguments) {
-        // By default, JDK 22 to 24 return a console even without a terminal.
-        System.setProperty("jdk.console", "java.base");
         System.exit(commandLine().execute(arguments));
     }
 
@@ -66,7 +64,7 @@ public final class BenchmarksApp {
                 .setParameterExceptionHandler((wrong, arguments) -> refuse(wrong))
                 .setExecutionExceptionHandler((failure, command, parsed) -> {
                     command.getErr().println(failure.getMessage() == null ? failure : failure.getMessage());
-                    return Output.FAILED;
+                    return Scenario.FAILED;
                 });
     }
 

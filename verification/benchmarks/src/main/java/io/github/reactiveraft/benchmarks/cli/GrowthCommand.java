@@ -1,148 +1,122 @@
 package io.github.reactiveraft.benchmarks.cli;
 
+import io.github.reactiveraft.benchmarks.cluster.Client;
 import io.github.reactiveraft.benchmarks.cluster.Cluster;
 import io.github.reactiveraft.benchmarks.cluster.ClusterSpec;
-import java.io.IOException;
+import io.github.reactiveraft.benchmarks.probe.LoadSpec;
+import io.github.reactiveraft.benchmarks.results.Result;
+import io.github.reactiveraft.benchmarks.results.Sample;
+import io.github.reactiveraft.processes.Pause;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
-@Command(
-        name = "growth",
-        sortOptions = false,
-        description = "Measures how our throughput changes as the log, the members or something else grows.")
-final class GrowthCommand implements Callable<Integer> {
+@Command(name = "growth", description = "Measures our throughput as the log, the members or something else grows.")
+final class GrowthCommand extends Scenario {
 
-    private static final String DISTURBANCES = "disturbances";
+    private static final Point USUAL = Point.writes(PAYLOAD, 64);
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+    @Option(names = "--series", split = ",", description = "What grows; or disturbances, for the latency during each.")
+    private List<String> series = List.of("log", "members", "payload", "watchers", "sessions");
 
-    @Option(
-            names = "--series",
-            split = ",",
-            defaultValue = "log,members,payload,watchers,sessions",
-            paramLabel = "NAME",
-            description = "What grows (default: ${DEFAULT-VALUE}); or disturbances, for the latency during each.")
-    private List<String> series = List.of();
+    @Option(names = "--entries", description = "The final length of the log in the series 'log'.")
+    private long entryCount = 10_000_000;
 
-    @Option(
-            names = "--entries",
-            defaultValue = "10000000",
-            paramLabel = "COUNT",
-            description = "The final length of the log in the series 'log' (default: ${DEFAULT-VALUE}).")
-    private long entries;
+    @Option(names = "--mib", description = "How large snapshots are in the series 'disturbances'.")
+    private int mib = 1024;
 
-    @Option(
-            names = "--disturbances",
-            split = ",",
-            defaultValue = Disturbances.ALL,
-            paramLabel = "NAME",
-            description = "Which (default: ${DEFAULT-VALUE}). Calm and metrics take three times --seconds.")
-    private List<String> disturbances = List.of();
-
-    @Option(
-            names = "--mib",
-            defaultValue = "1024",
-            paramLabel = "COUNT",
-            description = "How large snapshots are in the series 'disturbances' (default: ${DEFAULT-VALUE}).")
-    private int mib;
-
-    @Option(
-            names = "--rate",
-            defaultValue = "5000",
-            paramLabel = "COUNT",
-            description = "Commands in a second in the series 'disturbances' (default: ${DEFAULT-VALUE}).")
-    private int rate;
-
-    @Option(
-            names = "--seconds",
-            defaultValue = "4",
-            paramLabel = "COUNT",
-            description = "How long each point is measured (default: ${DEFAULT-VALUE}).")
-    private int seconds;
+    @Option(names = "--seconds", description = "How long each point is measured.")
+    private int seconds = 4;
 
     @Mixin
-    private WarmUpOptions warming = new WarmUpOptions();
-
-    @Mixin
-    private ClusterOptions cluster = new ClusterOptions();
+    private WarmUp warmUp = new WarmUp();
 
     @Override
-    public Integer call() throws IOException {
-        Output.require(spec, seconds > 0 && entries > 0, "--seconds and --entries take 1 and more");
-        warming.check(spec);
-        Output.require(
-                spec,
-                series.stream().allMatch(name -> name.equals(DISTURBANCES) || GrowthSeries.NAMES.contains(name)),
-                "--series takes " + GrowthSeries.NAMES + " and " + DISTURBANCES);
-        Progress progress = new Progress(spec.commandLine().getErr());
-        if (series.contains(DISTURBANCES)) {
-            disturb(progress);
-        }
-        for (String name : series.stream().filter(GrowthSeries.NAMES::contains).toList()) {
-
-            new GrowthSeries(
-                            cluster.spec("ours", true, Grid.MOST_IN_FLIGHT, Duration.ZERO),
-                            warming.warmUp(),
-                            Duration.ofSeconds(seconds),
-                            progress,
-                            point -> {
-                                progress.clear();
-                                Output.print(spec, point);
-                            })
-                    .measure(name, entries);
-        }
-        return 0;
+    void run() {
+        Map<String, Consumer<ClusterSpec>> all = Map.of(
+                "log", this::log,
+                "members", this::members,
+                "payload", this::payload,
+                "watchers", this::watchers,
+                "sessions", spec -> grow("sessions", spec, List.of(0, 1, 10, 100, 1000), Client::connectAnother),
+                "disturbances", this::disturbances);
+        require(all.keySet().containsAll(series), "--series takes " + new TreeSet<>(all.keySet()));
+        series.forEach(name -> Objects.requireNonNull(all.get(name)).accept(spec("ours", FULL_LOAD)));
     }
 
-    private void disturb(Progress progress) throws IOException {
-        List<String> plain = new ArrayList<>(List.of(Disturbances.ALL.split(",")));
-        Output.require(spec, plain.containsAll(disturbances), "--disturbances takes " + plain);
-        plain.retainAll(disturbances);
-        boolean hasTls = plain.remove(Disturbances.CERTIFICATE);
-        ClusterSpec secured = disturbed("ours-tls");
-        Output.require(
-                spec,
-                mib > 0 && rate >= 500 && secured.memberCount() >= 3,
-                "--mib takes 1 and more, --rate 500 and more, --members 3 and more");
-        Output.require(
-                spec,
-                !hasTls || Certificates.directory(secured).isPresent(),
-                "Make the certificates of docs/operate/security.md with cluster=tally in DIR,"
-                        + " and later ones for the members in DIR/renewed;"
-                        + " then add --java-option=-Dbenchmark.tls=DIR. Or leave certificate out of --disturbances");
-
-        if (!plain.isEmpty()) {
-            try (Cluster running = Cluster.start(disturbed("ours"))) {
-                Disturbances warm = calm("calm", running, progress);
-                plain.forEach(name -> warm.measure(name, mib));
-            }
-        }
-        if (hasTls) {
-            try (Certificates certificates = new Certificates(secured);
-                    Cluster running = Cluster.start(certificates.spec())) {
-                calm("calm-tls", running, progress).certificate(certificates);
+    /** The warm-up is the shortest, and sends one command at a time, so that the log is still short afterwards. */
+    private void log(ClusterSpec spec) {
+        try (Cluster cluster = Cluster.start(spec.withoutSnapshots())) {
+            Sampler sampler = new Sampler(cluster, this::note);
+            LoadSpec slow = LoadSpec.writes(16, 1).lasting(Duration.ofSeconds(warmUp.leastSeconds));
+            for (long entries = cluster.load(slow).calls().doneCount(); entries < entryCount; ) {
+                Sample sample = sampler.sampleOnce(Point.writes(16, 256), Duration.ZERO, Duration.ofSeconds(seconds));
+                print(Result.of("series", "log").with("size", entries).with(sample.result()));
+                long doneCount = (long) sample.figures().number("doneCount");
+                check(doneCount > 0, "No command succeeds any more after " + entries + " commands");
+                entries += doneCount;
             }
         }
     }
 
-    private ClusterSpec disturbed(String system) {
-        return cluster.spec(system, true, Grid.MOST_IN_FLIGHT, Duration.ZERO).withSnapshots(Long.MAX_VALUE, mib);
+    private void members(ClusterSpec spec) {
+        for (int count : List.of(1, 3, 5)) {
+            whenWarm(spec.withMembers(count), sampler -> {
+                measure("members", count, sampler, USUAL);
+                measure("members", count, sampler, Point.writes(PAYLOAD, FULL_LOAD));
+            });
+        }
     }
 
-    private Disturbances calm(String name, Cluster running, Progress progress) {
-        Disturbances measured = new Disturbances(running, Duration.ofSeconds(3L * seconds), progress, result -> {
-            progress.clear();
-            Output.print(spec, result);
+    private void payload(ClusterSpec spec) {
+        whenWarm(spec, sampler -> {
+            for (int bytes : List.of(16, 64, 256, 1024, 4096, 16_384, 65_536)) {
+                measure("payload", bytes, sampler, Point.writes(bytes, USUAL.concurrency()));
+            }
         });
-        measured.calm(name, rate, warming.warmUp());
-        return measured;
+    }
+
+    private void watchers(ClusterSpec spec) {
+        grow("watchers", spec.withJavaOption("-Dbenchmark.changes=true"), List.of(0, 1, 4, 16, 64), Client::watch);
+    }
+
+    private void grow(String name, ClusterSpec spec, List<Integer> sizes, Consumer<Client> addOne) {
+        whenWarm(spec, sampler -> {
+            int count = 0;
+            for (int size : sizes) {
+                for (; count < size; count++) {
+                    addOne.accept(sampler.cluster().client());
+                }
+                measure(name, size, sampler, USUAL);
+            }
+        });
+    }
+
+    private void whenWarm(ClusterSpec spec, Consumer<Sampler> work) {
+        try (Cluster cluster = Cluster.start(spec)) {
+            Sampler sampler = new Sampler(cluster, this::note);
+            sampler.warmUp(List.of(USUAL), warmUp);
+            work.accept(sampler);
+        }
+    }
+
+    private void measure(String name, int size, Sampler sampler, Point point) {
+        Sample sample = sampler.sample(point, Duration.ofSeconds(seconds));
+        print(Result.of("series", name).with("size", size).with(sample.result()));
+    }
+
+    private void disturbances(ClusterSpec spec) {
+        require(memberCount >= 3, "--members takes 3 and more");
+        try (Cluster cluster = Cluster.start(spec.withSnapshots(Long.MAX_VALUE, mib))) {
+            cluster.client().begin(Disturbances.LOAD);
+            warmUp.run("ours", Pause::of, cluster::compilerTime, this::note);
+            new Disturbances(cluster, (long) mib << 20, this::print).measureAll(Duration.ofSeconds(3L * seconds));
+        }
     }
 }

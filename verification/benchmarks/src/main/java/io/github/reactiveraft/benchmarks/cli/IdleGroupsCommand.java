@@ -1,267 +1,146 @@
 package io.github.reactiveraft.benchmarks.cli;
 
-import io.github.reactiveraft.benchmarks.cluster.ClassPaths;
 import io.github.reactiveraft.benchmarks.cluster.Cluster;
 import io.github.reactiveraft.benchmarks.cluster.Groups;
+import io.github.reactiveraft.benchmarks.cluster.Systems;
+import io.github.reactiveraft.benchmarks.results.Result;
 import io.github.reactiveraft.benchmarks.results.Statistics;
 import io.github.reactiveraft.processes.ChildProcess;
 import io.github.reactiveraft.processes.Pause;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
-@Command(
-        name = "idle-groups",
-        sortOptions = false,
-        description = "Adds idle groups in steps and measures their cost; then kills and restarts hosts.")
-final class IdleGroupsCommand implements Callable<Integer> {
+@Command(name = "idle-groups", description = "Measures the cost of more and more idle groups; then kills hosts.")
+final class IdleGroupsCommand extends HostScenario {
 
     /** Longer than the default election timeouts, so that a restarted replica would have started an election. */
     private static final Duration ELECTION_WATCH = Duration.ofMillis(2_500);
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+    @Option(names = "--system", split = ",", description = "Which, one after the other.")
+    private List<String> systems = HOSTS;
 
-    @Option(
-            names = "--system",
-            split = ",",
-            defaultValue = "ours,jraft,ratis",
-            paramLabel = "NAME",
-            description = "Which, one after the other (default: ${DEFAULT-VALUE}).")
-    private List<String> systems = List.of();
+    @Option(names = "--groups", split = ",", description = "The steps; the first is the baseline.")
+    private List<Integer> steps = List.of(1, 100, 250, 500, 1000);
 
-    @Option(
-            names = "--groups",
-            split = ",",
-            defaultValue = "1,100,250,500,1000",
-            paramLabel = "COUNT",
-            description = "The steps; the first is the baseline (default: ${DEFAULT-VALUE}).")
-    private List<Integer> steps = List.of();
+    @Option(names = "--seconds", description = "How long processor time is measured.")
+    private int seconds = 5;
 
-    @Option(
-            names = "--seconds",
-            defaultValue = "5",
-            paramLabel = "COUNT",
-            description = "How long processor time is measured (default: ${DEFAULT-VALUE}).")
-    private int seconds;
+    @Option(names = "--rounds", description = "How often a host is killed; a rival's at most once.")
+    private int roundCount = 10;
 
-    @Option(
-            names = "--rounds",
-            defaultValue = "10",
-            paramLabel = "COUNT",
-            description = "How often a host is killed; a rival's at most once (default: ${DEFAULT-VALUE}).")
-    private int rounds;
-
-    @Option(
-            names = "--max-threads",
-            defaultValue = "6000",
-            paramLabel = "COUNT",
-            description = "Stop before a step that would give a host more threads (default: ${DEFAULT-VALUE}).")
-    private int maxThreads;
+    @Option(names = "--max-threads", description = "Stop before a step that would give a host more threads.")
+    private int maxThreads = 6_000;
 
     @Option(names = "--same-host", description = "Kill the same host in each round, so that the others stay warm.")
     private boolean killsSameHost;
 
-    @Mixin
-    private HostOptions options = new HostOptions();
-
-    /** The lists have one figure for each host. The compilers' share is part of {@code cpuPercent}. */
-    record Usage(
-            int groups,
-            long heapBytes,
-            long diskBytes,
-            List<Double> cpuPercent,
-            List<Double> compilerPercent,
-            List<Integer> threads,
-            List<Long> peakResidentMib,
-            long raisedTerms) {}
-
-    record Step(
-            String system,
-            long createMillis,
-            Usage usage,
-            @Nullable Long heapBytesPerGroup,
-            @Nullable Long diskBytesPerGroup) {}
-
-    record Round(
-            String system,
-            int groups,
-            int round,
-            int lostLeaders,
-            long ledMillis,
-            long rejoinMillis,
-            long termsRaisedByReturn) {}
-
-    record Medians(
-            String system,
-            int groups,
-            int rounds,
-            double medianLedMillis,
-            double medianRejoinMillis,
-            long termsRaisedByReturn) {}
+    /** A step that a system has held, with the usage of one host. */
+    private record Step(int groups, long heapBytes, long diskBytes, int threadCount) {}
 
     @Override
-    public Integer call() {
-        options.check(spec, systems, steps);
-        Output.require(spec, seconds > 0 && rounds >= 0, "--seconds takes 1 and more, --rounds 0 and more");
-        boolean isComplete = true;
+    void run() {
+        requireHosts(systems, steps);
+        requireBuilt(systems);
         for (String system : systems) {
-            try {
-                isComplete &= measure(system);
-            } catch (IllegalStateException failure) {
-                note(system + " failed: " + failure.getMessage());
-                isComplete = false;
+            List<Step> held = new ArrayList<>();
+            onHosts(List.of(system), 1, (name, hosted) -> {
+                grow(system, hosted, held);
+                failOver(system, hosted);
+            });
+            // If a step was too much, new hosts with the last one that they held are killed.
+            if (held.size() > 1 && held.size() < steps.size() && roundCount > 0) {
+                onHosts(List.of(system), 1, (name, hosted) -> {
+                    hosted.growTo(held.get(held.size() - 1).groups());
+                    failOver(system, hosted);
+                });
             }
         }
-        return isComplete ? 0 : Output.FAILED;
     }
 
-    /** Returns whether the system held all groups. Otherwise, new hosts with as many as it held are killed. */
-    private boolean measure(String system) {
-        int held;
-        try (Cluster cluster = options.start(system, 1)) {
-            Groups hosted = new Groups(cluster);
-            held = grow(system, hosted);
-            if (held == steps.get(steps.size() - 1)) {
-                failOver(system, hosted, held);
-                return true;
-            }
-        }
-        if (held > steps.get(0) && rounds > 0) {
-            try (Cluster cluster = options.start(system, 1)) {
-                Groups hosted = new Groups(cluster);
-                hosted.growTo(held);
-                failOver(system, hosted, held);
-            }
-        }
-        return false;
-    }
-
-    /** Returns the last step that the system held. */
-    private int grow(String system, Groups hosted) {
-        Usage baseline = null;
-        int held = 0;
+    private void grow(String system, Groups hosted, List<Step> held) {
         double threadsPerGroup = 0;
         for (int groups : steps) {
             // The limit on threads is the machine's, so reaching it would break other programs too.
-            if (threadsPerGroup * groups > maxThreads) {
-                note(system + " held " + held + " groups; " + groups + " would exceed --max-threads");
-                break;
-            }
-            try {
-                long begunAt = System.nanoTime();
-                hosted.growTo(groups);
-                long createMillis = millisSince(begunAt);
-                Usage usage = usage(hosted, groups);
-                baseline = baseline == null ? usage : baseline;
-                int added = groups - baseline.groups();
-                Output.print(
-                        spec,
-                        new Step(
-                                system,
-                                createMillis,
-                                usage,
-                                added == 0 ? null : (usage.heapBytes() - baseline.heapBytes()) / added,
-                                added == 0 ? null : (usage.diskBytes() - baseline.diskBytes()) / added));
-                held = groups;
-                threadsPerGroup =
-                        (Collections.max(usage.threads()) - Collections.max(baseline.threads())) / Math.max(1.0, added);
-            } catch (IllegalStateException failure) {
-                note(system + " held " + held + " groups, but not " + groups + ": " + failure.getMessage());
-                break;
-            }
+            check(threadsPerGroup * groups <= maxThreads, groups + " groups would exceed --max-threads");
+            long begunAt = System.nanoTime();
+            hosted.growTo(groups);
+            Result result =
+                    Result.of("system", system).with("groups", groups).with("createMillis", millisSince(begunAt));
+            result.with(idle(hosted));
+            // The heap comes last, because the pause of its collection can cause elections.
+            Step step = step(hosted.cluster(), groups);
+            held.add(step);
+            Step first = held.get(0);
+            double added = groups - first.groups();
+            threadsPerGroup = (step.threadCount() - first.threadCount()) / Math.max(1, added);
+            print(result.with("threads", step.threadCount())
+                    .with("peakResidentMib", hosted.cluster().peakMemoryMib())
+                    .with("heapBytes", step.heapBytes())
+                    .with("diskBytes", step.diskBytes())
+                    .with("heapBytesPerGroup", (step.heapBytes() - first.heapBytes()) / added)
+                    .with("diskBytesPerGroup", (step.diskBytes() - first.diskBytes()) / added));
         }
-        return held;
     }
 
-    private Usage usage(Groups hosted, int groups) {
+    /** Each host's share of a core, and the number of groups that held an election meanwhile. */
+    private Result idle(Groups hosted) {
         hosted.balance();
-        Pause.of(options.settle());
+        Pause.of(settle());
         Map<String, Long> terms = hosted.awaitLeaders();
         List<ChildProcess> hosts = hosted.cluster().servers();
-        Supplier<List<Double>> compilers = percentFromNow(hosts, ChildProcess::compilerTime);
-        Supplier<List<Double>> cpu = percentFromNow(hosts, ChildProcess::cpuTime);
-        Pause.of(Duration.ofSeconds(seconds));
-        List<Double> cpuPercent = cpu.get();
-        List<Double> compilerPercent = compilers.get();
-        List<Integer> threads =
-                hosts.stream().map(host -> host.threads().size()).toList();
-        long raisedTerms = raisedCount(terms, hosted.awaitLeaders());
-        // The heap comes last, because the pause of its collection can cause elections.
-        return new Usage(
-                groups,
-                IntStream.range(0, hosts.size())
-                                .mapToLong(hosted.cluster()::heapBytes)
-                                .sum()
-                        / hosts.size(),
-                hosted.cluster().diskBytes(0),
-                cpuPercent,
-                compilerPercent,
-                threads,
-                hosts.stream().map(host -> host.peakMemoryBytes() >> 20).toList(),
-                raisedTerms);
-    }
-
-    private static Supplier<List<Double>> percentFromNow(
-            List<ChildProcess> hosts, Function<ChildProcess, Duration> time) {
         long begunAt = System.nanoTime();
-        List<Duration> before = hosts.stream().map(time).toList();
-        return () -> {
-            long nanos = System.nanoTime() - begunAt;
-            return IntStream.range(0, hosts.size())
-                    .mapToObj(i -> time.apply(hosts.get(i)).minus(before.get(i)))
-                    // A compiler thread that ends takes its time with it.
-                    .map(used -> Statistics.rounded(100.0 * Math.max(0, used.toNanos()) / nanos))
-                    .toList();
-        };
+        List<Duration> before = hosts.stream().map(ChildProcess::cpuTime).toList();
+        Pause.of(Duration.ofSeconds(seconds));
+        double millis = millisSince(begunAt);
+        List<Double> percent = IntStream.range(0, hosts.size())
+                .mapToObj(i -> 100 * hosts.get(i).cpuTime().minus(before.get(i)).toMillis() / millis)
+                .toList();
+        return Result.of("cpuPercent", percent).with("raisedTerms", raisedCount(terms, hosted));
     }
 
-    private void failOver(String system, Groups hosted, int groups) {
+    private static Step step(Cluster cluster, int groups) {
+        int threadCount = cluster.servers().stream()
+                .mapToInt(host -> host.threads().size())
+                .max()
+                .orElseThrow();
+        long heapBytes = IntStream.range(0, Groups.HOST_COUNT)
+                        .mapToLong(cluster::heapBytes)
+                        .sum()
+                / Groups.HOST_COUNT;
+        return new Step(groups, heapBytes, cluster.diskBytes(0), threadCount);
+    }
+
+    private void failOver(String system, Groups hosted) {
         // The rivals do not balance leaders, so a later round would kill a host that leads half of the groups.
-        int count = ClassPaths.isOwn(system) ? rounds : Math.min(rounds, 1);
-        List<Round> done = new ArrayList<>();
-        while (done.size() < count) {
-            Round round = round(system, hosted, done.size() + 1);
-            Output.print(spec, round);
-            done.add(round);
+        int count = Systems.isOwn(system) ? roundCount : Math.min(roundCount, 1);
+        List<Result> rounds = new ArrayList<>();
+        for (int number = 1; number <= count; number++) {
+            Result round = round(system, hosted, killsSameHost ? 0 : number);
+            print(Result.of("system", system).with("round", number).with(round));
+            rounds.add(round);
         }
         if (count > 1) {
-            Output.print(
-                    spec,
-                    new Medians(
-                            system,
-                            groups,
-                            count,
-                            Statistics.median(
-                                    done.stream().mapToDouble(Round::ledMillis).toArray()),
-                            Statistics.median(done.stream()
-                                    .mapToDouble(Round::rejoinMillis)
-                                    .toArray()),
-                            done.stream().mapToLong(Round::termsRaisedByReturn).sum()));
+            print(Result.of("system", system)
+                    .with("medianLedMillis", Statistics.median(rounds, round -> round.number("ledMillis")))
+                    .with("medianRejoinMillis", Statistics.median(rounds, round -> round.number("rejoinMillis"))));
         }
     }
 
-    private Round round(String system, Groups hosted, int number) {
+    /**
+     * Kills the host that leads nearest to a third of the groups; of those that are as near, the next from first on.
+     */
+    private Result round(String system, Groups hosted, int first) {
         hosted.balance();
         hosted.pauseBalancing();
         Pause.of(ELECTION_WATCH);
         int groups = hosted.awaitLeaders().size();
         List<Integer> led = hosted.ledGroups().stream().map(List::size).toList();
-        // The host that is nearest to a third; of those that are as near, the first from here on.
-        int first = killsSameHost ? 0 : number;
         int victim = IntStream.range(first, first + led.size())
                 .mapToObj(turn -> turn % led.size())
                 .min(Comparator.comparingInt(host ->
@@ -271,34 +150,23 @@ final class IdleGroupsCommand implements Callable<Integer> {
         long killedAt = System.nanoTime();
         hosted.cluster().kill(victim);
         Map<String, Long> terms = hosted.awaitLeaders();
-        long ledMillis = millisSince(killedAt);
-        note(system + ": all groups were led again after " + ledMillis + " ms");
+        double ledMillis = millisSince(killedAt);
+        note("%s: all groups were led again after %.0f ms".formatted(system, ledMillis));
 
         long restartedAt = System.nanoTime();
         hosted.restart(victim);
-        long rejoinMillis = millisSince(restartedAt);
+        double rejoinMillis = millisSince(restartedAt);
         Pause.of(ELECTION_WATCH);
-        return new Round(
-                system,
-                groups,
-                number,
-                led.get(victim),
-                ledMillis,
-                rejoinMillis,
-                raisedCount(terms, hosted.awaitLeaders()));
+        return Result.of("groups", groups)
+                .with("lostLeaders", led.get(victim))
+                .with("ledMillis", ledMillis)
+                .with("rejoinMillis", rejoinMillis)
+                .with("termsRaisedByReturn", raisedCount(terms, hosted));
     }
 
-    private static long raisedCount(Map<String, Long> before, Map<String, Long> after) {
-        return after.entrySet().stream()
+    private static long raisedCount(Map<String, Long> before, Groups hosted) {
+        return hosted.awaitLeaders().entrySet().stream()
                 .filter(now -> !now.getValue().equals(before.get(now.getKey())))
                 .count();
-    }
-
-    private static long millisSince(long nanos) {
-        return Duration.ofNanos(System.nanoTime() - nanos).toMillis();
-    }
-
-    private void note(String line) {
-        new Progress(spec.commandLine().getErr()).note(line);
     }
 }

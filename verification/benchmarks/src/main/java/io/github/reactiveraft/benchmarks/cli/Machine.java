@@ -1,13 +1,12 @@
 package io.github.reactiveraft.benchmarks.cli;
 
-import io.github.reactiveraft.benchmarks.cluster.ClassPaths;
-import io.github.reactiveraft.benchmarks.results.Origin;
+import io.github.reactiveraft.benchmarks.cluster.Systems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
+import java.util.Collection;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Describes this machine. */
@@ -17,13 +16,12 @@ final class Machine {
 
     private Machine() {}
 
-    static Origin origin(String system) {
-        return new Origin(
-                system,
-                ClassPaths.version(system),
-                LocalDate.now(ZoneOffset.UTC).toString(),
-                System.getProperty("java.vm.name") + " " + System.getProperty("java.vm.version"),
-                description());
+    /** A sentence that names the machine, the JVM and the versions of these systems. */
+    static String origin(Collection<String> systems) {
+        String java = System.getProperty("java.vm.name") + " " + System.getProperty("java.vm.version");
+        return systems.stream()
+                .map(system -> system + " " + Systems.version(system))
+                .collect(Collectors.joining(", ", "Measured on " + description() + "; " + java + ": ", "."));
     }
 
     private static String description() {

@@ -9,40 +9,23 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(
-        name = "micro",
-        sortOptions = false,
-        description = "Measures single steps with JMH: the protocol, its bytes, the log, sessions, the simulator.")
+@Command(name = "micro", description = "Measures single steps with JMH: codecs and sessions.", showDefaultValues = true)
 final class MicroCommand implements Callable<Integer> {
 
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "REGEX",
-            defaultValue = ".*",
-            description = "Which benchmarks (default: all).")
+    @Parameters(arity = "0..1", paramLabel = "REGEX", description = "Which benchmarks.")
     private String which = ".*";
 
-    @Option(
-            names = "--seconds",
-            defaultValue = "2",
-            paramLabel = "COUNT",
-            description = "How long each iteration takes (default: ${DEFAULT-VALUE}).")
-    private int seconds;
-
-    @Option(
-            names = "--forks",
-            defaultValue = "1",
-            paramLabel = "COUNT",
-            description = "In how many processes, one after the other (default: ${DEFAULT-VALUE}).")
-    private int forks;
+    @Option(names = "--seconds", description = "How long each iteration takes.")
+    private int seconds = 2;
 
     @Override
     public Integer call() throws RunnerException {
+        TimeValue time = TimeValue.seconds(seconds);
         new Runner(new OptionsBuilder()
                         .include(which)
-                        .forks(forks)
-                        .warmupTime(TimeValue.seconds(seconds))
-                        .measurementTime(TimeValue.seconds(seconds))
+                        .forks(1)
+                        .warmupTime(time)
+                        .measurementTime(time)
                         .build())
                 .run();
         return 0;

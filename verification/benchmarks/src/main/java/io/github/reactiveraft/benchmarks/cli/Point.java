@@ -1,9 +1,10 @@
 package io.github.reactiveraft.benchmarks.cli;
 
+import io.github.reactiveraft.benchmarks.cluster.Cluster;
+import io.github.reactiveraft.benchmarks.cluster.Measurement;
 import io.github.reactiveraft.benchmarks.probe.LoadSpec;
-import io.github.reactiveraft.benchmarks.probe.Mode;
 import java.time.Duration;
-import java.util.Set;
+import java.util.List;
 
 /**
  * A kind of load to be measured.
@@ -11,33 +12,32 @@ import java.util.Set;
  * @param mode one of {@link #MODES}
  * @param payload bytes of a command
  * @param concurrency calls under way at a time
- * @param rate calls started per second, 0 to start each one when another has ended
  */
-record Point(String mode, int payload, int concurrency, long rate) {
+record Point(String mode, int payload, int concurrency) {
 
     static final String DURABLE = "durable";
-    static final String MEMORY = "memory";
     static final String READ = "read";
-    static final String FOLLOWER_READ = "follower-read";
     static final String EMBEDDED = "embedded";
-    static final Set<String> MODES = Set.of(DURABLE, MEMORY, READ, FOLLOWER_READ, EMBEDDED);
+    static final List<String> MODES = List.of(DURABLE, READ, EMBEDDED);
 
-    boolean isEmbedded() {
-        return mode.equals(EMBEDDED);
+    static Point writes(int payload, int concurrency) {
+        return new Point(DURABLE, payload, concurrency);
     }
 
-    /** Whether it measures only reads. */
-    static boolean isRead(String mode) {
-        return mode.equals(READ) || mode.equals(FOLLOWER_READ);
+    static Point reads(int payload, int concurrency) {
+        return new Point(READ, payload, concurrency);
     }
 
-    LoadSpec load(Duration warmUp, Duration time) {
-        Mode call = isRead(mode) ? Mode.of(mode) : Mode.WRITE;
-        return LoadSpec.closed(call, payload, concurrency, warmUp, time).withRate(rate);
+    Measurement load(Cluster cluster, Duration warmUp, Duration time) {
+        LoadSpec load = LoadSpec.closed(mode.equals(READ), payload, concurrency)
+                .after(warmUp)
+                .lasting(time);
+        return mode.equals(EMBEDDED) ? cluster.loadEmbedded(load) : cluster.load(load);
     }
 
-    @Override
-    public String toString() {
-        return mode + " " + payload + " B, " + concurrency + " in flight" + (rate == 0 ? "" : ", " + rate + "/s");
+    /** The name in tables, such as "256 B ×64". */
+    String label() {
+        String bytes = payload % 1024 == 0 ? payload / 1024 + " KiB" : payload + " B";
+        return (mode.equals(DURABLE) ? "" : mode + " ") + bytes + " ×" + concurrency;
     }
 }

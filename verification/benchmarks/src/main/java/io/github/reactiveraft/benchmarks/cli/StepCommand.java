@@ -1,30 +1,20 @@
 package io.github.reactiveraft.benchmarks.cli;
 
+import io.github.reactiveraft.benchmarks.cluster.Cluster;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 
 @Command(
         name = "step",
-        sortOptions = false,
         description = "Warms up with 64 and 1 in flight, then measures the first 10 s with 1,024 and the steady state.")
 final class StepCommand extends ColdStartCommand {
 
-    private static final List<Point> LIGHT =
-            List.of(new Point(Point.DURABLE, 256, 64, 0), new Point(Point.DURABLE, 256, 1, 0));
-
     @Mixin
-    private WarmUpOptions warming = new WarmUpOptions();
+    private WarmUp warmUp = new WarmUp();
 
     @Override
-    void check(CommandSpec command) {
-        super.check(command);
-        warming.check(command);
-    }
-
-    @Override
-    void warmUp(Survey survey) {
-        survey.warmUp(LIGHT, warming.warmUp());
+    void warmUp(Cluster cluster) {
+        new Sampler(cluster, this::note).warmUp(List.of(Point.writes(PAYLOAD, 64), Point.writes(PAYLOAD, 1)), warmUp);
     }
 }

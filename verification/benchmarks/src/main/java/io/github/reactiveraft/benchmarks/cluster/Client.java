@@ -1,93 +1,71 @@
 package io.github.reactiveraft.benchmarks.cluster;
 
 import io.github.reactiveraft.benchmarks.probe.LoadSpec;
-import io.github.reactiveraft.benchmarks.probe.Mode;
 import io.github.reactiveraft.benchmarks.probe.Words;
+import io.github.reactiveraft.benchmarks.results.Result;
 import java.time.Duration;
 import java.util.Collection;
 
-/** A client in its own process, which ends with its {@link Cluster}. */
+/** A client in its own process, which ends with its {@link Cluster}. Times are those of {@link System#nanoTime}. */
 public final class Client {
 
-    private static final Duration PAUSE = Duration.ofMillis(20);
-
-    /** For locks, each call in flight has a client of its own, and a busy cluster admits those one by one. */
-    private static final Duration CONNECT_TIME = Duration.ofMillis(200);
+    /** Clients of locks connect at the first command, and a busy cluster admits them one by one. */
+    private static final Duration CONNECT_TIME = Duration.ofMinutes(5);
 
     private final MeasuredProcess process;
     private final Duration timeout;
-    private final int inFlight;
+    private final LoadSpec oneCommand;
 
-    /**
-     * The outcome of a background load.
-     *
-     * @param failedCount commands that failed or never ended
-     * @param wrongSumCount groups whose sum differs from the number of their acknowledged commands
-     * @param failure the first one; empty if there was none
-     */
-    public record Totals(
-            long doneCount, long failedCount, long wrongSumCount, long p99Millis, long maxMillis, String failure) {}
-
-    Client(MeasuredProcess process, Duration timeout, int inFlight) {
+    Client(MeasuredProcess process, Duration timeout) {
         this.process = process;
         this.timeout = timeout;
-        this.inFlight = inFlight;
+        this.oneCommand = LoadSpec.writes(Long.BYTES, 1).lasting(timeout).withPause(Duration.ofMillis(20));
     }
 
-    /** Waits until a command is done, and returns that time, by {@link System#nanoTime}. */
+    /** Waits until a command is done, and returns that time. */
     public long awaitFirst() {
-        LoadSpec one = LoadSpec.closed(Mode.WRITE, Long.BYTES, 1, Duration.ZERO, timeout)
-                .withPause(PAUSE);
-        Duration limit = timeout.multipliedBy(2).plus(CONNECT_TIME.multipliedBy(inFlight));
-        return process.ask(one.words("first"), "first", limit).number("at");
+        return process.send(oneCommand.words("first"))
+                .await("first", CONNECT_TIME)
+                .number("at");
     }
 
-    /** Adds this many watches of all changes. */
-    public void watch(int count) {
-        process.ask(Words.of("watch").with("count", count), "watching", timeout);
+    /** Adds a watch of all changes. */
+    public void watch() {
+        process.ask(Words.of("watch"));
     }
 
-    /** Connects more clients in this process; each executes one command and then stays idle. */
-    public void connectMore(int count) {
-        process.ask(Words.of("connect").with("count", count), "connected", timeout.multipliedBy(2));
+    /** Connects another client in this process, which executes one command and then stays idle. */
+    public void connectAnother() {
+        process.ask(oneCommand.words("connect"));
     }
 
     /** Spreads the following loads over these groups, and waits until each has executed a command. */
     public void select(Collection<String> groups) {
-        order(Words.of("select").with("groups", String.join(",", groups)));
+        process.ask(Words.of("select").with("groups", String.join(",", groups)));
     }
 
     /** Starts a background load. */
     public void begin(LoadSpec load) {
-        process.ask(load.words("begin"), "begun", timeout);
+        process.send(load.words("begin")).await("begun");
     }
 
-    /**
-     * The time at which the first call of the background load was done that began after a given time; both by
-     * {@link System#nanoTime}.
-     */
+    /** The time at which the first call of the background load was done that began after a given time. */
     public long doneAt(long after) {
         Words question = Words.of("done?").with("after", after).with("patience", timeout.toMillis());
-        return process.ask(question, "done", timeout.multipliedBy(2)).number("at");
+        return process.ask(question).number("at");
     }
 
-    /** Runs an action, and returns the latencies of the calls of the background load that were due meanwhile. */
-    public Words during(Runnable action) {
-        process.ask(Words.of("open"), "opened", timeout);
+    /** Runs an action, and returns the calls of the background load that were due meanwhile. */
+    public Calls during(Runnable action) {
+        process.ask(Words.of("open"));
         action.run();
-        return process.ask(Words.of("close"), "window", timeout.multipliedBy(2));
+        return new Calls(process.send(Words.of("close")).await("result"));
     }
 
-    /** Ends the background load on many groups, and checks the sums. */
-    public Totals end() {
-        Words end = process.ask(Words.of("end"), "end", timeout);
-        return new Totals(
-                end.number("done"),
-                end.number("failed"),
-                end.number("wrong"),
-                Duration.ofNanos(end.number("p99")).toMillis(),
-                Duration.ofNanos(end.number("max")).toMillis(),
-                end.text("why"));
+    /** Ends the background load on many groups, and counts those whose sum differs from their acknowledged commands. */
+    public Result end() {
+        Words end = process.send(Words.of("end")).await("result");
+        return new Calls(end).figures().with("wrongSumCount", end.number("wrong"));
     }
 
     /** Kills the process, and with it the background load. */
@@ -97,9 +75,5 @@ public final class Client {
 
     MeasuredProcess process() {
         return process;
-    }
-
-    void order(Words order) {
-        process.ask(order, order.first(), timeout);
     }
 }

@@ -1,17 +1,10 @@
 package io.github.reactiveraft.benchmarks.cluster;
 
-import io.github.reactiveraft.benchmarks.probe.GroupLoadMain;
-import io.github.reactiveraft.benchmarks.probe.HostMain;
 import io.github.reactiveraft.benchmarks.probe.LoadMain;
-import io.github.reactiveraft.benchmarks.probe.LoadResult;
 import io.github.reactiveraft.benchmarks.probe.LoadSpec;
 import io.github.reactiveraft.benchmarks.probe.LockLoad;
-import io.github.reactiveraft.benchmarks.probe.LockMain;
 import io.github.reactiveraft.benchmarks.probe.MemberMain;
 import io.github.reactiveraft.benchmarks.probe.Words;
-import io.github.reactiveraft.benchmarks.system.Ballast;
-import io.github.reactiveraft.benchmarks.system.ClientSpec;
-import io.github.reactiveraft.benchmarks.system.MemberSpec;
 import io.github.reactiveraft.benchmarks.system.Operation;
 import io.github.reactiveraft.processes.ChildProcess;
 import io.github.reactiveraft.processes.CleanupHook;
@@ -23,46 +16,39 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * The harness of all benchmarks: members or hosts and their clients, each in its own process. For one thread at a time.
- * A wait that exceeds its timeout throws {@link IllegalStateException}; the cluster can only be closed then.
+ * A wait that exceeds the timeout throws {@link IllegalStateException}; the cluster can only be closed then.
  */
 public final class Cluster implements AutoCloseable {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration OPERATION_TIMEOUT = Duration.ofMinutes(3);
-    private static final Duration PAUSE = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+    private static final Duration FILL_ROUND = Duration.ofSeconds(2);
+    private static final int MAX_FAILED_ROUNDS = 10;
+    private static final Duration LOCKS_TIME = Duration.ofMinutes(5);
 
     private final ClusterSpec spec;
-    private final Class<?> memberMain;
-    private final Class<?> clientMain;
-    private final Duration timeout;
     private final Path directory;
     private final List<String> addresses = new ArrayList<>();
+
     /** The members that run, by their numbers. */
     private final SortedMap<Integer, MeasuredProcess> members = new TreeMap<>();
 
     private final List<Client> clients = new ArrayList<>();
 
-    /** The result of a load and its costs. */
-    public record Measured(LoadResult result, Reading cost) {}
-
-    /** The client's answer to a load of locks, and its costs. */
-    public record MeasuredLocks(Words result, Reading cost) {}
-
-    private Cluster(ClusterSpec spec, Class<?> memberMain, Class<?> clientMain, Duration timeout) {
+    private Cluster(ClusterSpec spec) {
         this.spec = spec;
-        this.memberMain = memberMain;
-        this.clientMain = clientMain;
-        this.timeout = timeout;
         try {
             this.directory = Files.createTempDirectory(
                     Files.createDirectories(spec.directory()), "benchmark-" + spec.system() + "-");
@@ -72,36 +58,19 @@ public final class Cluster implements AutoCloseable {
         CleanupHook.add(directory);
     }
 
-    /**
-     * Starts a cluster and waits until it has executed a command.
-     *
-     * @throws IllegalStateException if that fails; everything is cleaned up then
-     */
+    /** Starts the members and a client, and waits for a first command. Hosts have no groups yet: see {@link Groups}. */
     public static Cluster start(ClusterSpec spec) {
-        return new Cluster(spec, MemberMain.class, LoadMain.class, TIMEOUT).launch();
-    }
-
-    /** Likewise for a lock service, with a client for each call in flight. Its only load is {@link #locks}. */
-    public static Cluster startForLocks(ClusterSpec spec) {
-        return new Cluster(spec, MemberMain.class, LockMain.class, TIMEOUT).launch();
-    }
-
-    /** Starts hosts without any group, and a client. {@link Groups} adds the groups. */
-    public static Cluster startHosts(ClusterSpec spec, Duration timeout) {
-        return new Cluster(spec, HostMain.class, GroupLoadMain.class, timeout).launch();
-    }
-
-    private Cluster launch() {
+        Cluster cluster = new Cluster(spec);
         try {
-            startMembers(spec.memberCount());
-            startClient();
-            if (memberMain == MemberMain.class) {
-                leader();
-                client().awaitFirst();
+            cluster.startMembers(spec.memberCount());
+            cluster.startClient();
+            if (!spec.system().endsWith(Systems.GROUPS)) {
+                cluster.leader();
+                cluster.client().awaitFirst();
             }
-            return this;
-        } catch (IllegalStateException failure) {
-            CleanupHook.cleanUp(directory);
+            return cluster;
+        } catch (RuntimeException failure) {
+            cluster.close();
             throw failure;
         }
     }
@@ -110,61 +79,63 @@ public final class Cluster implements AutoCloseable {
     public int startMembers(int count) {
         int first = addresses.size();
         FreePorts.find(count).forEach(port -> addresses.add("127.0.0.1:" + port));
-        start(IntStream.range(first, first + count));
+        start(IntStream.range(first, first + count), spec);
         return first;
     }
 
-    /** Restarts a killed member and waits until it is ready. The options of java replace those of the cluster. */
-    public void restart(int member, String... options) {
-        start(IntStream.of(member), options);
+    /** Restarts killed members at the same time, and waits until they listen. */
+    public void restart(int... numbers) {
+        start(IntStream.of(numbers), spec);
     }
 
-    /** Restarts all members at the same time, after all were killed. */
-    public void restartAll() {
-        start(IntStream.range(0, addresses.size()));
+    /** Likewise for one member, with another limit of its heap. */
+    public void restartWithHeap(int member, long bytes) {
+        start(IntStream.of(member), spec.withJavaOption("-Xmx" + bytes / 1024 + "k"));
     }
 
-    private void start(IntStream numbers, String... options) {
+    private void start(IntStream numbers, ClusterSpec described) {
         List<MeasuredProcess> started =
-                numbers.mapToObj(number -> startMember(number, options)).toList();
-        started.forEach(member -> member.await("ready", timeout));
+                numbers.mapToObj(number -> startMember(number, described)).toList();
+        started.forEach(member -> member.await("ready"));
     }
 
-    private MeasuredProcess startMember(int number, String... options) {
-        Path data = dataOf(number);
+    private MeasuredProcess startMember(int number, ClusterSpec described) {
         try {
-            Files.createDirectories(data);
+            Files.createDirectories(dataOf(number));
         } catch (IOException refused) {
             throw new UncheckedIOException(refused);
         }
-        MemberSpec member = new MemberSpec(
-                number,
-                addresses,
-                data,
-                spec.isDurable(),
-                spec.electionTimeout(),
-                spec.snapshotEntries(),
-                new Ballast(spec.ballastMib()));
-        Words arguments = MemberMain.arguments(ClassPaths.nameWithin(spec.system()), member)
-                .with("inflight", spec.inFlight());
-        List<String> command = spec.withJavaOption("-Dbenchmark.joining=" + (number >= spec.memberCount()))
-                .command(memberMain, arguments, options);
-        MeasuredProcess started = MeasuredProcess.start(name(number), directory.resolve(name(number)), command);
+        List<String> command = described
+                .withJavaOption("-Dbenchmark.joining=" + (number >= spec.memberCount()))
+                .command(MemberMain.class, addresses, "number=" + number, "directory=" + dataOf(number));
+        MeasuredProcess started = startProcess(name(number), command);
         members.put(number, started);
         return started;
     }
 
     /** Starts another client. */
     public Client startClient() {
-        String name = "client" + (clients.size() + 1);
-        Words arguments =
-                LoadMain.arguments(ClassPaths.nameWithin(spec.system()), new ClientSpec(addresses, spec.inFlight()));
         MeasuredProcess process =
-                MeasuredProcess.start(name, directory.resolve(name), spec.command(clientMain, arguments));
-        Client client = new Client(process, timeout, spec.inFlight());
+                startProcess("client" + (clients.size() + 1), spec.command(LoadMain.class, addresses));
+        Client client = new Client(process, spec.timeout());
         clients.add(client);
-        process.await("ready", timeout);
+        process.await("ready");
         return client;
+    }
+
+    private MeasuredProcess startProcess(String name, List<String> command) {
+        return MeasuredProcess.start(name, directory.resolve(name), command, spec.timeout());
+    }
+
+    /** Kills a member, like {@code kill -9}, and waits until it has ended. */
+    public void kill(int member) {
+        member(member).close();
+        members.remove(member);
+    }
+
+    /** Its configuration. */
+    public ClusterSpec spec() {
+        return spec;
     }
 
     /** The first client. */
@@ -174,66 +145,93 @@ public final class Cluster implements AutoCloseable {
 
     /** The leader's number; waits until there is one. */
     public int leader() {
+        AtomicInteger leader = new AtomicInteger();
+        await("a leader", () -> {
+            leader.set(members.keySet().stream()
+                    .filter(member ->
+                            Boolean.parseBoolean(ask(member, "leader?").text("is")))
+                    .findFirst()
+                    .orElse(-1));
+            return leader.get() >= 0;
+        });
+        return leader.get();
+    }
+
+    /** Polls until a condition holds. */
+    public void await(String what, BooleanSupplier isDone) {
+        await(() -> what, POLL_INTERVAL, isDone);
+    }
+
+    void await(Supplier<String> what, Duration interval, BooleanSupplier isDone) {
         long begunAt = System.nanoTime();
-        do {
-            for (int member : members.keySet()) {
-                if (Boolean.parseBoolean(ask(member, "leader").text("is"))) {
-                    return member;
-                }
+        while (!isDone.getAsBoolean()) {
+            if (System.nanoTime() - begunAt > spec.timeout().toNanos()) {
+                throw new IllegalStateException("Waited " + spec.timeout().toSeconds() + " s for " + what.get());
             }
-            Pause.of(PAUSE);
-        } while (System.nanoTime() - begunAt < timeout.toNanos());
-        throw new IllegalStateException("No member leads");
+            Pause.of(interval);
+        }
     }
 
     /** Runs a load from the first client. */
-    public Measured load(LoadSpec load) {
+    public Measurement load(LoadSpec load) {
         return load(client(), load);
     }
 
     /** Runs a load from this client. */
-    public Measured load(Client client, LoadSpec load) {
-        return load(client.process(), load, true);
+    public Measurement load(Client client, LoadSpec load) {
+        return load(client.process(), client, load, () -> total("allocated"));
     }
 
-    /** Runs a load within a member, which answers no other questions meanwhile. */
-    public Measured loadEmbedded(int member, LoadSpec load) {
-        return load(member(member), load, false);
+    /** Runs a load within the leader, which answers no other questions meanwhile. */
+    public Measurement loadEmbedded(LoadSpec load) {
+        return load(member(leader()), client(), load, () -> Double.NaN);
     }
 
-    private Measured load(MeasuredProcess caller, LoadSpec load, boolean areMembersFree) {
-        MeasuredProcess client = areMembersFree ? caller : client().process();
-        caller.ask(load.words("load"), "begun", load.warmUp().plus(timeout));
-        Reading before = reading(client, areMembersFree);
-        caller.await("ended", load.time().plus(timeout));
-        Reading after = reading(client, areMembersFree);
-        return new Measured(LoadResult.of(caller.await("result", timeout)), after.since(before));
+    private Measurement load(MeasuredProcess caller, Client client, LoadSpec load, DoubleSupplier allocatedByMembers) {
+        caller.send(load.words("load")).await("begun", load.warmUp());
+        double allocatedBefore = allocatedByMembers.getAsDouble();
+        Costs before = costs(client);
+        caller.await("ended", load.time());
+        double allocated = allocatedByMembers.getAsDouble() - allocatedBefore;
+        Costs costs = costs(client).since(before);
+        Words result = caller.await("result");
+        return new Measurement(new Calls(result), costs, allocated + result.number("allocated"));
     }
 
-    /** Takes locks and gives them back; throws if a call fails or two clients hold the same lock. */
-    public MeasuredLocks locks(LockLoad load, Duration limit) {
-        MeasuredProcess client = client().process();
-        Reading before = reading(client, false);
-        Words result = client.ask(load.words(), "result", limit);
-        return new MeasuredLocks(result, reading(client, false).since(before));
+    /** Runs a load in rounds, until at least so many calls are done and the last round had no failures. */
+    public List<Calls> fill(LoadSpec load, long count) {
+        List<Calls> rounds = new ArrayList<>();
+        int failedCount = 0;
+        boolean hasFailed = false;
+        while (hasFailed || rounds.stream().mapToLong(Calls::doneCount).sum() < count) {
+            Calls round = load(load.lasting(FILL_ROUND)).calls();
+            rounds.add(round);
+            hasFailed = round.hasFailures() || round.doneCount() == 0;
+            if (hasFailed && ++failedCount > MAX_FAILED_ROUNDS) {
+                throw new IllegalStateException("Too many commands have failed: " + round.failure());
+            }
+        }
+        return rounds;
     }
 
-    private Reading reading(MeasuredProcess client, boolean areMembersFree) {
-        List<Words> costs = areMembersFree ? askAll("cost") : List.of();
-        return Reading.now(servers(), client.process(), sum(costs, "forces"), sum(costs, "allocated"));
+    /** Takes locks, and measures the hand-overs as calls. Throws if a call fails or two clients hold the same lock. */
+    public Measurement locks(LockLoad load) {
+        Costs before = costs(client());
+        Words result = client().process().send(load.words()).await("result", LOCKS_TIME);
+        return new Measurement(new Calls(result), costs(client()).since(before), Double.NaN);
     }
 
-    /** Negative if a member does not know its part. */
-    static long sum(List<Words> answers, String name) {
-        long[] each = answers.stream().mapToLong(answer -> answer.number(name)).toArray();
-        return each.length == 0 || Arrays.stream(each).anyMatch(one -> one < 0)
-                ? -1
-                : Arrays.stream(each).sum();
+    private Costs costs(Client client) {
+        return Costs.now(servers(), client.process().process());
     }
 
-    /** The number of initial members. */
-    public int memberCount() {
-        return spec.memberCount();
+    /**
+     * The sum of a cost of all members so far: "allocated" bytes, or requests of "hosts" or "clients". NaN if unknown.
+     */
+    public double total(String cost) {
+        return askAll(Words.of("cost?")).stream()
+                .mapToDouble(answer -> answer.number(cost) < 0 ? Double.NaN : (double) answer.number(cost))
+                .sum();
     }
 
     /** The process of a running member. */
@@ -248,9 +246,8 @@ public final class Cluster implements AutoCloseable {
 
     /** The running members and the clients. */
     public List<ChildProcess> processes() {
-        return Stream.concat(
-                        servers().stream(),
-                        clients.stream().map(client -> client.process().process()))
+        return Stream.concat(members.values().stream(), clients.stream().map(Client::process))
+                .map(MeasuredProcess::process)
                 .toList();
     }
 
@@ -259,49 +256,33 @@ public final class Cluster implements AutoCloseable {
         return processes().stream().map(ChildProcess::compilerTime).reduce(Duration.ZERO, Duration::plus);
     }
 
-    /** The peak memory of any member. */
-    public long peakMemoryBytes() {
-        return servers().stream().mapToLong(ChildProcess::peakMemoryBytes).max().orElse(0);
+    /** The peak resident memory of each running member. */
+    public List<Long> peakMemoryMib() {
+        return servers().stream().map(member -> member.peakMemoryBytes() >> 20).toList();
     }
 
-    /**
-     * The last entry that a member has applied, as its system counts.
-     *
-     * @throws IllegalStateException if the system does not report it
-     */
+    /** The last entry that a member of this library has applied. */
     public long applied(int member) {
-        long index = ask(member, "applied").number("index");
-        if (index < 0) {
-            throw new IllegalStateException(spec.system() + " does not report how far a member has applied the log");
-        }
-        return index;
+        return ask(member, "applied?").number("index");
     }
 
     /** The used heap of a member after a garbage collection. */
     public long heapBytes(int member) {
-        return ask(member, "heap").number("used");
+        return ask(member, "heap?").number("used");
     }
 
     /** The disk space of a member. Unlike the lengths of files, it includes directories and whole blocks. */
     public long diskBytes(int member) {
         String data = dataOf(member).toString();
         List<String> command = List.of("sh", "-c", "echo disk bytes=$(du -sB1 \"$0\" | cut -f1)", data);
-        try (MeasuredProcess du = MeasuredProcess.start("du", directory.resolve("du"), command)) {
-            return du.await("disk", timeout).number("bytes");
+        try (MeasuredProcess du = startProcess("du", command)) {
+            return du.await("disk").number("bytes");
         }
     }
 
-    /**
-     * The time to force a few bytes to the members' disk, in microseconds; to be measured while the members are idle.
-     */
+    /** The time to force a few bytes to the members' disk; to be measured while the members are idle. */
     public double forceMicros() {
         return DiskProbe.forceMicros(directory);
-    }
-
-    /** Kills a member, like {@code kill -9}, and waits until it has ended. */
-    public void kill(int member) {
-        member(member).close();
-        members.remove(member);
     }
 
     /** Has a member add a node that waits for that as a learner, and returns the number of learners. */
@@ -316,27 +297,19 @@ public final class Cluster implements AutoCloseable {
 
     private long operate(int member, Operation operation, String argument) {
         Words question = Words.of("operate").with("operation", operation).with("argument", argument);
-        return member(member).ask(question, "operated", OPERATION_TIMEOUT).number("answer");
+        return member(member).ask(question).number("answer");
     }
 
-    Words ask(int member, String subject) {
-        return member(member).ask(Words.of(subject + "?"), subject, timeout);
-    }
-
-    List<Words> askAll(String subject) {
-        return askAll(Words.of(subject + "?"), subject);
+    Words ask(int member, String question) {
+        return member(member).ask(Words.parse(question));
     }
 
     /** All running members work on the question at the same time. */
-    List<Words> askAll(Words question, String answer) {
-        members.values().forEach(member -> member.send(question.line()));
+    List<Words> askAll(Words question) {
+        members.values().forEach(member -> member.send(question));
         return members.values().stream()
-                .map(member -> member.await(answer, timeout))
+                .map(member -> member.answerTo(question))
                 .toList();
-    }
-
-    MeasuredProcess member(int number) {
-        return Objects.requireNonNull(members.get(number), () -> name(number) + " does not run");
     }
 
     /** The addresses of the members that were started after the initial ones. */
@@ -344,8 +317,8 @@ public final class Cluster implements AutoCloseable {
         return addresses.subList(spec.memberCount(), addresses.size());
     }
 
-    Duration timeout() {
-        return timeout;
+    private MeasuredProcess member(int number) {
+        return Objects.requireNonNull(members.get(number), () -> name(number) + " does not run");
     }
 
     private Path dataOf(int member) {

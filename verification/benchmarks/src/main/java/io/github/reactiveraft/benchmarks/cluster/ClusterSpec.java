@@ -1,6 +1,7 @@
 package io.github.reactiveraft.benchmarks.cluster;
 
 import io.github.reactiveraft.benchmarks.probe.Words;
+import io.github.reactiveraft.benchmarks.system.MemberSpec;
 import io.github.reactiveraft.processes.ChildProcess;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,67 +12,65 @@ import java.util.stream.Stream;
 /**
  * The configuration of a cluster.
  *
- * @param system the system's name
- * @param memberCount the number of members
- * @param isDurable whether commands are forced to disk before they are acknowledged
- * @param inFlight the most calls that will be under way
  * @param heap the heap of every process, as after {@code -Xmx}
  * @param javaOptions other options of every process
- * @param electionTimeout the shortest one; zero for the system's default
- * @param snapshotEntries the number of commands between snapshots; 0 for the system's default
- * @param ballastMib the additional size of the state
  * @param directory contains the cluster's temporary directory
+ * @param timeout limits each wait
+ * @param settings the arguments that all processes get; {@link MemberSpec} describes them
  */
 public record ClusterSpec(
         String system,
         int memberCount,
-        boolean isDurable,
-        int inFlight,
         String heap,
         List<String> javaOptions,
-        Duration electionTimeout,
-        long snapshotEntries,
-        int ballastMib,
-        Path directory) {
+        Path directory,
+        Duration timeout,
+        Words settings) {
 
-    /** Copies the list. */
-    public ClusterSpec {
-        javaOptions = List.copyOf(javaOptions);
+    /** The settings for a system's defaults, and this many calls under way. Only earlier releases read "durable". */
+    public static Words defaults(int inFlight) {
+        return Words.parse("defaults durable=true election=0 snapshot=0 ballast=0 inflight=" + inFlight);
     }
 
     /** Returns a copy with another {@link #memberCount}. */
     public ClusterSpec withMembers(int count) {
-        return with(count, javaOptions, snapshotEntries, ballastMib);
+        return new ClusterSpec(system, count, heap, javaOptions, directory, timeout, settings);
     }
 
     /** Returns a copy with one more of the {@link #javaOptions}. */
     public ClusterSpec withJavaOption(String option) {
         List<String> more =
                 Stream.concat(javaOptions.stream(), Stream.of(option)).toList();
-        return with(memberCount, more, snapshotEntries, ballastMib);
+        return new ClusterSpec(system, memberCount, heap, more, directory, timeout, settings);
+    }
+
+    /** Returns a copy with this shortest election timeout; 0 is the system's default. */
+    public ClusterSpec withElectionTimeout(int millis) {
+        return with(settings.with("election", millis));
+    }
+
+    /** Returns a copy whose members take a snapshot after so many commands, with so much ballast. */
+    public ClusterSpec withSnapshots(long entries, int mib) {
+        return with(settings.with("snapshot", entries).with("ballast", mib));
     }
 
     /** Returns a copy whose members take no snapshots. */
     public ClusterSpec withoutSnapshots() {
-        return with(memberCount, javaOptions, Long.MAX_VALUE, ballastMib);
+        return withSnapshots(Long.MAX_VALUE, 0);
     }
 
-    /** Returns a copy with another {@link #snapshotEntries} and {@link #ballastMib}. */
-    public ClusterSpec withSnapshots(long entries, int mib) {
-        return with(memberCount, javaOptions, entries, mib);
+    private ClusterSpec with(Words other) {
+        return new ClusterSpec(system, memberCount, heap, javaOptions, directory, timeout, other);
     }
 
-    /** The command line of a process, with further options of java. */
-    List<String> command(Class<?> main, Words arguments, String... options) {
+    /** The command line of a process, with further arguments. */
+    List<String> command(Class<?> main, List<String> addresses, String... arguments) {
         List<String> command = new ArrayList<>(javaOptions);
-        command.addAll(List.of(options));
-        command.addAll(List.of("-cp", ClassPaths.of(system), main.getName()));
-        command.addAll(List.of(arguments.line().split(" ")));
+        command.addAll(List.of("-cp", Systems.classPath(system), main.getName()));
+        command.add("system=" + Systems.nameForProbe(system));
+        command.add("addresses=" + String.join(",", addresses));
+        settings.values().forEach((name, value) -> command.add(name + "=" + value));
+        command.addAll(List.of(arguments));
         return ChildProcess.java(heap, command);
-    }
-
-    private ClusterSpec with(int members, List<String> options, long entries, int mib) {
-        return new ClusterSpec(
-                system, members, isDurable, inFlight, heap, options, electionTimeout, entries, mib, directory);
     }
 }

@@ -10,7 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 
 /** Measures the idle disk, because some machines share theirs with others. */
-public final class DiskProbe {
+final class DiskProbe {
 
     private static final int COUNT = 40;
     private static final int BYTES = 4096;
@@ -19,7 +19,7 @@ public final class DiskProbe {
     private DiskProbe() {}
 
     /** The median time to force a few bytes to disk, in microseconds. Uses a temporary file. */
-    public static double forceMicros(Path directory) {
+    static double forceMicros(Path directory) {
         double[] micros = new double[COUNT];
         try {
             Path file = Files.createTempFile(directory, "probe", "");

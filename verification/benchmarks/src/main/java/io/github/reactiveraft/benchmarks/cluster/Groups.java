@@ -1,7 +1,6 @@
 package io.github.reactiveraft.benchmarks.cluster;
 
 import io.github.reactiveraft.benchmarks.probe.Words;
-import io.github.reactiveraft.processes.Pause;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,24 +33,19 @@ public final class Groups {
 
     /** Adds groups until there are so many, and returns their names once all are led and all replicas are ready. */
     public Set<String> growTo(int count) {
-        long deadline = deadline();
         groupCount = count;
-        cluster.askAll(Words.of("open").with("count", count), "opened");
-        cluster.client().order(Words.of("create").with("count", count));
-        IntStream.range(0, HOST_COUNT).forEach(host -> awaitReplicas(host, deadline));
-        return awaitLeaders(deadline).keySet();
+        cluster.askAll(Words.of("open").with("count", count));
+        order(Words.of("create").with("count", count));
+        IntStream.range(0, HOST_COUNT).forEach(this::awaitReplicas);
+        return awaitLeaders().keySet();
     }
 
     /** Waits until every group is led, and returns the terms by group. */
     public Map<String, Long> awaitLeaders() {
-        return awaitLeaders(deadline());
-    }
-
-    private Map<String, Long> awaitLeaders(long deadline) {
         Map<String, Long> terms = new TreeMap<>();
-        awaitAll("groups are led", LEADER_POLL, deadline, () -> {
+        awaitAll("groups to be led", LEADER_POLL, () -> {
             terms.clear();
-            cluster.askAll("leaders")
+            cluster.askAll(Words.of("leaders?"))
                     .forEach(led ->
                             led.values().forEach((group, term) -> terms.merge(group, Long.valueOf(term), Math::max)));
             return terms.size();
@@ -61,80 +55,65 @@ public final class Groups {
 
     /** The groups that each running host leads. */
     public List<List<String>> ledGroups() {
-        return cluster.askAll("leaders").stream()
+        return cluster.askAll(Words.of("leaders?")).stream()
                 .map(led -> List.copyOf(led.values().keySet()))
                 .toList();
     }
 
     /** The number of ready replicas on each running host. */
     public List<Integer> replicaCounts() {
-        return cluster.askAll("replicas").stream()
-                .map(replicas -> Math.toIntExact(replicas.number("ready")))
+        return cluster.askAll(Words.of("replicas?")).stream()
+                .map(replicas -> replicas.count("ready"))
                 .toList();
-    }
-
-    /** The requests that the hosts have received from each other; negative if unknown. */
-    public long hostRequestCount() {
-        return Cluster.sum(cluster.askAll("cost"), "hosts");
-    }
-
-    /** The requests that the hosts have received from clients; negative if unknown. */
-    public long clientRequestCount() {
-        return Cluster.sum(cluster.askAll("cost"), "clients");
     }
 
     /** Resumes balancing and waits for its end, if the system balances its groups. */
     public void balance() {
-        cluster.client().order(Words.of("balance"));
+        order(Words.of("balance"));
     }
 
     /** Pauses balancing, if the system balances its groups. */
     public void pauseBalancing() {
-        cluster.client().order(Words.of("pause"));
+        order(Words.of("pause"));
     }
 
     /** Restarts a killed host, and waits until it has a ready replica of every group. */
     public void restart(int host) {
-        long deadline = deadline();
         cluster.restart(host);
-        cluster.member(host).ask(Words.of("open").with("count", groupCount), "opened", cluster.timeout());
-        awaitReplicas(host, deadline);
+        cluster.ask(host, "open count=" + groupCount);
+        awaitReplicas(host);
     }
 
     /** Adds all hosts but the initial ones, and waits for the balance. */
     public void addNewHosts() {
         String addresses = String.join(",", cluster.newAddresses());
-        cluster.client().order(Words.of("add").with("first", HOST_COUNT).with("addresses", addresses));
+        order(Words.of("add").with("first", HOST_COUNT).with("addresses", addresses));
         balance();
     }
 
     /** Drains, removes and kills all hosts but the initial ones, and waits for the balance. */
     public void removeNewHosts() {
         int count = cluster.newAddresses().size();
-        cluster.client().order(Words.of("remove").with("first", HOST_COUNT).with("count", count));
+        order(Words.of("remove").with("first", HOST_COUNT).with("count", count));
         IntStream.range(HOST_COUNT, HOST_COUNT + count).forEach(cluster::kill);
         balance();
     }
 
-    private void awaitReplicas(int host, long deadline) {
+    private void awaitReplicas(int host) {
         awaitAll(
-                "replicas of a host are ready",
+                "replicas of a host to be ready",
                 REPLICA_POLL,
-                deadline,
-                () -> cluster.ask(host, "replicas").number("ready"));
+                () -> cluster.ask(host, "replicas?").number("ready"));
     }
 
-    private void awaitAll(String what, Duration poll, long deadline, LongSupplier counter) {
-        for (long count = counter.getAsLong(); count < groupCount; count = counter.getAsLong()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new IllegalStateException("Only " + count + " of " + groupCount + " " + what + " after "
-                        + cluster.timeout().toSeconds() + " s");
-            }
-            Pause.of(poll);
-        }
+    private void awaitAll(String what, Duration poll, LongSupplier counter) {
+        cluster.await(
+                () -> groupCount + " " + what + ", but has " + counter.getAsLong(),
+                poll,
+                () -> counter.getAsLong() >= groupCount);
     }
 
-    private long deadline() {
-        return System.nanoTime() + cluster.timeout().toNanos();
+    private void order(Words order) {
+        cluster.client().process().ask(order);
     }
 }

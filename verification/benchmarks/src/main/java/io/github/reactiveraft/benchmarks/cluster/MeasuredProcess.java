@@ -19,20 +19,23 @@ final class MeasuredProcess implements AutoCloseable {
 
     private final String name;
     private final ChildProcess process;
+    private final Duration timeout;
     private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
 
-    private MeasuredProcess(String name, ChildProcess process) {
+    private MeasuredProcess(String name, ChildProcess process, Duration timeout) {
         this.name = name;
         this.process = process;
+        this.timeout = timeout;
     }
 
     /**
      * Starts the process.
      *
      * @param directory gets a file with its standard error
+     * @param timeout limits the wait for each answer
      */
-    static MeasuredProcess start(String name, Path directory, List<String> command) {
-        MeasuredProcess started = new MeasuredProcess(name, ChildProcess.startDialogue(directory, command));
+    static MeasuredProcess start(String name, Path directory, List<String> command, Duration timeout) {
+        MeasuredProcess started = new MeasuredProcess(name, ChildProcess.startDialogue(directory, command), timeout);
         Thread reader = new Thread(started::read, name + " answers");
         reader.setDaemon(true);
         reader.start();
@@ -55,27 +58,37 @@ final class MeasuredProcess implements AutoCloseable {
     }
 
     /** Sends a line; use {@link #await} for the answer. */
-    void send(String line) {
+    MeasuredProcess send(Words line) {
         try {
-            process.input().write(line + "\n");
+            process.input().write(line.line() + "\n");
             process.input().flush();
+            return this;
         } catch (IOException gone) {
             throw failed("does not accept input any more");
         }
     }
 
-    /** Sends a question and waits for the answer, which begins with this word. */
-    Words ask(Words question, String first, Duration timeout) {
-        send(question.line());
-        return await(first, timeout);
+    Words ask(Words question) {
+        return send(question).answerTo(question);
+    }
+
+    /** Waits for an answer that begins with the same word as its question, but without a question mark. */
+    Words answerTo(Words question) {
+        return await(question.first().replace("?", ""));
     }
 
     /** Waits for a line that begins with this word. */
-    Words await(String first, Duration timeout) {
+    Words await(String first) {
+        return await(first, Duration.ZERO);
+    }
+
+    /** Likewise, for a line that is expected only after some time. */
+    Words await(String first, Duration expected) {
+        Duration limit = timeout.plus(expected);
         try {
-            String line = answers.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            String line = answers.poll(limit.toNanos(), TimeUnit.NANOSECONDS);
             if (line == null) {
-                throw failed("did not answer '" + first + "' within " + timeout);
+                throw failed("did not answer '" + first + "' within " + limit);
             }
             if (line.equals(END)) {
                 answers.add(END);

@@ -4,8 +4,8 @@ import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.Chunks;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.StateMachine;
-import io.github.reactiveraft.benchmarks.system.Ballast;
 import java.nio.ByteBuffer;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.LongAdder;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -15,24 +15,31 @@ import reactor.core.publisher.Mono;
 public final class BallastCounter implements StateMachine<byte[], Long, Long> {
 
     private static final Codec<byte[]> COMMANDS = Codec.of(byte[]::clone, BallastCounter::withoutBallast);
+    private static final byte[] BALLAST = randomMib();
 
     private final boolean isEmitting;
-    private final Ballast ballast;
+    private final int ballastMib;
     private final LongAdder restored = new LongAdder();
     private long sum;
 
     /** Starts at 0 and emits no changes. */
     public BallastCounter() {
-        this(false, new Ballast(0));
+        this(false, 0);
     }
 
     /**
      * @param isEmitting whether watchers get each new sum
-     * @param ballast additional bytes in each snapshot
+     * @param ballastMib how often the same incompressible MiB follows the sum in each snapshot
      */
-    BallastCounter(boolean isEmitting, Ballast ballast) {
+    BallastCounter(boolean isEmitting, int ballastMib) {
         this.isEmitting = isEmitting;
-        this.ballast = ballast;
+        this.ballastMib = ballastMib;
+    }
+
+    private static byte[] randomMib() {
+        byte[] bytes = new byte[1 << 20];
+        new SplittableRandom(1).nextBytes(bytes);
+        return bytes;
     }
 
     private static byte[] withoutBallast(ByteBuffer command) {
@@ -63,8 +70,7 @@ public final class BallastCounter implements StateMachine<byte[], Long, Long> {
     @Override
     public Publisher<ByteBuffer> snapshot() {
         return Flux.concat(
-                Chunks.of(Codec.int64().encode(sum)),
-                Flux.range(0, ballast.mib()).map(any -> ByteBuffer.wrap(ballast.piece())));
+                Chunks.of(Codec.int64().encode(sum)), Flux.range(0, ballastMib).map(any -> ByteBuffer.wrap(BALLAST)));
     }
 
     @Override

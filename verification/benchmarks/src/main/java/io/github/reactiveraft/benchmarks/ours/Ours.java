@@ -13,22 +13,16 @@ import io.github.reactiveraft.benchmarks.system.MeasuredSystem;
 import io.github.reactiveraft.benchmarks.system.MemberSpec;
 import io.github.reactiveraft.benchmarks.system.RunningMember;
 import io.github.reactiveraft.core.RaftServer;
-import io.github.reactiveraft.core.storage.Disk;
-import io.github.reactiveraft.core.storage.MemoryStorage;
-import io.github.reactiveraft.core.storage.RaftStorage;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import io.github.reactiveraft.transport.rsocket.Tls;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /** This library with its defaults, except where the measurement needs other settings. */
-public class Ours implements MeasuredSystem {
+class Ours implements MeasuredSystem<RunningMember, Caller> {
 
     /** The certificates for runs with TLS must name it. */
     static final String CLUSTER = "tally";
@@ -44,38 +38,26 @@ public class Ours implements MeasuredSystem {
 
     private static final int HEARTBEATS_IN_ELECTION_TIMEOUT = 5;
 
-    /** Made by the service loader. */
-    public Ours() {}
-
-    @Override
-    public String name() {
-        return "ours";
-    }
-
     @Override
     public RunningMember serve(MemberSpec member) {
-        BallastCounter machine = new BallastCounter(Boolean.getBoolean(CHANGES), member.ballast());
-        return serve(member, machine, node -> new ReactiveCaller(node, () -> node), machine::restoredBytes);
+        BallastCounter machine = new BallastCounter(Boolean.getBoolean(CHANGES), member.ballastMib());
+        RaftNode<byte[], Long, Long> node = start(member, machine);
+        return new OursMember(node, new ReactiveCaller(node), machine::restoredBytes);
     }
 
     /** Runs another state machine with the same settings. */
-    final <C, Q, R> RunningMember serve(
-            MemberSpec member,
-            StateMachine<C, Q, R> machine,
-            Function<RaftClient<C, Q, R>, Caller> embedded,
-            LongSupplier restoredBytes) {
-        LongAdder forces = new LongAdder();
+    final RunningMember serve(MemberSpec member, StateMachine<?, ?, ?> machine) {
+        return new OursMember(start(member, machine), null, () -> -1);
+    }
+
+    private <C, Q, R> RaftNode<C, Q, R> start(MemberSpec member, StateMachine<C, Q, R> machine) {
         RSocketRaftTransport plain = transport(member);
-        RSocketRaftTransport transport =
-                tls(name(member.number())).map(plain::tls).orElse(plain);
-        RaftServer<C, Q, R> server =
-                RaftServer.of(machine, settings(member)).transport(transport).warmUp(!Boolean.getBoolean(NO_WARM_UP));
-        Disk disk = new CountingDisk(Disk.in(member.directory()), forces);
-        RaftNode<C, Q, R> node = Objects.requireNonNull(
-                server.storage(member.isDurable() ? RaftStorage.on(disk).log() : new MemoryStorage())
-                        .start()
-                        .block());
-        return new OursMember(node, () -> embedded.apply(node), restoredBytes, transport, forces);
+        return Objects.requireNonNull(RaftServer.of(machine, settings(member))
+                .transport(tls(name(member.number())).map(plain::tls).orElse(plain))
+                .directory(member.directory())
+                .warmUp(!Boolean.getBoolean(NO_WARM_UP))
+                .start()
+                .block());
     }
 
     /** The files of a member or client, if connections are secured. */
@@ -107,8 +89,7 @@ public class Ours implements MeasuredSystem {
     }
 
     static RSocketRaftTransport transport(MemberSpec member) {
-        RSocketRaftTransport transport =
-                RSocketRaftTransport.listening(member.addresses().get(member.number()));
+        RSocketRaftTransport transport = RSocketRaftTransport.listening(member.address());
         for (int i = 0; i < member.addresses().size(); i++) {
             if (i != member.number()) {
                 transport = transport.peer(name(i), member.addresses().get(i));
@@ -123,19 +104,15 @@ public class Ours implements MeasuredSystem {
 
     @Override
     public Caller connect(ClientSpec client) {
-        RSocketRaftClient<byte[], Long, Long> described = describe(client, new BallastCounter());
-        return new ReactiveCaller(connect(described), () -> connect(described.readsFromFollowers()));
+        return new ReactiveCaller(connect(client, new BallastCounter()));
     }
 
-    final <C, Q, R> RSocketRaftClient<C, Q, R> describe(ClientSpec client, Codecs<C, Q, R> codecs) {
+    final <C, Q, R> RaftClient<C, Q, R> connect(ClientSpec client, Codecs<C, Q, R> codecs) {
         RaftLimits usual = RaftLimits.defaults();
         RSocketRaftClient<C, Q, R> plain = RSocketRaftClient.of(codecs, CLUSTER)
                 .seeds(client.addresses().toArray(String[]::new))
                 .pending(Math.max(client.inFlight(), usual.pendingCount()), usual.pendingBytes());
-        return tls("admin").map(plain::tls).orElse(plain);
-    }
-
-    static <C, Q, R> RaftClient<C, Q, R> connect(RSocketRaftClient<C, Q, R> described) {
-        return Objects.requireNonNull(described.connect().block());
+        return Objects.requireNonNull(
+                tls("admin").map(plain::tls).orElse(plain).connect().block());
     }
 }

@@ -6,38 +6,27 @@ import io.github.reactiveraft.benchmarks.system.Caller;
 import io.github.reactiveraft.benchmarks.system.Operation;
 import io.github.reactiveraft.benchmarks.system.RunningMember;
 import io.github.reactiveraft.micrometer.RaftMetrics;
-import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.Objects;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A running member of this library. For one thread at a time. */
 final class OursMember implements RunningMember {
 
     private final RaftNode<?, ?, ?> node;
-    private final Supplier<Caller> embedded;
+    private final @Nullable Caller embedded;
     private final LongSupplier restoredBytes;
-    private final RSocketRaftTransport transport;
-    private final LongAdder forces;
     private @Nullable Metrics metrics;
 
     private record Metrics(RaftMetrics binder, PrometheusMeterRegistry registry) {}
 
-    OursMember(
-            RaftNode<?, ?, ?> node,
-            Supplier<Caller> embedded,
-            LongSupplier restoredBytes,
-            RSocketRaftTransport transport,
-            LongAdder forces) {
+    /** @param embedded null if only remote clients are measured */
+    OursMember(RaftNode<?, ?, ?> node, @Nullable Caller embedded, LongSupplier restoredBytes) {
         this.node = node;
         this.embedded = embedded;
         this.restoredBytes = restoredBytes;
-        this.transport = transport;
-        this.forces = forces;
     }
 
     @Override
@@ -46,18 +35,8 @@ final class OursMember implements RunningMember {
     }
 
     @Override
-    public long applied() {
-        return node.status().lastApplied();
-    }
-
-    @Override
     public Caller embedded() {
-        return embedded.get();
-    }
-
-    @Override
-    public long forceCount() {
-        return forces.sum();
+        return embedded == null ? RunningMember.super.embedded() : embedded;
     }
 
     @Override
@@ -66,8 +45,7 @@ final class OursMember implements RunningMember {
             case SNAPSHOT -> Objects.requireNonNull(node.admin().takeSnapshot().block());
             case RESTORED_BYTES -> restoredBytes.getAsLong();
             case ADD_LEARNER -> addLearner(argument);
-            case CERTIFICATE_EXPIRY ->
-                transport.security().certificateExpiry().orElseThrow().getEpochSecond();
+            case APPLIED -> node.status().lastApplied();
             case SCRAPE -> scrape();
             case END_METRICS -> endMetrics();
             case TERM -> node.status().term();

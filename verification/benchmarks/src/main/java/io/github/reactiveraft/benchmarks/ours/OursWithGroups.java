@@ -1,7 +1,6 @@
 package io.github.reactiveraft.benchmarks.ours;
 
 import io.github.reactiveraft.api.NodeId;
-import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.host.GroupSpec;
@@ -9,11 +8,11 @@ import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.LocalReplica;
 import io.github.reactiveraft.api.host.RaftHost;
+import io.github.reactiveraft.benchmarks.system.Caller;
 import io.github.reactiveraft.benchmarks.system.ClientSpec;
-import io.github.reactiveraft.benchmarks.system.Completion;
 import io.github.reactiveraft.benchmarks.system.GroupClient;
 import io.github.reactiveraft.benchmarks.system.GroupHost;
-import io.github.reactiveraft.benchmarks.system.GroupSystem;
+import io.github.reactiveraft.benchmarks.system.MeasuredSystem;
 import io.github.reactiveraft.benchmarks.system.MemberSpec;
 import io.github.reactiveraft.core.HostServer;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
@@ -23,25 +22,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import reactor.core.publisher.Flux;
 
 /** This library's hosts, with their defaults. */
-public final class OursWithGroups implements GroupSystem {
+final class OursWithGroups implements MeasuredSystem<GroupHost, GroupClient> {
 
     private static final String KIND = "counter";
 
-    /** Made by the service loader. */
-    public OursWithGroups() {}
-
     @Override
-    public String name() {
-        return "ours";
-    }
-
-    @Override
-    public GroupHost serve(MemberSpec member, int inFlight) {
+    public GroupHost serve(MemberSpec member) {
         RequestCounter requests = new RequestCounter();
         RaftHost host = Objects.requireNonNull(HostServer.of(Ours.settings(member))
                 .kind(KIND, group -> new BallastCounter())
@@ -116,9 +106,8 @@ public final class OursWithGroups implements GroupSystem {
         }
 
         @Override
-        public BiConsumer<byte[], Completion> writer(String group) {
-            RaftClient<byte[], Long, Long> client = hosts.group(group, new BallastCounter());
-            return new ReactiveCaller(client, () -> client)::write;
+        public Caller caller(String group) {
+            return new ReactiveCaller(hosts.group(group, new BallastCounter()));
         }
 
         @Override

@@ -5,15 +5,7 @@ import io.github.reactiveraft.rocksdb.RocksDbStore;
 import io.github.reactiveraft.tables.ServiceMessage;
 
 /** The same key-value store with its rows in RocksDB. */
-public final class OursWithRocksDb extends OursWithTables {
-
-    /** Made by the service loader. */
-    public OursWithRocksDb() {}
-
-    @Override
-    public String name() {
-        return "tables-rocksdb";
-    }
+final class OursWithRocksDb extends OursWithTables {
 
     @Override
     StateMachine<ServiceMessage, ServiceMessage, ServiceMessage> machine() {

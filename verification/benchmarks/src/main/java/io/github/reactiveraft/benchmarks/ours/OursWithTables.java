@@ -1,8 +1,6 @@
 package io.github.reactiveraft.benchmarks.ours;
 
 import io.github.reactiveraft.api.RaftClient;
-import io.github.reactiveraft.api.RaftNode;
-import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.benchmarks.system.Caller;
 import io.github.reactiveraft.benchmarks.system.ClientSpec;
@@ -10,17 +8,15 @@ import io.github.reactiveraft.benchmarks.system.Completion;
 import io.github.reactiveraft.benchmarks.system.MemberSpec;
 import io.github.reactiveraft.benchmarks.system.RowCaller;
 import io.github.reactiveraft.benchmarks.system.RunningMember;
-import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Query;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.Table;
-import java.util.Objects;
 
-/** A key-value store as a {@link Service}, with the default settings. It always syncs its log. */
-public class OursWithTables extends Ours {
+/** A key-value store as a {@link Service}, with the default settings. */
+class OursWithTables extends Ours {
 
     private static final Table<String, String> ROWS = Table.of("rows", String.class, String.class);
 
@@ -38,53 +34,25 @@ public class OursWithTables extends Ours {
 
     record Get(String key) implements Query<String> {}
 
-    /** Made by the service loader. */
-    public OursWithTables() {}
-
-    @Override
-    public String name() {
-        return "tables-heap";
-    }
-
     StateMachine<ServiceMessage, ServiceMessage, ServiceMessage> machine() {
         return SERVICE.machine();
     }
 
-    /** Syncs are not counted: a disk that counts them would get copies of a checkpoint's files instead of links. */
     @Override
     public RunningMember serve(MemberSpec member) {
-        return new Member(Objects.requireNonNull(RaftServer.of(machine(), settings(member))
-                .transport(transport(member))
-                .directory(member.directory())
-                .start()
-                .block()));
+        return serve(member, machine());
     }
 
     @Override
     public Caller connect(ClientSpec client) {
-        return new TableCaller(connect(describe(client, ServiceMessage.codecs())));
-    }
-
-    private record Member(RaftNode<ServiceMessage, ServiceMessage, ServiceMessage> node) implements RunningMember {
-
-        @Override
-        public boolean isLeader() {
-            return node.status().role() == Role.LEADER;
-        }
-
-        @Override
-        public Caller embedded() {
-            return new TableCaller(node);
-        }
+        return new TableCaller(connect(client, ServiceMessage.codecs()));
     }
 
     private static final class TableCaller extends RowCaller {
 
-        private final RaftClient<?, ?, ?> raft;
         private final ServiceClient service;
 
         TableCaller(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> raft) {
-            this.raft = raft;
             this.service = ServiceClient.of(raft);
         }
 
@@ -98,11 +66,6 @@ public class OursWithTables extends Ours {
             service.read(new Get(key))
                     .map(value -> (long) value.length())
                     .subscribe(new ReactiveCaller.Call(completion));
-        }
-
-        @Override
-        public void close() {
-            raft.close().subscribe();
         }
     }
 }

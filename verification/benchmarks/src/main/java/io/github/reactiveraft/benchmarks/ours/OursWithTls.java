@@ -5,15 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** This library with mutual TLS on all connections. */
-public final class OursWithTls extends Ours {
-
-    /** Made by the service loader. */
-    public OursWithTls() {}
-
-    @Override
-    public String name() {
-        return "ours-tls";
-    }
+final class OursWithTls extends Ours {
 
     @Override
     Optional<Tls> tls(String owner) {

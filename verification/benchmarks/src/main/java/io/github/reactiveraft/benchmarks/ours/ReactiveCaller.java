@@ -3,14 +3,10 @@ package io.github.reactiveraft.benchmarks.ours;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.benchmarks.system.Caller;
 import io.github.reactiveraft.benchmarks.system.Completion;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscription;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.CoreSubscriber;
-import reactor.core.Disposable;
-import reactor.core.Disposables;
 
 /** Calls a node or a remote client. */
 final class ReactiveCaller implements Caller {
@@ -18,14 +14,9 @@ final class ReactiveCaller implements Caller {
     private static final Logger LOG = LoggerFactory.getLogger(ReactiveCaller.class);
 
     private final RaftClient<byte[], Long, Long> client;
-    private final Supplier<RaftClient<byte[], Long, Long>> spreading;
-    private volatile @Nullable RaftClient<byte[], Long, Long> spread;
-    private final Disposable.Composite watches = Disposables.composite();
 
-    /** @param spreading creates a client whose reads any member answers, at the first of them */
-    ReactiveCaller(RaftClient<byte[], Long, Long> client, Supplier<RaftClient<byte[], Long, Long>> spreading) {
+    ReactiveCaller(RaftClient<byte[], Long, Long> client) {
         this.client = client;
-        this.spreading = spreading;
     }
 
     @Override
@@ -39,33 +30,8 @@ final class ReactiveCaller implements Caller {
     }
 
     @Override
-    public void readFromFollower(Completion completion) {
-        RaftClient<byte[], Long, Long> connected = spread;
-        (connected == null ? connectSpread() : connected).read(0L).subscribe(new Call(completion));
-    }
-
-    private synchronized RaftClient<byte[], Long, Long> connectSpread() {
-        RaftClient<byte[], Long, Long> connected = spread;
-        if (connected == null) {
-            connected = spreading.get();
-            spread = connected;
-        }
-        return connected;
-    }
-
-    @Override
     public void watch() {
-        watches.add(client.watch().subscribe(change -> {}, end -> LOG.warn("A watch has ended: {}", end.getMessage())));
-    }
-
-    @Override
-    public void close() {
-        watches.dispose();
-        client.close().subscribe();
-        RaftClient<byte[], Long, Long> connected = spread;
-        if (connected != null) {
-            connected.close().subscribe();
-        }
+        client.watch().subscribe(change -> {}, end -> LOG.warn("A watch has ended: {}", end.getMessage()));
     }
 
     /** One call. */

@@ -1,6 +1,5 @@
 package io.github.reactiveraft.benchmarks.ours;
 
-import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.benchmarks.system.Caller;
 import io.github.reactiveraft.benchmarks.system.ClientSpec;
 import io.github.reactiveraft.benchmarks.system.MemberSpec;
@@ -12,7 +11,7 @@ import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.Table;
 
 /** Books seats with a {@link Service}. */
-public final class SeatsAsService extends Ours {
+final class SeatsAsService extends Ours {
 
     private static final Table<Seats.Key, Seats.Seat> SEATS = Table.of("seats", Seats.Key.class, Seats.Seat.class);
 
@@ -28,25 +27,13 @@ public final class SeatsAsService extends Ours {
             })
             .build();
 
-    /** Made by the service loader. */
-    public SeatsAsService() {}
-
-    @Override
-    public String name() {
-        return "service";
-    }
-
     @Override
     public RunningMember serve(MemberSpec member) {
-        return serve(member, SERVICE.machine(), SeatsAsService::caller, SeatsCaller.RESTORED_BYTES);
+        return serve(member, SERVICE.machine());
     }
 
     @Override
     public Caller connect(ClientSpec client) {
-        return caller(connect(describe(client, ServiceMessage.codecs())));
-    }
-
-    private static Caller caller(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> raft) {
-        return new SeatsCaller(raft, ServiceClient.of(raft)::submit);
+        return new SeatsCaller(ServiceClient.of(connect(client, ServiceMessage.codecs()))::submit);
     }
 }

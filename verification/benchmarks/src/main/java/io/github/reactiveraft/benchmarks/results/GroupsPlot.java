@@ -28,6 +28,11 @@ public final class GroupsPlot {
         systems.computeIfAbsent(system, any -> new TreeMap<>()).put(groups, Math.max(1, perSecond));
     }
 
+    /** Whether it has no point. */
+    public boolean isEmpty() {
+        return systems.isEmpty();
+    }
+
     /** The image; there must be a point. */
     public String svg() {
         SortedSet<Integer> groups = new TreeSet<>();

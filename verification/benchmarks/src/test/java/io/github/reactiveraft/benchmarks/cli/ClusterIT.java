@@ -2,7 +2,6 @@ package io.github.reactiveraft.benchmarks.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.reactiveraft.benchmarks.results.Sample;
 import io.github.reactiveraft.processes.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,15 +44,15 @@ class ClusterIT {
         }
 
         assertThat(Files.readAllLines(directory.resolve("out.txt")))
-                .map(line -> JsonMapper.shared().readValue(line, Sample.class))
+                .map(line -> JsonMapper.shared().readTree(line))
                 .hasSize(2)
                 .allSatisfy(sample -> {
-                    assertThat(sample.opsPerSecond()).isPositive();
-                    assertThat(sample.failures()).isZero();
-                    assertThat(sample.serverCpuMicros()).isPositive();
-                    assertThat(sample.forces()).isNotNull();
-                    assertThat(sample.threads().sleeps()).isPositive();
-                    assertThat(sample.threads().threadCpuMicros().keySet())
+                    assertThat(sample.get("opsPerSecond").doubleValue()).isPositive();
+                    assertThat(sample.get("failedCount").longValue()).isZero();
+                    assertThat(sample.get("serverCpuMicros").doubleValue()).isPositive();
+                    assertThat(sample.get("allocatedBytes").doubleValue()).isPositive();
+                    assertThat(sample.get("sleeps").doubleValue()).isPositive();
+                    assertThat(sample.get("threadCpuMicros").propertyNames())
                             .anyMatch(kind -> kind.startsWith("member raft-"));
                 });
         assertThat(data).isEmptyDirectory();

@@ -9,7 +9,7 @@ class ColdStartTest {
 
     @Test
     void warmUpEndsWithTheFirstStepThatHasNinetyPercentOfTheSteadyThroughput() {
-        List<Long> rates = List.of(10L, 89L, 90L, 40L, 80L, 120L, 100L, 100L);
+        List<Double> rates = List.of(10.0, 89.0, 90.0, 40.0, 80.0, 120.0, 100.0, 100.0);
 
         assertThat(ColdStartCommand.secondsToNinetyPercent(rates, 100)).isEqualTo(15);
     }

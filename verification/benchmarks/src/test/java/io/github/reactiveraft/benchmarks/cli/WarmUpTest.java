@@ -2,8 +2,6 @@ package io.github.reactiveraft.benchmarks.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,15 +22,17 @@ class WarmUpTest {
         "20, 0, 70, 20, false"
     })
     void lastsUntilTheCompilersAreIdle(int least, int most, int compiledAt, int expected, boolean isWarned) {
-        StringWriter said = new StringWriter();
+        StringBuilder said = new StringBuilder();
+        WarmUp warmUp = new WarmUp();
+        warmUp.leastSeconds = least;
+        warmUp.mostSeconds = most;
 
-        new WarmUp(Duration.ofSeconds(least), Duration.ofSeconds(most))
-                .run(
-                        "ours",
-                        time -> loaded = loaded.plus(time),
-                        () -> Duration.ofSeconds(Math.min(loaded.toSeconds(), compiledAt))
-                                .dividedBy(2),
-                        new Progress(new PrintWriter(said)));
+        warmUp.run(
+                "ours",
+                time -> loaded = loaded.plus(time),
+                () -> Duration.ofSeconds(Math.min(loaded.toSeconds(), compiledAt))
+                        .dividedBy(2),
+                said::append);
 
         assertThat(loaded).hasSeconds(expected);
         assertThat(said.toString().contains("raise --max-warmup")).isEqualTo(isWarned);

@@ -84,11 +84,7 @@ final class ClosedLoop implements Loop {
                 slots.countDown();
                 return;
             }
-            try {
-                spec.mode().call(caller, command, this);
-            } catch (RuntimeException refused) {
-                failed(refused);
-            }
+            spec.call(caller, command, this);
         }
 
         @Override

@@ -23,6 +23,10 @@ final class Dialogue {
         Words answer(Words question) throws Exception;
     }
 
+    interface Order {
+        void execute(Words order) throws Exception;
+    }
+
     /** @param errors gets the stack traces of failed questions */
     Dialogue(PrintStream answers, PrintStream errors) {
         this.answers = answers;
@@ -32,6 +36,14 @@ final class Dialogue {
     Dialogue on(String first, Question question) {
         questions.put(first, question);
         return this;
+    }
+
+    /** An order is answered with its own first word when it is done. */
+    Dialogue onOrder(String first, Order order) {
+        return on(first, words -> {
+            order.execute(words);
+            return Words.of(first);
+        });
     }
 
     /** Sends a line that is not an answer. */

@@ -12,7 +12,7 @@ import java.time.Duration;
  */
 public record LockLoad(int clients, int names, int locks, Duration hold) {
 
-    /** The question that makes a {@link LockMain} run it. */
+    /** The question that makes a {@link LoadMain} run it. */
     public Words words() {
         return Words.of("locks")
                 .with("clients", clients)
@@ -23,9 +23,6 @@ public record LockLoad(int clients, int names, int locks, Duration hold) {
 
     static LockLoad of(Words words) {
         return new LockLoad(
-                Math.toIntExact(words.number("clients")),
-                Math.toIntExact(words.number("names")),
-                Math.toIntExact(words.number("locks")),
-                Duration.parse(words.text("hold")));
+                words.count("clients"), words.count("names"), words.count("locks"), Duration.parse(words.text("hold")));
     }
 }

@@ -7,8 +7,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
-import org.HdrHistogram.ConcurrentHistogram;
-import org.HdrHistogram.Histogram;
 
 /**
  * Runs one {@link LockLoad}, and checks that no lock has two holders. A client counts as the holder from the answer to
@@ -22,7 +20,7 @@ final class LockRun {
     private final Executor afterHold;
     private final List<Observed> locks;
     private final AtomicInteger left;
-    private final Histogram handOvers = new ConcurrentHistogram(3);
+    private final Latencies handOvers = new Latencies();
     private final CompletableFuture<Long> endedAt = new CompletableFuture<>();
 
     /** @param afterHold runs each task when the load's time to hold has passed */
@@ -36,17 +34,13 @@ final class LockRun {
         this.left = new AtomicInteger(load.locks());
     }
 
-    /** Completes with the result, whose times are nanoseconds; fails at the first failed call or second holder. */
+    /** Completes with the time and the hand-overs; fails at the first failed call or second holder. */
     CompletableFuture<Words> start(List<LockClient> clients) {
         long begunAt = nanos.getAsLong();
         for (int i = 0; i < load.clients(); i++) {
             take(clients.get(i), i);
         }
-        return endedAt.thenApply(end -> Words.of("result")
-                .with("nanos", end - begunAt)
-                .with("handovers", handOvers.getTotalCount())
-                .with("p50", handOvers.getValueAtPercentile(50))
-                .with("p99", handOvers.getValueAtPercentile(99)));
+        return endedAt.thenApply(end -> handOvers.result(end - begunAt));
     }
 
     private void take(LockClient client, int turn) {
@@ -94,7 +88,7 @@ final class LockRun {
             }
             isHeld = true;
             if (askedAt < releasedAt) {
-                handOvers.recordValue(nanos.getAsLong() - releasedAt);
+                handOvers.done(nanos.getAsLong() - releasedAt);
             }
         }
 

@@ -19,4 +19,10 @@ interface Loop {
 
     /** The number of calls under way. */
     int inFlightCount();
+
+    /** Stops, waits for the calls under way, and returns the number of those that have not ended in time. */
+    default int end(Duration atMost) throws InterruptedException {
+        stop();
+        return awaitEnd(atMost) ? 0 : inFlightCount();
+    }
 }

@@ -1,83 +1,81 @@
 package io.github.reactiveraft.benchmarks.probe;
 
-import io.github.reactiveraft.benchmarks.system.Ballast;
-import io.github.reactiveraft.benchmarks.system.Caller;
-import io.github.reactiveraft.benchmarks.system.LockSystem;
-import io.github.reactiveraft.benchmarks.system.MeasuredSystem;
+import io.github.reactiveraft.benchmarks.system.Allocation;
+import io.github.reactiveraft.benchmarks.system.GroupHost;
 import io.github.reactiveraft.benchmarks.system.MemberSpec;
 import io.github.reactiveraft.benchmarks.system.Operation;
 import io.github.reactiveraft.benchmarks.system.RunningMember;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.HashMap;
+import java.util.Map;
 
-/** A process with one member; its arguments are those of {@link #arguments}. */
+/** A process with one member, or with one host of many groups. */
 public final class MemberMain extends ProbeMain {
 
-    private final RunningMember member;
-    private @Nullable Caller embedded;
-
     private MemberMain(Words arguments) throws Exception {
-        this.member = system(arguments.text("system"), List.of(MeasuredSystem.class, LockSystem.class))
-                .serve(spec(arguments));
+        super(arguments);
+        Object served = system.serve(new MemberSpec(
+                arguments.count("number"),
+                arguments.list("addresses"),
+                Path.of(arguments.text("directory")),
+                arguments.count("inflight"),
+                Duration.ofMillis(arguments.number("election")),
+                arguments.number("snapshot"),
+                arguments.count("ballast")));
+        dialogue.on("heap?", question -> heap());
+        if (served instanceof GroupHost host) {
+            answerFor(host);
+        } else {
+            answerFor((RunningMember) served);
+        }
     }
 
     /** Starts the member, and answers questions until the input ends. */
     public static void main(String[] arguments) throws Exception {
-        new MemberMain(Words.arguments(arguments)).answer();
+        new MemberMain(Words.arguments(arguments)).converse();
     }
 
-    /** The arguments of such a process. */
-    public static Words arguments(String system, MemberSpec member) {
-        return Words.of("")
-                .with("system", system)
-                .with("number", member.number())
-                .with("addresses", String.join(",", member.addresses()))
-                .with("directory", member.directory())
-                .with("durable", member.isDurable())
-                .with("election", member.electionTimeout().toMillis())
-                .with("snapshot", member.snapshotEntries())
-                .with("ballast", member.ballast().mib());
+    private void answerFor(RunningMember member) {
+        dialogue.on("leader?", question -> Words.of("leader").with("is", member.isLeader()))
+                .on("applied?", question -> Words.of("applied").with("index", member.operate(Operation.APPLIED, "")))
+                .on("cost?", question -> Words.of("cost").with("allocated", member.allocatedBytes()))
+                .on("operate", question -> operate(member, question))
+                .on("load", question -> load(member.embedded(), question));
     }
 
-    static MemberSpec spec(Words words) {
-        return new MemberSpec(
-                Math.toIntExact(words.number("number")),
-                List.of(words.text("addresses").split(",")),
-                Path.of(words.text("directory")),
-                Boolean.parseBoolean(words.text("durable")),
-                Duration.ofMillis(words.number("election")),
-                words.number("snapshot"),
-                new Ballast(Math.toIntExact(words.number("ballast"))));
+    private void answerFor(GroupHost host) {
+        dialogue.onOrder("open", order -> host.open(order.count("count")))
+                .on("leaders?", question -> leaders(host))
+                .on("replicas?", question -> Words.of("replicas").with("ready", host.readyCount()))
+                .on("cost?", question -> cost(host));
     }
 
-    private void answer() throws Exception {
-        dialogue()
-                .on("leader?", question -> Words.of("leader").with("is", member.isLeader()))
-                .on("applied?", question -> Words.of("applied").with("index", member.applied()))
-                .on("cost?", question -> cost())
-                .on("heap?", question -> heap())
-                .on("operate", this::operate)
-                .on("load", question -> load(embedded(), question));
-        converse();
-    }
-
-    private Words operate(Words question) {
+    private static Words operate(RunningMember member, Words question) {
         Operation operation = Operation.valueOf(question.text("operation"));
-        return Words.of("operated").with("answer", member.operate(operation, question.text("argument")));
+        return Words.of("operate").with("answer", member.operate(operation, question.text("argument")));
     }
 
-    private Words cost() {
-        return Words.of("cost").with("forces", member.forceCount()).with("allocated", member.allocatedBytes());
+    private static Words leaders(GroupHost host) throws IOException {
+        Map<String, String> terms = new HashMap<>();
+        host.leaderTerms().forEach((group, term) -> terms.put(group, term.toString()));
+        return new Words("leaders", terms);
     }
 
-    private Caller embedded() {
-        Caller caller = embedded;
-        if (caller == null) {
-            caller = member.embedded();
-            embedded = caller;
-        }
-        return caller;
+    private static Words cost(GroupHost host) {
+        return Words.of("cost")
+                .with("allocated", Allocation.bytes())
+                .with("hosts", host.hostRequestCount())
+                .with("clients", host.clientRequestCount());
+    }
+
+    private static Words heap() {
+        System.gc();
+        return Words.of("heap")
+                .with(
+                        "used",
+                        ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
     }
 }

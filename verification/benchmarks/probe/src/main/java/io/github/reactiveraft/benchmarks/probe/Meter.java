@@ -1,22 +1,17 @@
 package io.github.reactiveraft.benchmarks.probe;
 
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
-import org.HdrHistogram.AtomicHistogram;
-import org.HdrHistogram.Histogram;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the calls that end, and records their durations while {@link #measure} is on. For any thread. */
 final class Meter {
 
-    private static final long LONGEST = TimeUnit.MINUTES.toNanos(10);
-    private static final int DIGITS = 3;
-
-    private final AtomicHistogram latencies = new AtomicHistogram(LONGEST, DIGITS);
+    private final Latencies measured = new Latencies();
     private final LongAdder ended = new LongAdder();
-    private final LongAdder failures = new LongAdder();
     private final AtomicReference<@Nullable Throwable> firstFailure = new AtomicReference<>();
     private volatile boolean isMeasuring;
     private volatile @Nullable Awaited awaited;
@@ -25,14 +20,17 @@ final class Meter {
     /** Waits for the first completed call that began after a given time. */
     private record Awaited(long after, CompletableFuture<Long> doneAt) {}
 
+    /** The calls that were due in a span of time, whenever they end. */
+    private record Window(long openedAt, long nanos, Latencies calls) {}
+
     void done(long begunAt, long now) {
         ended.increment();
         if (isMeasuring) {
-            latencies.recordValue(Math.max(0, Math.min(now - begunAt, LONGEST)));
+            measured.done(now - begunAt);
         }
         Window open = window;
-        if (open != null) {
-            open.done(begunAt, now);
+        if (open != null && begunAt - open.openedAt >= 0 && begunAt - open.openedAt < open.nanos) {
+            open.calls.done(now - begunAt);
         }
         Awaited current = awaited;
         if (current != null && begunAt - current.after > 0) {
@@ -45,22 +43,34 @@ final class Meter {
         firstFailure.compareAndSet(null, cause);
         Window open = window;
         if (open != null) {
-            open.failed();
+            open.calls.failed();
         }
         if (isMeasuring) {
-            failures.increment();
+            measured.failed();
         }
-    }
-
-    /** Opens a window, which replaces the one before. */
-    Window open(long now) {
-        Window opened = new Window(now);
-        window = opened;
-        return opened;
     }
 
     void measure(boolean isOn) {
         isMeasuring = isOn;
+    }
+
+    /** The measured calls and the first failure; to be read when no call is under way. */
+    Words result(long nanos) {
+        return measured.result(nanos)
+                .with("why", Objects.toString(firstFailure.get(), "").replaceAll("[\\s=]+", "_"));
+    }
+
+    /** Opens a window, which replaces the one before. */
+    void open(long now) {
+        window = new Window(now, Long.MAX_VALUE, new Latencies());
+    }
+
+    /** Closes the window. Its result is to be read when the calls that were due in it have ended. */
+    Supplier<Words> close(long now) {
+        Window open = Objects.requireNonNull(window, "No window is open");
+        Window closed = new Window(open.openedAt, now - open.openedAt, open.calls);
+        window = closed;
+        return () -> closed.calls.result(closed.nanos);
     }
 
     /** The time at which the first call was done that began after a given time. */
@@ -73,19 +83,5 @@ final class Meter {
     /** The number of all calls that have ended, including failed and unmeasured ones. */
     long endedCount() {
         return ended.sum();
-    }
-
-    long failedCount() {
-        return failures.sum();
-    }
-
-    @Nullable
-    Throwable firstFailure() {
-        return firstFailure.get();
-    }
-
-    /** The durations of the calls; to be read when no call is under way. */
-    Histogram latencies() {
-        return latencies;
     }
 }

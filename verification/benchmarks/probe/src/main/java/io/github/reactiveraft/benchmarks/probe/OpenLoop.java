@@ -99,11 +99,7 @@ final class OpenLoop implements Loop {
 
         private void begin(long due) {
             dueAt = due;
-            try {
-                spec.mode().call(caller, command, this);
-            } catch (RuntimeException refused) {
-                failed(refused);
-            }
+            spec.call(caller, command, this);
         }
 
         @Override

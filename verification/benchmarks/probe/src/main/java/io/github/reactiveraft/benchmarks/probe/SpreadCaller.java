@@ -6,17 +6,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /** Sends commands to groups in turn, and counts those that each has acknowledged. */
 final class SpreadCaller implements Caller {
 
-    private final List<BiConsumer<byte[], Completion>> groups;
+    private final List<Caller> groups;
     private final AtomicLongArray acknowledged;
     private final AtomicInteger turn = new AtomicInteger();
 
-    SpreadCaller(List<BiConsumer<byte[], Completion>> groups) {
+    SpreadCaller(List<Caller> groups) {
         this.groups = List.copyOf(groups);
         this.acknowledged = new AtomicLongArray(groups.size());
     }
@@ -24,7 +23,7 @@ final class SpreadCaller implements Caller {
     @Override
     public void write(byte[] command, Completion completion) {
         int group = Math.floorMod(turn.getAndIncrement(), groups.size());
-        groups.get(group).accept(command, new Completion() {
+        groups.get(group).write(command, new Completion() {
             @Override
             public void done(long sum) {
                 acknowledged.incrementAndGet(group);
@@ -61,24 +60,9 @@ final class SpreadCaller implements Caller {
                 .count();
     }
 
-    @Override
-    public void read(Completion completion) {
-        completion.failed(new UnsupportedOperationException("Reads of many groups are not measured"));
-    }
-
-    @Override
-    public void readFromFollower(Completion completion) {
-        read(completion);
-    }
-
-    @Override
-    public void close() {
-        // The next load uses the same clients.
-    }
-
-    private static CompletableFuture<Long> sum(BiConsumer<byte[], Completion> group) {
+    private static CompletableFuture<Long> sum(Caller group) {
         CompletableFuture<Long> result = new CompletableFuture<>();
-        group.accept(new byte[Long.BYTES], new Completion() {
+        group.write(new byte[Long.BYTES], new Completion() {
             @Override
             public void done(long sum) {
                 result.complete(sum);

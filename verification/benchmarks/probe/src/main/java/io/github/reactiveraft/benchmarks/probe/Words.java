@@ -76,6 +76,16 @@ public record Words(String first, Map<String, String> values) {
         return Long.parseLong(text(name));
     }
 
+    /** The value with this name, as a small number. */
+    public int count(String name) {
+        return Integer.parseInt(text(name));
+    }
+
+    /** The value with this name, split at its commas. */
+    public List<String> list(String name) {
+        return List.of(text(name).split(","));
+    }
+
     /** The line as text. */
     public String line() {
         StringBuilder line = new StringBuilder(first);

@@ -8,10 +8,4 @@ import java.util.List;
  * @param addresses {@code host:port} of all members
  * @param inFlight the most calls that will be under way; queues must hold them
  */
-public record ClientSpec(List<String> addresses, int inFlight) {
-
-    /** Copies the list. */
-    public ClientSpec {
-        addresses = List.copyOf(addresses);
-    }
-}
+public record ClientSpec(List<String> addresses, int inFlight) {}

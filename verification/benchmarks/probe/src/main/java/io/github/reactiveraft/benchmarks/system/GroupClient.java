@@ -1,13 +1,12 @@
 package io.github.reactiveraft.benchmarks.system;
 
 import java.util.List;
-import java.util.function.BiConsumer;
 
 /** A client of many groups. The calls of operators block until they are done; the harness limits the wait. */
 public interface GroupClient {
 
-    /** Creates what sends the commands of one group; see {@link Caller#write}. */
-    BiConsumer<byte[], Completion> writer(String group);
+    /** Creates what sends the commands of one group. */
+    Caller caller(String group);
 
     /** Creates groups until there are so many, unless the system has {@link GroupHost#open} for that. */
     default void create(int count) {}

@@ -1,15 +1,18 @@
 package io.github.reactiveraft.benchmarks.system;
 
 /**
- * A replicated system to be measured; found by {@link java.util.ServiceLoader}. Its state machine is a counter: a
- * command adds its first eight bytes, big-endian, and the rest is ballast. Commands and reads return the sum.
+ * A replicated system to be measured. The probe creates it by the name of its class, with the constructor that has no
+ * parameters. Unless it says otherwise, its state machine is a counter: a command adds its first eight bytes,
+ * big-endian, and the rest is ballast. Commands and reads return the sum.
+ *
+ * @param <M> a {@link RunningMember} or a {@link GroupHost}
+ * @param <C> a {@link Caller}, a {@link GroupClient} or a {@link LockClient}
  */
-public interface MeasuredSystem extends ServedSystem {
+public interface MeasuredSystem<M, C> {
 
-    /**
-     * Connects a client in this process, with the system's own client library.
-     *
-     * @throws Exception if it cannot
-     */
-    Caller connect(ClientSpec client) throws Exception;
+    /** Starts a member in this process, and returns once it listens. It runs until the process is killed. */
+    M serve(MemberSpec member) throws Exception;
+
+    /** Connects a client in this process, with the system's own library. It has its own session and connections. */
+    C connect(ClientSpec client) throws Exception;
 }

@@ -10,23 +10,22 @@ import java.util.List;
  * @param number the position of its own address, from 0
  * @param addresses {@code host:port} of all members
  * @param directory an existing directory for its data
- * @param isDurable whether commands are forced to disk (fsync) before they are acknowledged; otherwise the system keeps
- *     them in memory or writes them without fsync
+ * @param inFlight the most commands that will be under way; the buffers of a group need not hold more
  * @param electionTimeout the shortest; the longest is twice as long. Zero for the system's default
- * @param snapshotEntries the number of commands between snapshots; 0 for the system's default
- * @param ballast additional bytes in each snapshot
+ * @param snapshotEntries the number of commands between snapshots; 0 for the default. Rivals may ignore it
+ * @param ballastMib additional incompressible MiB in each snapshot. Rivals ignore it
  */
 public record MemberSpec(
         int number,
         List<String> addresses,
         Path directory,
-        boolean isDurable,
+        int inFlight,
         Duration electionTimeout,
         long snapshotEntries,
-        Ballast ballast) {
+        int ballastMib) {
 
-    /** Copies the list. */
-    public MemberSpec {
-        addresses = List.copyOf(addresses);
+    /** Its own {@code host:port}. */
+    public String address() {
+        return addresses.get(number);
     }
 }

@@ -1,6 +1,6 @@
 package io.github.reactiveraft.benchmarks.system;
 
-/** What a member is told or asked while it is disturbed. Each answers with a number. */
+/** What a member is told or asked. Each answers with a number. */
 public enum Operation {
     /** Takes a snapshot; answers with its last index when it is on disk. */
     SNAPSHOT,
@@ -8,12 +8,12 @@ public enum Operation {
     RESTORED_BYTES,
     /** Adds the learner {@code NAME@HOST:PORT}; answers with the number of learners. */
     ADD_LEARNER,
-    /** When the certificate in use expires, in seconds since 1970. */
-    CERTIFICATE_EXPIRY,
     /** Turns metrics on if they are off, and scrapes them; answers with the number of Raft's series. */
     SCRAPE,
     /** Turns metrics off; answers with 0. */
     END_METRICS,
+    /** The last entry that it has applied. */
+    APPLIED,
     /** The current term. */
     TERM
 }

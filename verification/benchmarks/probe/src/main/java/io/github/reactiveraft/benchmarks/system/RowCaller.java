@@ -65,11 +65,6 @@ public abstract class RowCaller implements Caller {
         get(key, new Callbacks(check, completion::failed));
     }
 
-    @Override
-    public final void readFromFollower(Completion completion) {
-        completion.failed(new UnsupportedOperationException("Rows are read only from the leader"));
-    }
-
     private String key(long count, long stride) {
         return "row-" + (count % rowCount * stride % rowCount);
     }

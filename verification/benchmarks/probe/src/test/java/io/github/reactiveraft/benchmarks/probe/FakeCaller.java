@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 
 /** Counts what is under way; what becomes of a call, the test says. */
-final class FakeCaller implements Caller {
+final class FakeCaller implements Caller, AutoCloseable {
 
     private final ScheduledExecutorService later = Executors.newSingleThreadScheduledExecutor();
     private final BiConsumer<FakeCaller, Completion> behaviour;
@@ -59,16 +59,6 @@ final class FakeCaller implements Caller {
         begun.incrementAndGet();
         most.accumulateAndGet(inFlight.incrementAndGet(), Math::max);
         behaviour.accept(this, completion);
-    }
-
-    @Override
-    public void read(Completion completion) {
-        write(new byte[0], completion);
-    }
-
-    @Override
-    public void readFromFollower(Completion completion) {
-        write(new byte[0], completion);
     }
 
     @Override

@@ -35,16 +35,16 @@ class LoadRunTest {
     @Test
     void closedLoopKeepsSoManyCallsUnderWayAndNeverMore() throws InterruptedException {
         try (FakeCaller caller = FakeCaller.doing(1)) {
-            LoadResult result = run(caller, closed(7));
+            Words result = run(caller, closed(7));
 
-            assertThat(result.doneCount()).isPositive().isLessThan(caller.begunCount());
+            assertThat(result.number("done")).isPositive().isLessThan(caller.begunCount());
             assertThat(caller.mostInFlight()).isEqualTo(7);
             assertThat(caller.inFlight()).isZero();
-            assertThat(result.p50()).isGreaterThanOrEqualTo(millis(1));
-            assertThat(result.p99()).isBetween(result.p50(), result.max());
-            assertThat(result.nanos()).isGreaterThanOrEqualTo(TIME.toNanos());
-            assertThat(result.isStalled()).isFalse();
-            assertThat(result.lostCount()).isZero();
+            assertThat(result.number("p50")).isGreaterThanOrEqualTo(millis(1));
+            assertThat(result.number("p99")).isBetween(result.number("p50"), result.number("max"));
+            assertThat(result.number("nanos")).isGreaterThanOrEqualTo(TIME.toNanos());
+            assertThat(result.text("stalled")).isEqualTo("false");
+            assertThat(result.number("lost")).isZero();
             assertThat(told).containsExactly("begun", "ended");
         }
     }
@@ -73,12 +73,11 @@ class LoadRunTest {
     @Test
     void failuresAreCountedAndCalledAgainAfterAPause() throws InterruptedException {
         try (FakeCaller caller = new FakeCaller(FakeCaller::failed)) {
-            LoadResult result = run(caller, closed(2).withPause(Duration.ofMillis(20)));
+            Words result = run(caller, closed(2).withPause(Duration.ofMillis(20)));
 
-            assertThat(result.doneCount()).isZero();
-            assertThat(result.failedCount()).isBetween(1L, 2 * (2 + result.nanos() / millis(20)));
-            assertThat(told).contains("failure");
-            assertThat(result.failure()).contains("As_the_test_wants_it");
+            assertThat(result.number("done")).isZero();
+            assertThat(result.number("failed")).isBetween(1L, 2 * (2 + result.number("nanos") / millis(20)));
+            assertThat(result.text("why")).contains("As_the_test_wants_it");
         }
     }
 
@@ -88,7 +87,7 @@ class LoadRunTest {
             throw new IllegalStateException("As the test wants it");
         };
         try (FakeCaller caller = new FakeCaller(refuse)) {
-            assertThat(run(caller, closed(1)).failedCount()).isPositive();
+            assertThat(run(caller, closed(1)).number("failed")).isPositive();
         }
     }
 
@@ -100,10 +99,10 @@ class LoadRunTest {
                 self.after(1, () -> self.done(completion));
             }
         })) {
-            LoadResult result = run(caller, LoadSpec.closed(Mode.WRITE, 8, 3, WARM_UP, Duration.ofMinutes(5)));
+            Words result = run(caller, closed(3).lasting(Duration.ofMinutes(5)));
 
-            assertThat(result.isStalled()).isTrue();
-            assertThat(result.lostCount()).isEqualTo(3);
+            assertThat(result.text("stalled")).isEqualTo("true");
+            assertThat(result.number("lost")).isEqualTo(3);
         }
     }
 
@@ -115,11 +114,11 @@ class LoadRunTest {
                 self.after(1, () -> self.done(completion));
             }
         })) {
-            LoadResult result = run(caller, closed(3));
+            Words result = run(caller, closed(3));
 
-            assertThat(result.lostCount()).isEqualTo(1);
-            assertThat(result.isStalled()).isFalse();
-            assertThat(result.doneCount()).isPositive();
+            assertThat(result.number("lost")).isEqualTo(1);
+            assertThat(result.text("stalled")).isEqualTo("false");
+            assertThat(result.number("done")).isPositive();
         }
     }
 
@@ -131,10 +130,10 @@ class LoadRunTest {
                 self.after(1, () -> self.done(completion));
             }
         })) {
-            LoadResult result = run(caller, closed(20).withRate(500));
+            Words result = run(caller, closed(20).withRate(500));
 
-            assertThat(result.lostCount()).isEqualTo(1);
-            assertThat(result.isStalled()).isFalse();
+            assertThat(result.number("lost")).isEqualTo(1);
+            assertThat(result.text("stalled")).isEqualTo("false");
         }
     }
 
@@ -143,11 +142,11 @@ class LoadRunTest {
         try (FakeCaller caller = FakeCaller.doing(1)) {
             long begunAt = System.nanoTime();
 
-            LoadResult result = run(caller, closed(50).withRate(1_000));
+            Words result = run(caller, closed(50).withRate(1_000));
 
             // A closed loop would do 50 in each millisecond.
             long dueCount = 1 + (System.nanoTime() - begunAt) / millis(1);
-            assertThat(result.doneCount()).isBetween(1L, dueCount);
+            assertThat(result.number("done")).isBetween(1L, dueCount);
         }
     }
 
@@ -169,7 +168,7 @@ class LoadRunTest {
 
             // Each call takes 100 ms. The third was due at 20 ms, and ends at 300 ms.
             assertThat(open.awaitEnd(Duration.ofSeconds(30))).isTrue();
-            assertThat(meter.latencies().getMaxValue()).isBetween(millis(279), millis(283));
+            assertThat(meter.result(0).number("max")).isBetween(millis(279), millis(283));
         }
     }
 
@@ -188,29 +187,14 @@ class LoadRunTest {
     }
 
     private static LoadSpec closed(int inFlight) {
-        return LoadSpec.closed(Mode.WRITE, 8, inFlight, WARM_UP, TIME);
+        return LoadSpec.writes(8, inFlight).after(WARM_UP).lasting(TIME);
     }
 
     private static long millis(long count) {
         return TimeUnit.MILLISECONDS.toNanos(count);
     }
 
-    private LoadResult run(FakeCaller caller, LoadSpec spec) throws InterruptedException {
-        return new LoadRun(caller, System::nanoTime, () -> 0, pauses, TIMEOUT).run(spec, new LoadRun.Phases() {
-            @Override
-            public void begun() {
-                told.add("begun");
-            }
-
-            @Override
-            public void ended() {
-                told.add("ended");
-            }
-
-            @Override
-            public void failure(Throwable cause) {
-                told.add("failure");
-            }
-        });
+    private Words run(FakeCaller caller, LoadSpec spec) throws InterruptedException {
+        return new LoadRun(caller, System::nanoTime, pauses, TIMEOUT).run(spec, told::add);
     }
 }

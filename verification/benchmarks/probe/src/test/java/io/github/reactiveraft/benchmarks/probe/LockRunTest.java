@@ -43,7 +43,7 @@ class LockRunTest {
         hold(0, 10, 100);
         hold(1, 107, 200);
 
-        assertThat(result).isCompletedWithValue(Words.parse("result nanos=200 handovers=1 p50=7 p99=7"));
+        assertThat(result.getNow(Words.of("running")).line()).contains(" nanos=200 done=1 ", " p50=7 p99=7 ");
     }
 
     @Test
@@ -55,7 +55,7 @@ class LockRunTest {
         hold(2, 50, 60);
 
         assertThat(names).containsExactly("lock-0", "lock-1", "lock-0");
-        assertThat(result).isCompletedWithValue(Words.parse("result nanos=60 handovers=0 p50=0 p99=0"));
+        assertThat(result.getNow(Words.of("running")).line()).contains(" nanos=60 done=0 ", " p50=0 p99=0 ");
     }
 
     @Test

@@ -2,11 +2,11 @@ package io.github.reactiveraft.benchmarks.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.benchmarks.system.Caller;
 import io.github.reactiveraft.benchmarks.system.Completion;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
 class SpreadCallerTest {
@@ -32,7 +32,7 @@ class SpreadCallerTest {
         assertThat(caller.wrongSumCount(before)).isEqualTo(2);
     }
 
-    private static BiConsumer<byte[], Completion> applying(int times) {
+    private static Caller applying(int times) {
         AtomicLong sum = new AtomicLong(10);
         return (command, completion) ->
                 completion.done(sum.addAndGet(times * ByteBuffer.wrap(command).getLong()));

@@ -2,6 +2,7 @@ package io.github.reactiveraft.benchmarks.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class WindowTest {
@@ -9,15 +10,15 @@ class WindowTest {
     @Test
     void countsTheCallsThatWereDueInItWheneverTheyEnd() {
         Meter meter = new Meter();
-        Window window = meter.open(100);
+        meter.open(100);
 
         meter.done(99, 150);
         meter.done(100, 110);
-        window.close(200);
+        Supplier<Words> window = meter.close(200);
         meter.done(199, 699);
         meter.done(200, 900);
 
-        assertThat(window.words().values())
+        assertThat(window.get().values())
                 .containsEntry("nanos", "100")
                 .containsEntry("done", "2")
                 .containsEntry("p50", "10")

@@ -3,8 +3,6 @@ package io.github.reactiveraft.benchmarks.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.github.reactiveraft.benchmarks.system.Ballast;
-import io.github.reactiveraft.benchmarks.system.MemberSpec;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -12,33 +10,27 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class WordsTest {
 
     @Test
-    void aLoadAndItsResultTravelAsLines() {
-        LoadSpec load = LoadSpec.closed(Mode.FOLLOWER_READ, 256, 64, Duration.ofSeconds(2), Duration.ofSeconds(8))
+    void aLoadTravelsAsALine() {
+        LoadSpec load = LoadSpec.closed(true, 256, 64)
+                .after(Duration.ofSeconds(2))
+                .lasting(Duration.ofSeconds(8))
                 .withRate(1_000)
                 .withPause(Duration.ofMillis(1));
-        LoadResult result = new LoadResult(1, 2, 3, true, 4, 5, 6, 7, 8, 9, 10, "no_way");
 
         assertThat(LoadSpec.of(Words.parse(load.words("load").line()))).isEqualTo(load);
-        assertThat(LoadResult.of(Words.parse(result.words().line()))).isEqualTo(result);
     }
 
     @Test
     void argumentsArePairs() {
-        MemberSpec member = new MemberSpec(
-                1, List.of("a:1", "b:2"), Path.of("/tmp/x"), true, Duration.ofMillis(150), 7, new Ballast(3));
+        Words arguments = Words.arguments("addresses=a:1,b:2", "election=150");
 
-        Words arguments =
-                Words.arguments(MemberMain.arguments("ours", member).line().split(" "));
-
-        assertThat(arguments.text("addresses")).isEqualTo("a:1,b:2");
+        assertThat(arguments.list("addresses")).containsExactly("a:1", "b:2");
         assertThat(arguments.number("election")).isEqualTo(150);
         assertThatIllegalArgumentException().isThrownBy(() -> arguments.text("other"));
         assertThatIllegalArgumentException().isThrownBy(() -> Words.arguments("word"));

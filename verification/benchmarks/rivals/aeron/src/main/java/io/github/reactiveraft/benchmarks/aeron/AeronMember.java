@@ -7,7 +7,6 @@ import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.github.reactiveraft.benchmarks.rivals.Daemons;
-import io.github.reactiveraft.benchmarks.system.Caller;
 import io.github.reactiveraft.benchmarks.system.MemberSpec;
 import io.github.reactiveraft.benchmarks.system.RunningMember;
 import java.io.IOException;
@@ -40,7 +39,7 @@ final class AeronMember implements RunningMember {
         this.consensus = consensus;
         this.counter =
                 new Counter(spec, idling, this::requestSnapshot, position -> upkeep.execute(() -> purge(position)));
-        Endpoints own = Endpoints.of(spec.addresses().get(spec.number()));
+        Endpoints own = Endpoints.of(spec.address());
         this.claim = new ServerSocket(own.port(), 1, InetAddress.getByName(own.host()));
         var unused = upkeep.scheduleWithFixedDelay(this::tick, 0, Idling.TICK.toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -52,11 +51,6 @@ final class AeronMember implements RunningMember {
     @Override
     public boolean isLeader() {
         return Cluster.Role.get(consensus.clusterNodeRoleCounter()) == Cluster.Role.LEADER;
-    }
-
-    @Override
-    public Caller embedded() {
-        throw new UnsupportedOperationException("Aeron Cluster takes commands only through a client's session");
     }
 
     private void tick() {

@@ -17,15 +17,7 @@ import io.github.reactiveraft.benchmarks.system.RunningMember;
 import java.io.IOException;
 
 /** Aeron Cluster with all agents of a member on one thread, which also waits for the disk. */
-public final class AeronOneThreadSystem implements MeasuredSystem {
-
-    /** For the service loader. */
-    public AeronOneThreadSystem() {}
-
-    @Override
-    public String name() {
-        return "aeron-one-thread";
-    }
+final class AeronOneThreadSystem implements MeasuredSystem<RunningMember, Caller> {
 
     @Override
     public RunningMember serve(MemberSpec spec) throws IOException {

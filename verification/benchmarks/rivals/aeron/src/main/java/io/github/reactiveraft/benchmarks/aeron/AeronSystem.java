@@ -17,15 +17,7 @@ import java.io.IOException;
  * Aeron Cluster with one thread each for the media driver, the archive, the consensus module and the service. Its
  * default gives the first two three threads each, which needs more processors.
  */
-public final class AeronSystem implements MeasuredSystem {
-
-    /** For the service loader. */
-    public AeronSystem() {}
-
-    @Override
-    public String name() {
-        return "aeron";
-    }
+final class AeronSystem implements MeasuredSystem<RunningMember, Caller> {
 
     @Override
     public RunningMember serve(MemberSpec spec) throws IOException {

@@ -8,7 +8,6 @@ import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
-import io.github.reactiveraft.benchmarks.system.Ballast;
 import io.github.reactiveraft.benchmarks.system.MemberSpec;
 import java.nio.ByteOrder;
 import java.util.Objects;
@@ -30,7 +29,6 @@ final class Counter implements ClusteredService {
     private static final long SNAPSHOT_BYTES = 512L * 1024 * 1024;
 
     private final long snapshotEntries;
-    private final Ballast ballast;
     private final Idling idling;
     private final Runnable requestSnapshot;
     private final LongConsumer purge;
@@ -44,7 +42,6 @@ final class Counter implements ClusteredService {
     /** @param purge takes the position before which the log may be deleted */
     Counter(MemberSpec member, Idling idling, Runnable requestSnapshot, LongConsumer purge) {
         this.snapshotEntries = member.snapshotEntries();
-        this.ballast = member.ballast();
         this.idling = idling;
         this.requestSnapshot = requestSnapshot;
         this.purge = purge;
@@ -61,9 +58,6 @@ final class Counter implements ClusteredService {
                     throw new IllegalStateException("The snapshot has no sum");
                 }
                 idle().idle();
-            }
-            while (!snapshot.isEndOfStream() && !snapshot.isClosed()) {
-                idle().idle(snapshot.poll((buffer, offset, length, header) -> {}, Integer.MAX_VALUE));
             }
         }
     }
@@ -94,24 +88,17 @@ final class Counter implements ClusteredService {
     @Override
     public void onTakeSnapshot(ExclusivePublication snapshot) {
         answer.putLong(0, sum);
-        append(snapshot, answer, 0, Long.BYTES);
-        DirectBuffer piece = new UnsafeBuffer(ballast.piece());
-        int chunk = snapshot.maxPayloadLength();
-        for (int i = 0; i < ballast.mib(); i++) {
-            for (int offset = 0; offset < piece.capacity(); offset += chunk) {
-                append(snapshot, piece, offset, Math.min(chunk, piece.capacity() - offset));
-            }
-        }
+        append(snapshot);
         // This snapshot is not complete yet, and a follower that is behind can only catch up from the log.
         purge.accept(snapshotPosition);
         snapshotPosition = Objects.requireNonNull(cluster).logPosition();
     }
 
-    private void append(ExclusivePublication snapshot, DirectBuffer buffer, int offset, int length) {
-        long result = snapshot.offer(buffer, offset, length);
+    private void append(ExclusivePublication snapshot) {
+        long result = snapshot.offer(answer, 0, Long.BYTES);
         while (isTemporary(result)) {
             idle().idle();
-            result = snapshot.offer(buffer, offset, length);
+            result = snapshot.offer(answer, 0, Long.BYTES);
         }
         if (result < 0) {
             throw new IllegalStateException("Cannot write the snapshot: " + Publication.errorString(result));

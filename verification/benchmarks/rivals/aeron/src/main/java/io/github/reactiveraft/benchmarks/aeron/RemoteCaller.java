@@ -30,12 +30,10 @@ final class RemoteCaller implements Caller {
     private final Aeron aeron;
     private final Session session;
     private final Thread thread = Daemons.named("aeron-client").newThread(this::run);
-    private volatile boolean isClosed;
 
     private RemoteCaller(ClientSpec client) throws IOException {
         String directory = Drivers.directory("client-" + ProcessHandle.current().pid() + "-" + clock.nanoTime());
-        this.driver = MediaDriver.launch(
-                Drivers.driver(directory).threadingMode(ThreadingMode.INVOKER).dirDeleteOnShutdown(true));
+        this.driver = MediaDriver.launch(Drivers.driver(directory).threadingMode(ThreadingMode.INVOKER));
         this.aeron = Aeron.connect(Drivers.client(driver));
         this.session = new Session(aeron, client.addresses());
     }
@@ -54,9 +52,6 @@ final class RemoteCaller implements Caller {
             return;
         }
         unsent.add(new Call(command.clone(), completion));
-        if (isClosed) {
-            failUnsent();
-        }
     }
 
     /** Goes through the log, because Aeron has no other linearizable read. */
@@ -65,30 +60,17 @@ final class RemoteCaller implements Caller {
         write(READ, completion);
     }
 
-    @Override
-    public void readFromFollower(Completion completion) {
-        completion.failed(new UnsupportedOperationException("Followers of Aeron Cluster do not answer clients"));
-    }
-
     private void run() {
-        try (driver;
-                aeron;
-                session) {
-            long tickAt = clock.nanoTime();
-            while (!isClosed) {
-                int workCount = session.poll()
-                        + sendUnsent()
-                        + driver.sharedAgentInvoker().invoke();
-                long now = clock.nanoTime();
-                if (now - tickAt >= Idling.TICK.toNanos()) {
-                    tickAt = now;
-                    onTick();
-                }
-                idling.idle(workCount + aeron.conductorAgentInvoker().invoke());
+        long tickAt = clock.nanoTime();
+        while (true) {
+            int workCount =
+                    session.poll() + sendUnsent() + driver.sharedAgentInvoker().invoke();
+            long now = clock.nanoTime();
+            if (now - tickAt >= Idling.TICK.toNanos()) {
+                tickAt = now;
+                onTick();
             }
-        } finally {
-            isClosed = true;
-            failUnsent();
+            idling.idle(workCount + aeron.conductorAgentInvoker().invoke());
         }
     }
 
@@ -100,7 +82,7 @@ final class RemoteCaller implements Caller {
         }
     }
 
-    private synchronized int sendUnsent() {
+    private int sendUnsent() {
         int count = 0;
         for (Call call = unsent.peek();
                 call != null && session.send(call.command, call.completion);
@@ -109,22 +91,6 @@ final class RemoteCaller implements Caller {
             count++;
         }
         return count;
-    }
-
-    private synchronized void failUnsent() {
-        for (Call call = unsent.poll(); call != null; call = unsent.poll()) {
-            call.completion.failed(new IllegalStateException("The client is closed"));
-        }
-    }
-
-    @Override
-    public void close() {
-        isClosed = true;
-        try {
-            thread.join();
-        } catch (InterruptedException unwanted) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     @SuppressWarnings("ArrayRecordComponent") // Calls are never compared.

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * A session with the cluster, which is opened again when it ends. Aeron does not tell whether a message was lost with
  * its leader, and would apply it twice if it were sent again, so such calls fail. Used by one thread.
  */
-final class Session implements EgressListener, AutoCloseable {
+final class Session implements EgressListener {
 
     /** Longer than Aeron needs to replace a leader with its default timeouts. */
     private static final long TIMEOUT_TICKS = Duration.ofSeconds(15).dividedBy(Idling.TICK);
@@ -144,12 +144,5 @@ final class Session implements EgressListener, AutoCloseable {
 
     private long oldestNumber() {
         return nextNumber - sent.size();
-    }
-
-    @Override
-    public void close() {
-        CloseHelper.closeAll(connecting, cluster);
-        cluster = null;
-        failBefore(nextNumber, "The client is closed");
     }
 }

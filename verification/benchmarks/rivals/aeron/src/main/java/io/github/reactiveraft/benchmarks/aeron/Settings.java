@@ -19,6 +19,9 @@ final class Settings {
     /** The messages that an agent takes in one turn; the default of 50 would make batches small. */
     private static final int FRAGMENT_LIMIT = 1024;
 
+    /** Level 1 syncs the data, as fdatasync does. The default of 0 acknowledges what is only in the page cache. */
+    private static final int SYNC_LEVEL = 1;
+
     /** Heartbeats and election messages within one timeout. */
     private static final int HEARTBEAT_COUNT = 10;
 
@@ -30,7 +33,7 @@ final class Settings {
     Settings(MemberSpec member, IdleStrategy idle) {
         this.member = member;
         this.idle = idle;
-        this.own = Endpoints.of(member.addresses().get(member.number()));
+        this.own = Endpoints.of(member.address());
         this.driverDirectory = Drivers.directory(Integer.toString(own.port()));
     }
 
@@ -46,8 +49,8 @@ final class Settings {
                 .controlChannel("aeron:udp?endpoint=" + own.archive())
                 .localControlChannel(LOCAL_CHANNEL)
                 .replicationChannel(anyPort())
-                .fileSyncLevel(syncLevel())
-                .catalogFileSyncLevel(syncLevel())
+                .fileSyncLevel(SYNC_LEVEL)
+                .catalogFileSyncLevel(SYNC_LEVEL)
                 .idleStrategySupplier(() -> idle)
                 .errorHandler(Drivers::report);
     }
@@ -64,7 +67,7 @@ final class Settings {
                 .consensusChannel("aeron:udp?term-length=64k|interface=" + own.host())
                 .replicationChannel(anyPort())
                 .archiveContext(archiveClient().idleStrategy(idle))
-                .fileSyncLevel(syncLevel())
+                .fileSyncLevel(SYNC_LEVEL)
                 .ingressFragmentLimit(FRAGMENT_LIMIT)
                 .logFragmentLimit(FRAGMENT_LIMIT)
                 .idleStrategySupplier(() -> idle)
@@ -98,11 +101,6 @@ final class Settings {
                 .aeronDirectoryName(driverDirectory)
                 .controlRequestChannel(LOCAL_CHANNEL)
                 .controlResponseChannel(LOCAL_CHANNEL);
-    }
-
-    /** Level 1 syncs the data, as fdatasync does. The default of 0 acknowledges what is only in the page cache. */
-    private int syncLevel() {
-        return member.isDurable() ? 1 : 0;
     }
 
     /** Mark files are deleted with the driver's directory; otherwise they would prevent a restart for ten seconds. */

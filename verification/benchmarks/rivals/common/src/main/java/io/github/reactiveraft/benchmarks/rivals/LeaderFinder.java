@@ -3,7 +3,6 @@ package io.github.reactiveraft.benchmarks.rivals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <L> identifies a leader
  */
-public final class LeaderFinder<L> implements AutoCloseable {
+public final class LeaderFinder<L> {
 
     /** The pause before every search, also the first: right after a leader is lost, the others still name it. */
     private static final int PAUSE_MILLIS = 5;
@@ -56,32 +55,15 @@ public final class LeaderFinder<L> implements AutoCloseable {
      * @param failed called if there is none
      */
     public void await(Consumer<L> found, Consumer<Throwable> failed) {
-        try {
-            thread.execute(() -> {
-                waiting.add(new Waiting<>(found, failed));
-                if (waiting.size() == 1) {
-                    searchSoon();
-                }
-            });
-        } catch (RejectedExecutionException e) {
-            failed.accept(e);
-        }
-    }
-
-    /** Fails all waiting calls. */
-    @Override
-    public void close() {
         thread.execute(() -> {
-            waiting.forEach(one -> one.failed.accept(new IllegalStateException("closed")));
-            waiting.clear();
+            waiting.add(new Waiting<>(found, failed));
+            if (waiting.size() == 1) {
+                searchSoon();
+            }
         });
-        thread.shutdown();
     }
 
     private void search() {
-        if (waiting.isEmpty()) {
-            return;
-        }
         L known = leader;
         L found = known == null ? askMembers() : known;
         leader = found;

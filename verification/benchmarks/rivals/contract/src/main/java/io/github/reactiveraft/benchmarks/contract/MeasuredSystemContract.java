@@ -1,7 +1,6 @@
 package io.github.reactiveraft.benchmarks.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.reactiveraft.benchmarks.system.Caller;
 import io.github.reactiveraft.benchmarks.system.ClientSpec;
@@ -12,69 +11,31 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 /** Tests that a system works as the benchmarks expect. A test class only implements this interface. */
 public interface MeasuredSystemContract {
 
     /** The system to test. */
-    MeasuredSystem system();
-
-    /** Whether it supports {@link Caller#readFromFollower}. */
-    default boolean readsFromFollowers() {
-        return true;
-    }
-
-    /** Whether it supports {@link RunningMember#embedded}. */
-    default boolean isEmbeddable() {
-        return true;
-    }
+    MeasuredSystem<RunningMember, Caller> system();
 
     /** The change of the sum by a command with this delta; systems that cannot add count commands instead. */
     default long moveOf(long delta) {
         return delta;
     }
 
-    /** With three members, a remote client and an embedded one: every call ends once, and every command counts once. */
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    default void countsEveryCommandOnce(boolean isDurable) throws Exception {
-        Members members = Members.start(system(), isDurable, 500);
-        try (Caller client = system().connect(new ClientSpec(members.addresses(), 1_024))) {
-            awaitWritable(client);
-            long before = read(client);
+    /** With three members and a client, every call ends once, and every command counts once. */
+    @Test
+    default void countsEveryCommandOnce() throws Exception {
+        Members members = Members.start(system());
+        Caller client = system().connect(new ClientSpec(members.addresses(), Members.IN_FLIGHT));
+        awaitWritable(client);
+        long before = read(client);
 
-            long after = before + writeAll(client, 16) + writeAll(client, 4_096);
-            assertThat(read(client)).isEqualTo(after);
+        long moved = writeAll(client, 16) + writeAll(client, 4_096);
 
-            RunningMember leader = members.leader();
-            if (isEmbeddable()) {
-                after += writeAllInside(leader, after);
-            }
-            assertThat(read(client)).isEqualTo(after);
-            readsFromFollower(client, after);
-        }
-    }
-
-    private long writeAllInside(RunningMember leader, long before) throws Exception {
-        try (Caller embedded = leader.embedded()) {
-            long moved = writeAll(embedded, 16);
-            assertThat(read(embedded)).isEqualTo(before + moved);
-            return moved;
-        }
-    }
-
-    private void readsFromFollower(Caller client, long expected) throws Exception {
-        Outcome outcome = new Outcome();
-
-        client.readFromFollower(outcome);
-
-        if (readsFromFollowers()) {
-            assertThat(outcome.sum()).isEqualTo(expected);
-        } else {
-            assertThatThrownBy(outcome::sum).hasCauseInstanceOf(UnsupportedOperationException.class);
-        }
+        assertThat(read(client)).isEqualTo(before + moved);
+        members.awaitLeader();
     }
 
     /** Writes all commands at once from one array, which may be reused as soon as each call returns. */

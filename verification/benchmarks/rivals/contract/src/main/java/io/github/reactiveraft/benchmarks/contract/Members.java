@@ -1,6 +1,6 @@
 package io.github.reactiveraft.benchmarks.contract;
 
-import io.github.reactiveraft.benchmarks.system.Ballast;
+import io.github.reactiveraft.benchmarks.system.Caller;
 import io.github.reactiveraft.benchmarks.system.MeasuredSystem;
 import io.github.reactiveraft.benchmarks.system.MemberSpec;
 import io.github.reactiveraft.benchmarks.system.RunningMember;
@@ -21,6 +21,9 @@ import java.util.concurrent.Future;
 record Members(List<String> addresses, List<RunningMember> running) {
 
     private static final int COUNT = 3;
+    private static final long SNAPSHOT_ENTRIES = 500;
+
+    static final int IN_FLIGHT = 1_024;
 
     static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
@@ -28,7 +31,7 @@ record Members(List<String> addresses, List<RunningMember> running) {
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(2);
 
     /** Starts them at the same time, because some wait for the others. */
-    static Members start(MeasuredSystem system, boolean isDurable, long snapshotEntries)
+    static Members start(MeasuredSystem<RunningMember, Caller> system)
             throws IOException, InterruptedException, ExecutionException {
         List<String> addresses =
                 FreePorts.find(COUNT).stream().map(port -> "127.0.0.1:" + port).toList();
@@ -37,8 +40,7 @@ record Members(List<String> addresses, List<RunningMember> running) {
         List<Future<RunningMember>> starting = new ArrayList<>();
         for (int number = 0; number < COUNT; number++) {
             Path own = Files.createDirectory(directory.resolve("member" + number));
-            MemberSpec spec = new MemberSpec(
-                    number, addresses, own, isDurable, ELECTION_TIMEOUT, snapshotEntries, new Ballast(1));
+            MemberSpec spec = new MemberSpec(number, addresses, own, IN_FLIGHT, ELECTION_TIMEOUT, SNAPSHOT_ENTRIES, 0);
             starting.add(starters.submit(() -> system.serve(spec)));
         }
         List<RunningMember> running = new ArrayList<>();
@@ -49,13 +51,11 @@ record Members(List<String> addresses, List<RunningMember> running) {
         return new Members(addresses, List.copyOf(running));
     }
 
-    /** Waits for a leader and returns it. */
-    RunningMember leader() {
+    /** Waits until exactly one member considers itself the leader. */
+    void awaitLeader() {
         for (int attempt = 0; attempt < 600; attempt++) {
-            List<RunningMember> leaders =
-                    running.stream().filter(RunningMember::isLeader).toList();
-            if (leaders.size() == 1) {
-                return leaders.get(0);
+            if (running.stream().filter(RunningMember::isLeader).count() == 1) {
+                return;
             }
             Pause.of(POLL_INTERVAL);
         }

@@ -17,7 +17,7 @@ final class EtcdCommand {
         for (int number = 0; number < member.addresses().size(); number++) {
             cluster.add(nameOf(number) + "=" + peerUrl(member.addresses().get(number)));
         }
-        String address = member.addresses().get(member.number());
+        String address = member.address();
         List<String> words = new ArrayList<>(List.of(
                 "etcd",
                 "--name=" + nameOf(member.number()),
@@ -34,12 +34,6 @@ final class EtcdCommand {
                 "--quota-backend-bytes=8589934592",
                 "--auto-compaction-mode=revision",
                 "--auto-compaction-retention=1000"));
-        if (!member.isDurable()) {
-            words.add("--unsafe-no-fsync");
-        }
-        if (member.snapshotEntries() > 0) {
-            words.add("--snapshot-count=" + member.snapshotEntries());
-        }
         if (!member.electionTimeout().isZero()) {
             long millis = member.electionTimeout().toMillis();
             words.add("--election-timeout=" + millis);

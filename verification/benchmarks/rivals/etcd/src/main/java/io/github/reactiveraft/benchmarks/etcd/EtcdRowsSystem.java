@@ -10,15 +10,7 @@ import io.github.reactiveraft.benchmarks.system.RunningMember;
 import java.io.IOException;
 
 /** The same servers and client as {@link EtcdSystem}, with the rows of a {@link RowCaller}. */
-public final class EtcdRowsSystem implements MeasuredSystem {
-
-    /** For the service loader. */
-    public EtcdRowsSystem() {}
-
-    @Override
-    public String name() {
-        return "etcd-rows";
-    }
+final class EtcdRowsSystem implements MeasuredSystem<RunningMember, Caller> {
 
     @Override
     public RunningMember serve(MemberSpec member) throws IOException, InterruptedException {
@@ -27,21 +19,21 @@ public final class EtcdRowsSystem implements MeasuredSystem {
 
     @Override
     public Caller connect(ClientSpec client) {
-        RemoteCaller remote = new RemoteCaller(client.addresses());
+        LeaderClient leader = new LeaderClient(client.addresses());
         return new RowCaller() {
             @Override
             protected void put(String key, String value, Completion completion) {
-                remote.call(completion, (leader, failed) -> leader.putRow(key, value, completion, failed));
+                leader.put(LeaderClient.ascii(key), LeaderClient.ascii(value), completion);
             }
 
             @Override
             protected void get(String key, Completion completion) {
-                remote.call(completion, (leader, failed) -> leader.getRow(key, completion, failed));
-            }
-
-            @Override
-            public void close() {
-                remote.close();
+                leader.get(
+                        LeaderClient.ascii(key),
+                        answer -> answer.getKvs().isEmpty()
+                                ? 0
+                                : answer.getKvs().get(0).getValue().size(),
+                        completion);
             }
         };
     }

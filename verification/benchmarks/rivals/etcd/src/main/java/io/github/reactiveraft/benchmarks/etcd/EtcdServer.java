@@ -36,7 +36,7 @@ final class EtcdServer {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log))
                 .start();
-        awaitListening(guard, member.addresses().get(member.number()), log);
+        awaitListening(guard, member.address(), log);
     }
 
     static boolean isInstalled() {

@@ -29,10 +29,6 @@ final class HandleCaller implements Caller {
         channel.setReceiver(pending);
     }
 
-    boolean isLeader() {
-        return handle.isLeader();
-    }
-
     @Override
     public void write(byte[] command, Completion completion) {
         send(command.clone(), 1, completion);
@@ -41,22 +37,6 @@ final class HandleCaller implements Caller {
     @Override
     public void read(Completion completion) {
         send(READ, 1, completion);
-    }
-
-    @Override
-    public void readFromFollower(Completion completion) {
-        completion.failed(new UnsupportedOperationException("followers have no linearizable reads"));
-    }
-
-    @Override
-    public void close() {
-        // The handle ends with its channel.
-    }
-
-    /** Fails all pending calls; no more may follow. */
-    void end() {
-        finder.close();
-        pending.close();
     }
 
     private void send(byte[] bytes, int attempt, Completion completion) {

@@ -1,10 +1,10 @@
 package io.github.reactiveraft.benchmarks.jgroups;
 
-import io.github.reactiveraft.benchmarks.system.Ballast;
 import io.github.reactiveraft.benchmarks.system.Caller;
 import io.github.reactiveraft.benchmarks.system.ClientSpec;
 import io.github.reactiveraft.benchmarks.system.MeasuredSystem;
 import io.github.reactiveraft.benchmarks.system.MemberSpec;
+import io.github.reactiveraft.benchmarks.system.RunningMember;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,38 +21,24 @@ import org.jgroups.raft.RaftHandle;
  * jgroups-raft over TCP. Its own remote client opens a connection for each call, so clients join the channel instead,
  * as members without a vote. The leader replicates to them, too.
  */
-public final class JgroupsSystem implements MeasuredSystem {
+final class JgroupsSystem implements MeasuredSystem<RunningMember, Caller> {
 
     private static final String CLUSTER = "counter";
 
     private final AtomicInteger clients = new AtomicInteger();
 
-    /** For the service loader. */
-    public JgroupsSystem() {}
-
     @Override
-    public String name() {
-        return "jgroups";
-    }
-
-    @Override
-    public JgroupsMember serve(MemberSpec member) throws Exception {
+    public RunningMember serve(MemberSpec member) throws Exception {
         RAFT raft = new RAFT()
                 .raftId(Stack.nameOf(member.number()))
                 .logDir(member.directory().toAbsolutePath().toString())
-                .logClass((member.isDurable() ? FileBasedLog.class : InMemoryLog.class).getName())
-                .logUseFsync(member.isDurable());
-        if (member.snapshotEntries() > 0) {
-            raft.maxLogSize(Long.MAX_VALUE);
-        }
-        InetSocketAddress own = Stack.socketAddress(member.addresses().get(member.number()));
+                .logClass(FileBasedLog.class.getName())
+                .logUseFsync(true);
+        InetSocketAddress own = Stack.socketAddress(member.address());
         JChannel channel = Stack.channel(raft, member.addresses(), own, member.electionTimeout());
-        Counter counter = new Counter(member.snapshotEntries(), member.ballast(), () -> {
-            var unused = raft.snapshotAsync();
-        });
-        HandleCaller caller = new HandleCaller(channel, new RaftHandle(channel, counter));
+        RaftHandle handle = new RaftHandle(channel, new Counter());
         channel.name(raft.raftId()).connect(CLUSTER);
-        return new JgroupsMember(caller, raft);
+        return handle::isLeader;
     }
 
     @Override
@@ -62,10 +48,9 @@ public final class JgroupsSystem implements MeasuredSystem {
         InetSocketAddress own =
                 free(Stack.socketAddress(client.addresses().get(0)).getAddress());
         JChannel channel = Stack.channel(raft, client.addresses(), own, Duration.ZERO);
-        HandleCaller caller =
-                new HandleCaller(channel, new RaftHandle(channel, new Counter(0, new Ballast(0), () -> {})));
+        HandleCaller caller = new HandleCaller(channel, new RaftHandle(channel, new Counter()));
         channel.name(name).connect(CLUSTER);
-        return new JoinedCaller(channel, caller);
+        return caller;
     }
 
     /** A free port of this interface. A channel with a fixed list of members must know its port before it starts. */

@@ -14,7 +14,7 @@ import org.jgroups.View;
 import org.jspecify.annotations.Nullable;
 
 /** Fails calls whose leader is lost or that take too long; jgroups-raft would never end them. */
-final class PendingCalls implements Receiver, AutoCloseable {
+final class PendingCalls implements Receiver {
 
     private static final int TIMEOUT_SECONDS = 10;
 
@@ -42,12 +42,6 @@ final class PendingCalls implements Receiver, AutoCloseable {
     public void viewAccepted(View current) {
         view = current;
         endAll(this::isGone);
-    }
-
-    @Override
-    public void close() {
-        clock.shutdown();
-        endAll(asked -> true);
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // Only one thread writes it.

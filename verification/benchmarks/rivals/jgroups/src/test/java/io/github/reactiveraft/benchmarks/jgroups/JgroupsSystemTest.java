@@ -1,17 +1,14 @@
 package io.github.reactiveraft.benchmarks.jgroups;
 
 import io.github.reactiveraft.benchmarks.contract.MeasuredSystemContract;
+import io.github.reactiveraft.benchmarks.system.Caller;
 import io.github.reactiveraft.benchmarks.system.MeasuredSystem;
+import io.github.reactiveraft.benchmarks.system.RunningMember;
 
 class JgroupsSystemTest implements MeasuredSystemContract {
 
     @Override
-    public MeasuredSystem system() {
+    public MeasuredSystem<RunningMember, Caller> system() {
         return new JgroupsSystem();
-    }
-
-    @Override
-    public boolean readsFromFollowers() {
-        return false;
     }
 }

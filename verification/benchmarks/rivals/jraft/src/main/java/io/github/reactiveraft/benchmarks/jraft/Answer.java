@@ -3,30 +3,22 @@ package io.github.reactiveraft.benchmarks.jraft;
 /**
  * A member's answer to a request.
  *
- * @param outcome the outcome
+ * @param outcome 0 if it was done
  * @param sum the sum after the request, if it was done
  */
-record Answer(Outcome outcome, long sum) {
+record Answer(byte outcome, long sum) {
 
-    enum Outcome {
-        DONE(0),
-        /** Nothing was done, because the member does not lead. */
-        NOT_LEADER(1),
-        /** Not done, or unknown. */
-        FAILED(2);
+    /** Nothing was done, because the member does not lead. */
+    static final Answer NOT_LEADER = new Answer((byte) 1, 0);
 
-        final byte code;
+    /** Not done, or unknown. */
+    static final Answer FAILED = new Answer((byte) 2, 0);
 
-        Outcome(int code) {
-            this.code = (byte) code;
-        }
+    static Answer done(long sum) {
+        return new Answer((byte) 0, sum);
+    }
 
-        static Outcome of(byte code) {
-            return switch (code) {
-                case 0 -> DONE;
-                case 1 -> NOT_LEADER;
-                default -> FAILED;
-            };
-        }
+    boolean isDone() {
+        return outcome == 0;
     }
 }

@@ -7,11 +7,7 @@ import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
-import io.github.reactiveraft.benchmarks.rivals.Daemons;
-import io.github.reactiveraft.benchmarks.system.Ballast;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,19 +17,8 @@ final class Counter extends StateMachineAdapter {
 
     private static final String FILE = "sum";
 
-    private final long snapshotEntries;
-    private final Ballast ballast;
-    private final Runnable snapshot;
-    private long appliedCount;
     private volatile long sum;
     private volatile long leaderTerm;
-
-    /** @param snapshotEntries the number of commands between snapshots, 0 for none */
-    Counter(long snapshotEntries, Ballast ballast, Runnable snapshot) {
-        this.snapshotEntries = snapshotEntries;
-        this.ballast = ballast;
-        this.snapshot = snapshot;
-    }
 
     long sum() {
         return sum;
@@ -60,50 +45,30 @@ final class Counter extends StateMachineAdapter {
         while (commands.hasNext()) {
             ByteBuffer command = commands.getData();
             total += command.getLong(command.position());
-            if (commands.done() instanceof Adding adding) {
+            if (commands.done() instanceof Replica.Adding adding) {
                 // Set before the answer is sent, because a later read must not return less.
                 sum = total;
-                adding.sum(total);
-                adding.run(Status.OK());
-            }
-            appliedCount++;
-            if (snapshotEntries > 0 && appliedCount % snapshotEntries == 0) {
-                snapshot.run();
+                adding.client().sendResponse(Answer.done(total));
             }
             commands.next();
         }
         sum = total;
     }
 
-    /** Writes on another thread, so that commands continue. */
     @Override
     public void onSnapshotSave(SnapshotWriter writer, Closure done) {
-        byte[] bytes = ByteBuffer.allocate(Long.BYTES).putLong(sum).array();
-        Daemons.named("snapshot").newThread(() -> save(bytes, writer, done)).start();
-    }
-
-    private void save(byte[] bytes, SnapshotWriter writer, Closure done) {
         try {
-            write(bytes, Path.of(writer.getPath(), FILE));
+            Files.writeString(Path.of(writer.getPath(), FILE), Long.toString(sum));
             done.run(writer.addFile(FILE) ? Status.OK() : new Status(RaftError.EIO, "file refused"));
         } catch (IOException e) {
             done.run(new Status(RaftError.EIO, "no snapshot: %s", e));
         }
     }
 
-    private void write(byte[] bytes, Path file) throws IOException {
-        try (OutputStream out = Files.newOutputStream(file)) {
-            out.write(bytes);
-            ballast.writeTo(out);
-        }
-    }
-
     @Override
     public boolean onSnapshotLoad(SnapshotReader reader) {
-        try (InputStream in = Files.newInputStream(Path.of(reader.getPath(), FILE))) {
-            long total = ByteBuffer.wrap(in.readNBytes(Long.BYTES)).getLong();
-            ballast.readFrom(in);
-            sum = total;
+        try {
+            sum = Long.parseLong(Files.readString(Path.of(reader.getPath(), FILE)));
             return true;
         } catch (IOException e) {
             return false;

@@ -39,7 +39,7 @@ final class JraftCall implements InvokeCallback {
         }
     }
 
-    void to(Endpoint endpoint) {
+    private void to(Endpoint endpoint) {
         member = endpoint;
         try {
             rpc.invokeAsync(endpoint, request, this, TIMEOUT_MILLIS);
@@ -56,14 +56,16 @@ final class JraftCall implements InvokeCallback {
     public void complete(@Nullable Object result, @Nullable Throwable error) {
         Endpoint asked = member;
         if (result instanceof Answer answer) {
-            switch (answer.outcome()) {
-                case DONE -> completion.done(answer.sum());
-                case NOT_LEADER -> again(asked);
-                case FAILED -> failed(new JraftException("the member could not do it"));
+            if (answer.isDone()) {
+                completion.done(answer.sum());
+            } else if (answer.equals(Answer.NOT_LEADER)) {
+                again(asked);
+            } else {
+                failed(new IllegalStateException("the member could not do it"));
             }
         } else {
             lost(asked);
-            failed(error == null ? new JraftException("unexpected answer: " + result) : error);
+            failed(error == null ? new IllegalStateException("unexpected answer: " + result) : error);
         }
     }
 
@@ -81,7 +83,7 @@ final class JraftCall implements InvokeCallback {
         if (attempts.incrementAndGet() < MAX_ATTEMPTS) {
             finder.await(this::to, this::failed);
         } else {
-            failed(new JraftException("no leader was found"));
+            failed(new IllegalStateException("no leader was found"));
         }
     }
 

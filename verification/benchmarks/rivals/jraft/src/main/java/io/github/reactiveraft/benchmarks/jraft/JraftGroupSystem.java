@@ -6,18 +6,16 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.rpc.RpcContext;
-import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.rpc.impl.cli.CliClientServiceImpl;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.util.StorageOptionsFactory;
 import io.github.reactiveraft.benchmarks.rivals.BoltLimits;
-import io.github.reactiveraft.benchmarks.rivals.Daemons;
 import io.github.reactiveraft.benchmarks.system.Caller;
 import io.github.reactiveraft.benchmarks.system.ClientSpec;
 import io.github.reactiveraft.benchmarks.system.GroupClient;
 import io.github.reactiveraft.benchmarks.system.GroupHost;
-import io.github.reactiveraft.benchmarks.system.GroupSystem;
+import io.github.reactiveraft.benchmarks.system.MeasuredSystem;
 import io.github.reactiveraft.benchmarks.system.MemberSpec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -31,12 +29,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.rocksdb.RocksDB;
 
 /** Many SOFAJRaft nodes that share one RPC server and all timers. A command ends with the number of its group. */
-public final class JraftGroupSystem implements GroupSystem {
+final class JraftGroupSystem implements MeasuredSystem<GroupHost, GroupClient> {
 
     private static final String PREFIX = "g";
     private static final int MEMTABLE_BYTES = 16 << 20;
@@ -44,16 +41,8 @@ public final class JraftGroupSystem implements GroupSystem {
     private static final int HEARTBEATS_IN_ELECTION_TIMEOUT = 3;
     private static final int RPC_THREAD_COUNT = 6;
 
-    /** For the service loader. */
-    public JraftGroupSystem() {}
-
     @Override
-    public String name() {
-        return "jraft";
-    }
-
-    @Override
-    public GroupHost serve(MemberSpec member, int inFlight) {
+    public GroupHost serve(MemberSpec member) {
         BoltLimits.raise();
         WireFormat.register();
         RocksDB.loadLibrary();
@@ -66,8 +55,8 @@ public final class JraftGroupSystem implements GroupSystem {
                 StorageOptionsFactory.getDefaultRocksDBColumnFamilyOptions()
                         .setWriteBufferSize(MEMTABLE_BYTES)
                         .setMemtablePrefixBloomSizeRatio(0));
-        Host host = new Host(member, inFlight);
-        host.rpc.registerProcessor(host);
+        Host host = new Host(member);
+        host.rpc.registerProcessor(new Handler<>(AddRequest.class, host.requests, host::add));
         if (!host.rpc.init(null)) {
             throw new IllegalStateException("cannot listen at " + host.self);
         }
@@ -90,22 +79,17 @@ public final class JraftGroupSystem implements GroupSystem {
         };
     }
 
-    private record Replica(Node node, Counter counter, MemberCaller caller) {}
-
-    private static final class Host implements GroupHost, RpcProcessor<AddRequest> {
+    private static final class Host implements GroupHost {
 
         private final MemberSpec member;
-        private final int inFlight;
         private final PeerId self;
         private final RpcServer rpc;
         private final Map<Integer, Replica> replicas = new ConcurrentHashMap<>();
-        private final Executor requests =
-                Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors(), Daemons.named("requests"));
+        private final Executor requests = Handler.threads();
 
-        Host(MemberSpec member, int inFlight) {
+        Host(MemberSpec member) {
             this.member = member;
-            this.inFlight = inFlight;
-            this.self = PeerId.parsePeer(member.addresses().get(member.number()));
+            this.self = PeerId.parsePeer(member.address());
             this.rpc = RaftRpcServerFactory.createRaftRpcServer(self.getEndpoint());
         }
 
@@ -121,7 +105,7 @@ public final class JraftGroupSystem implements GroupSystem {
         }
 
         private void start(int number, Path directory) {
-            Counter counter = new Counter(0, member.ballast(), () -> {});
+            Counter counter = new Counter();
             NodeOptions options = JraftSystem.options(member, directory);
             options.setFsm(counter);
             options.setSharedTimerPool(true);
@@ -133,9 +117,9 @@ public final class JraftGroupSystem implements GroupSystem {
             options.getRaftOptions().setOpenStatistics(false);
             options.getRaftOptions().setElectionHeartbeatFactor(HEARTBEATS_IN_ELECTION_TIMEOUT);
             options.getRaftOptions()
-                    .setDisruptorBufferSize(Math.max(MIN_RING_SIZE, 4 * Integer.highestOneBit(inFlight)));
+                    .setDisruptorBufferSize(Math.max(MIN_RING_SIZE, 4 * Integer.highestOneBit(member.inFlight())));
             Node node = new RaftGroupService(PREFIX + number, self, options, rpc, true).start(false);
-            replicas.put(number, new Replica(node, counter, new MemberCaller(node, counter)));
+            replicas.put(number, new Replica(node, counter));
         }
 
         @Override
@@ -155,21 +139,14 @@ public final class JraftGroupSystem implements GroupSystem {
                     .count();
         }
 
-        @Override
-        public void handleRequest(RpcContext context, AddRequest request) {
+        private void add(RpcContext context, AddRequest request) {
             byte[] command = request.command();
             Replica replica = replicas.get(ByteBuffer.wrap(command).getInt(command.length - Integer.BYTES));
-            Requests.add(replica == null ? null : replica.caller(), context, request);
-        }
-
-        @Override
-        public String interest() {
-            return AddRequest.class.getName();
-        }
-
-        @Override
-        public Executor executor() {
-            return requests;
+            if (replica == null) {
+                context.sendResponse(Answer.NOT_LEADER);
+            } else {
+                replica.add(context, request);
+            }
         }
     }
 }

@@ -10,9 +10,7 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import io.github.reactiveraft.benchmarks.rivals.LeaderFinder;
 import io.github.reactiveraft.benchmarks.system.Caller;
 import io.github.reactiveraft.benchmarks.system.Completion;
-import java.util.List;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** A client in another process. */
@@ -23,17 +21,12 @@ final class RemoteCaller implements Caller {
     private final CliClientServiceImpl members;
     private final RpcClient rpc;
     private final LeaderFinder<Endpoint> finder;
-    private final List<Endpoint> endpoints;
-    private final AtomicInteger turn = new AtomicInteger();
 
     RemoteCaller(CliClientServiceImpl members, String group, Configuration configuration) {
         this.members = members;
         rpc = members.getRpcClient();
         finder = new LeaderFinder<>(() -> leaderOf(group));
         RouteTable.getInstance().updateConfiguration(group, configuration);
-        endpoints = configuration.getPeers().stream()
-                .map(peer -> peer.getEndpoint())
-                .toList();
     }
 
     static CliClientServiceImpl connections() {
@@ -52,19 +45,6 @@ final class RemoteCaller implements Caller {
         call(new SumRequest(), completion).toLeader();
     }
 
-    @Override
-    public void readFromFollower(Completion completion) {
-        Endpoint leader = finder.leader();
-        Endpoint next = next();
-        call(new SumRequest(), completion).to(next.equals(leader) ? next() : next);
-    }
-
-    @Override
-    public void close() {
-        finder.close();
-        members.shutdown();
-    }
-
     private @Nullable Endpoint leaderOf(String group) {
         try {
             RouteTable routes = RouteTable.getInstance();
@@ -78,10 +58,6 @@ final class RemoteCaller implements Caller {
             // No member answered in time.
         }
         return null;
-    }
-
-    private Endpoint next() {
-        return endpoints.get(Math.floorMod(turn.getAndIncrement(), endpoints.size()));
     }
 
     private JraftCall call(Object request, Completion completion) {

@@ -50,7 +50,7 @@ final class WireFormat extends DefaultCustomSerializer {
             return false;
         }
         command.setContent(ByteBuffer.allocate(ANSWER_BYTES)
-                .put(answer.outcome().code)
+                .put(answer.outcome())
                 .putLong(answer.sum())
                 .array());
         return true;
@@ -62,7 +62,7 @@ final class WireFormat extends DefaultCustomSerializer {
             return false;
         }
         ByteBuffer content = ByteBuffer.wrap(command.getContent());
-        command.setResponseObject(new Answer(Answer.Outcome.of(content.get()), content.getLong()));
+        command.setResponseObject(new Answer(content.get(), content.getLong()));
         return true;
     }
 }

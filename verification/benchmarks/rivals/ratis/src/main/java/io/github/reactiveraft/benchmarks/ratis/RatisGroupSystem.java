@@ -4,7 +4,7 @@ import io.github.reactiveraft.benchmarks.system.Caller;
 import io.github.reactiveraft.benchmarks.system.ClientSpec;
 import io.github.reactiveraft.benchmarks.system.GroupClient;
 import io.github.reactiveraft.benchmarks.system.GroupHost;
-import io.github.reactiveraft.benchmarks.system.GroupSystem;
+import io.github.reactiveraft.benchmarks.system.MeasuredSystem;
 import io.github.reactiveraft.benchmarks.system.MemberSpec;
 import java.io.IOException;
 import java.util.HashMap;
@@ -29,26 +29,18 @@ import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
 /** Many groups in one Apache Ratis server. The name of a group is its number. */
-public final class RatisGroupSystem implements GroupSystem {
+final class RatisGroupSystem implements MeasuredSystem<GroupHost, GroupClient> {
 
     private static final long MIN_BUFFER_BYTES = 16 << 10;
     private static final long BUFFER_BYTES_PER_COMMAND = 1 << 10;
 
-    /** For the service loader. */
-    public RatisGroupSystem() {}
-
     @Override
-    public String name() {
-        return "ratis";
-    }
-
-    @Override
-    public GroupHost serve(MemberSpec member, int inFlight) throws IOException {
+    public GroupHost serve(MemberSpec member) throws IOException {
         List<RaftPeer> peers = RatisSystem.peers(member.addresses());
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(peers.get(member.number()).getId())
-                .setProperties(properties(member, inFlight))
-                .setStateMachineRegistry(group -> new Counter(member.ballast()))
+                .setProperties(properties(member))
+                .setStateMachineRegistry(group -> new Counter())
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .build();
         server.start();
@@ -65,20 +57,16 @@ public final class RatisGroupSystem implements GroupSystem {
         };
     }
 
-    private static RaftProperties properties(MemberSpec member, int inFlight) {
-        String address = member.addresses().get(member.number());
-        RaftProperties properties =
-                Settings.of(member, Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)));
+    private static RaftProperties properties(MemberSpec member) {
+        RaftProperties properties = Settings.of(member);
         // By default, each of these takes megabytes for every group.
-        long bytes = Math.max(MIN_BUFFER_BYTES, inFlight * BUFFER_BYTES_PER_COMMAND);
+        long bytes = Math.max(MIN_BUFFER_BYTES, member.inFlight() * BUFFER_BYTES_PER_COMMAND);
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(bytes));
         RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf(2 * bytes));
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf(2 * bytes));
-        if (member.electionTimeout().isZero()) {
-            // As in SOFAJRaft. The default of 150 ms takes several times as many heartbeats.
-            RaftServerConfigKeys.Rpc.setTimeoutMin(properties, TimeDuration.ONE_SECOND);
-            RaftServerConfigKeys.Rpc.setTimeoutMax(properties, TimeDuration.ONE_SECOND.multiply(2));
-        }
+        // As in SOFAJRaft. The default of 150 ms takes several times as many heartbeats.
+        RaftServerConfigKeys.Rpc.setTimeoutMin(properties, TimeDuration.ONE_SECOND);
+        RaftServerConfigKeys.Rpc.setTimeoutMax(properties, TimeDuration.ONE_SECOND.multiply(2));
         return properties;
     }
 

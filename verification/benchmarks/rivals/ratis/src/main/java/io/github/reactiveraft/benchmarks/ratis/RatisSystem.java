@@ -22,7 +22,7 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.TimeDuration;
 
 /** Apache Ratis over gRPC. */
-public final class RatisSystem implements MeasuredSystem {
+final class RatisSystem implements MeasuredSystem<RunningMember, Caller> {
 
     private static final RaftGroupId GROUP =
             RaftGroupId.valueOf(UUID.nameUUIDFromBytes("counter".getBytes(StandardCharsets.US_ASCII)));
@@ -30,30 +30,19 @@ public final class RatisSystem implements MeasuredSystem {
     private static final int MAX_ATTEMPTS = 500;
     private static final TimeDuration PAUSE = TimeDuration.valueOf(20, TimeUnit.MILLISECONDS);
 
-    /** For the service loader. */
-    public RatisSystem() {}
-
-    @Override
-    public String name() {
-        return "ratis";
-    }
-
     @Override
     public RunningMember serve(MemberSpec member) throws IOException {
         List<RaftPeer> peers = peers(member.addresses());
         RaftPeer self = peers.get(member.number());
-        int port =
-                Integer.parseInt(self.getAddress().substring(self.getAddress().lastIndexOf(':') + 1));
-        Counter counter = new Counter(member.ballast());
         RaftServer server = RaftServer.newBuilder()
                 .setGroup(RaftGroup.valueOf(GROUP, peers))
                 .setServerId(self.getId())
-                .setProperties(Settings.of(member, port))
-                .setStateMachine(counter)
+                .setProperties(Settings.of(member))
+                .setStateMachine(new Counter())
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .build();
         server.start();
-        return new MemberCaller(server, server.getDivision(GROUP), counter);
+        return server.getDivision(GROUP).getInfo()::isLeader;
     }
 
     @Override
@@ -69,7 +58,7 @@ public final class RatisSystem implements MeasuredSystem {
                 // The default retries for ever.
                 .setRetryPolicy(RetryPolicies.retryUpToMaximumCountWithFixedSleep(MAX_ATTEMPTS, PAUSE))
                 .build();
-        return new RemoteCaller(connected, peers.stream().map(RaftPeer::getId).toList());
+        return new RemoteCaller(connected);
     }
 
     static List<RaftPeer> peers(List<String> addresses) {

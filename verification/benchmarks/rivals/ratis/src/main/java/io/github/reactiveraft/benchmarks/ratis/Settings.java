@@ -2,6 +2,7 @@ package io.github.reactiveraft.benchmarks.ratis;
 
 import io.github.reactiveraft.benchmarks.system.ClientSpec;
 import io.github.reactiveraft.benchmarks.system.MemberSpec;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -17,30 +18,19 @@ final class Settings {
 
     private Settings() {}
 
-    static RaftProperties of(MemberSpec member, int port) {
+    static RaftProperties of(MemberSpec member) {
         RaftProperties properties = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(
                 properties, List.of(member.directory().toAbsolutePath().toFile()));
-        GrpcConfigKeys.Server.setPort(properties, port);
+        GrpcConfigKeys.Server.setPort(
+                properties, URI.create("tcp://" + member.address()).getPort());
         RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
-        if (!member.isDurable()) {
-            RaftServerConfigKeys.Log.setUseMemory(properties, true);
-            // The log in memory uses an index as a position, so it would get stuck after a purge.
-            RaftServerConfigKeys.Log.setPurgeGap(properties, Integer.MAX_VALUE);
-        }
         // Otherwise every commit would write and sync one more entry.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
         // So that the number of pending requests never slows it down.
         RaftServerConfigKeys.Write.setElementLimit(properties, 65_536);
         RaftServerConfigKeys.Write.setByteLimit(properties, SizeInBytes.valueOf("256MB"));
         RaftServerConfigKeys.Log.setQueueElementLimit(properties, 65_536);
-        if (member.snapshotEntries() > 0) {
-            RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
-            RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, member.snapshotEntries());
-            // Otherwise the log would be kept for slow members. It is purged by whole segments, so they are small.
-            RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
-            RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("1MB"));
-        }
         Duration shortest = member.electionTimeout();
         if (!shortest.isZero()) {
             RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(shortest));

@@ -24,20 +24,12 @@ import java.util.List;
  * RheaKV with one region on RocksDB. As with our tables, only the Raft log is synced, and the store has no log of its
  * own. Reads use the read index, not a lease. Its client joins concurrent calls into batches.
  */
-public final class RheaKvSystem implements MeasuredSystem {
+final class RheaKvSystem implements MeasuredSystem<RunningMember, Caller> {
 
     private static final long REGION = -1;
 
     /** By default 32 KiB, which would end a batch of these rows at a third of its 100 calls. */
     private static final int BATCH_BYTES = 256 << 10;
-
-    /** For the service loader. */
-    public RheaKvSystem() {}
-
-    @Override
-    public String name() {
-        return "rheakv";
-    }
 
     @Override
     public RunningMember serve(MemberSpec member) {
@@ -49,7 +41,7 @@ public final class RheaKvSystem implements MeasuredSystem {
         database.setFastSnapshot(true);
         database.setOpenStatisticsCollector(false);
         NodeOptions node = new NodeOptions();
-        node.getRaftOptions().setSync(member.isDurable());
+        node.getRaftOptions().setSync(true);
         node.getRaftOptions().setOpenStatistics(false);
         // A full load on few processors must not cost it an election.
         node.setElectionTimeoutMs(5_000);
@@ -57,11 +49,11 @@ public final class RheaKvSystem implements MeasuredSystem {
         engine.setRocksDBOptions(database);
         engine.setCommonNodeOptions(node);
         engine.setRaftDataPath(member.directory().resolve("raft").toString());
-        engine.setServerAddress(
-                PeerId.parsePeer(member.addresses().get(member.number())).getEndpoint());
+        engine.setServerAddress(PeerId.parsePeer(member.address()).getEndpoint());
         RheaKVStoreOptions options = options(member.addresses());
         options.setStoreEngineOptions(engine);
-        return new Member(start(options));
+        DefaultRheaKVStore store = start(options);
+        return () -> store.isLeader(REGION);
     }
 
     @Override
@@ -99,19 +91,6 @@ public final class RheaKvSystem implements MeasuredSystem {
         return store;
     }
 
-    private record Member(DefaultRheaKVStore store) implements RunningMember {
-
-        @Override
-        public boolean isLeader() {
-            return store.isLeader(REGION);
-        }
-
-        @Override
-        public Caller embedded() {
-            return new StoreCaller(store);
-        }
-    }
-
     private static final class StoreCaller extends RowCaller {
 
         private final DefaultRheaKVStore store;
@@ -141,11 +120,6 @@ public final class RheaKvSystem implements MeasuredSystem {
                     completion.failed(error);
                 }
             });
-        }
-
-        @Override
-        public void close() {
-            store.shutdown();
         }
     }
 }

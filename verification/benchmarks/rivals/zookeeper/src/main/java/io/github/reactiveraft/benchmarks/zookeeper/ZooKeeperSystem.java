@@ -1,15 +1,14 @@
 package io.github.reactiveraft.benchmarks.zookeeper;
 
 import io.github.reactiveraft.benchmarks.rivals.Daemons;
-import io.github.reactiveraft.benchmarks.system.Caller;
+import io.github.reactiveraft.benchmarks.system.ClientSpec;
 import io.github.reactiveraft.benchmarks.system.LockClient;
-import io.github.reactiveraft.benchmarks.system.LockSystem;
+import io.github.reactiveraft.benchmarks.system.MeasuredSystem;
 import io.github.reactiveraft.benchmarks.system.MemberSpec;
 import io.github.reactiveraft.benchmarks.system.RunningMember;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
-import java.util.List;
 import java.util.Properties;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
@@ -17,15 +16,7 @@ import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 import org.jspecify.annotations.Nullable;
 
 /** ZooKeeper with its defaults, which include fsync, except where they would hold up many clients. */
-public final class ZooKeeperSystem implements LockSystem {
-
-    /** Made by the service loader. */
-    public ZooKeeperSystem() {}
-
-    @Override
-    public String name() {
-        return "zookeeper";
-    }
+final class ZooKeeperSystem implements MeasuredSystem<RunningMember, LockClient> {
 
     @Override
     public RunningMember serve(MemberSpec member) throws Exception {
@@ -64,8 +55,8 @@ public final class ZooKeeperSystem implements LockSystem {
     }
 
     @Override
-    public LockClient connect(List<String> addresses) {
-        return new CuratorClient(addresses);
+    public LockClient connect(ClientSpec client) {
+        return new CuratorClient(client.addresses());
     }
 
     private static final class Server extends QuorumPeerMain implements RunningMember {
@@ -95,11 +86,6 @@ public final class ZooKeeperSystem implements LockSystem {
             }
             return peer.getPeerState() == QuorumPeer.ServerState.LEADING
                     && peer.getZabState() == QuorumPeer.ZabState.BROADCAST;
-        }
-
-        @Override
-        public Caller embedded() {
-            throw new UnsupportedOperationException("Locks are measured with remote clients only");
         }
     }
 }
