@@ -29,9 +29,6 @@ public final class LinuxMetrics {
     /** The position in the first line of {@code /proc/stat}. */
     private static final int STOLEN_TIME = 8;
 
-    /** A position in a line of {@code /proc/diskstats}. */
-    private static final int FLUSHES = 18;
-
     private LinuxMetrics() {}
 
     /** Whether the process runs; false for a zombie, whose parent has not read its exit code yet. */
@@ -94,16 +91,6 @@ public final class LinuxMetrics {
     /** The bytes sent over the loopback interface by all processes. */
     public static long loopbackBytes() {
         return number(text(ROOT.resolve(Path.of("net", "dev"))), "lo:");
-    }
-
-    /** How often all disks were told to flush their caches. One flush can serve several syncs, or none be needed. */
-    public static long diskFlushCount() {
-        return text(ROOT.resolve("diskstats"))
-                .lines()
-                .map(line -> line.strip().split(" +", -1))
-                .filter(fields -> fields.length > FLUSHES)
-                .mapToLong(fields -> Long.parseLong(fields[FLUSHES]))
-                .sum();
     }
 
     /** The number after a label, 0 if there is none. */
