@@ -162,8 +162,12 @@ final class Repairs<C, Q, R> {
                         .toList())
                 .isMajorityLeft()) {
             survivors.stream().filter(Repairs::isWaitingForAnotherCluster).forEach(this::replaceOtherClusters);
+            // A late handshake of the other cluster can make a node ask for one more restart.
             site.require(
-                    site.await(() -> intent.leader().isPresent(), ELECTION_LIMIT),
+                    site.await(
+                            () -> intent.leader().isPresent()
+                                    || survivors.stream().anyMatch(Repairs::asksForRestart),
+                            ELECTION_LIMIT),
                     () -> "The directories of a majority are left, but " + survivors + " elect no leader");
         } else {
             site.count(Mistake.FORCED_RECOVERY);
@@ -187,11 +191,15 @@ final class Repairs<C, Q, R> {
         site.hosts(host -> intent.isStranger(host) && host.node().isPresent())
                 .forEach(host -> startEmpty(host, voters));
         // It cannot ask a node whose address it does not have.
-        if (restored.node()
-                .filter(node -> node.diagnosis().sentence().endsWith("and restart it"))
-                .isPresent()) {
+        if (asksForRestart(restored)) {
             restored.restart();
         }
+    }
+
+    private static boolean asksForRestart(Host<?, ?, ?> host) {
+        return host.node()
+                .filter(node -> node.diagnosis().sentence().endsWith("and restart it"))
+                .isPresent();
     }
 
     /** Takes a cluster that was bootstrapped meanwhile, or the backup, or lets the initial members bootstrap. */
