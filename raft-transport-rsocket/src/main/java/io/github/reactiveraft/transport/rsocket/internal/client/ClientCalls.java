@@ -54,7 +54,9 @@ public final class ClientCalls implements ClientGateway {
         this.membership = new MembershipCalls(links, requests, calls);
         this.operator = new OperatorCalls(links, requests);
         this.watches = new WatchCalls(links, requests);
-        this.commands = batcher(leaderRoute);
+        this.commands = new RequestBatcher(
+                new BatchSender(calls, requests, leaderRoute)::send,
+                links.connections().busyGroupCount());
         this.reads = batcher(leaderRoute);
         this.balancer = settings.readsFromFollowers()
                 ? new ReadBalancer(links.tracker().members()::readers, this::batcher, links.timers())

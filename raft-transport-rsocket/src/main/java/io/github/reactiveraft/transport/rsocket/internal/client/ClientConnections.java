@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
@@ -54,6 +55,7 @@ public final class ClientConnections {
     private final EventLoops loops = EventLoops.shared();
     private final OpenChannels channels = new OpenChannels();
     private final Map<Endpoint, PeerLink> links = new ConcurrentHashMap<>();
+    private final AtomicInteger busyGroupCount = new AtomicInteger();
     private final Connector connector;
     private final @Nullable TlsDialer dialer;
     private final Sinks.One<Boolean> started = Sinks.one();
@@ -91,6 +93,11 @@ public final class ClientConnections {
 
     Scheduler timers() {
         return loops.scheduler();
+    }
+
+    /** The number of groups that have commands in flight, which their {@link RequestBatcher}s keep. */
+    AtomicInteger busyGroupCount() {
+        return busyGroupCount;
     }
 
     Mono<PeerLink.Open> connection(Endpoint target) {

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import reactor.core.CoreSubscriber;
@@ -18,6 +19,9 @@ import reactor.core.publisher.Operators;
  * Combines requests into batches. While fewer than {@link #MAX_IN_FLIGHT} requests are in flight, each one is sent at
  * once. Later ones join a batch, which waits until one of those is answered, or until it is full. For any thread. The
  * queue is bounded by the client's admission.
+ *
+ * <p>While other groups of the same client have commands in flight too, a group sends one batch at a time. The hosts
+ * have work meanwhile, and each batch costs them a round of requests and syncs, however small it is.
  */
 final class RequestBatcher {
 
@@ -29,6 +33,7 @@ final class RequestBatcher {
     private static final int MAX_IN_FLIGHT_IF_FULL = 8;
 
     private final BiFunction<RequestBatcher, List<Item>, Mono<Void>> sender;
+    private final AtomicInteger busyCount;
 
     // All guarded by this.
     private final Deque<List<Item>> full = new ArrayDeque<>();
@@ -41,7 +46,13 @@ final class RequestBatcher {
 
     /** @param sender sends a batch, completes its items, and then itself, never with an error */
     RequestBatcher(BiFunction<RequestBatcher, List<Item>, Mono<Void>> sender) {
+        this(sender, new AtomicInteger());
+    }
+
+    /** @param busyCount counts how many of the batchers that share it have a batch in flight */
+    RequestBatcher(BiFunction<RequestBatcher, List<Item>, Mono<Void>> sender, AtomicInteger busyCount) {
         this.sender = sender;
+        this.busyCount = busyCount;
     }
 
     /** A request with its subscriber. */
@@ -108,7 +119,10 @@ final class RequestBatcher {
     }
 
     private boolean canSend() {
-        return full.isEmpty() ? !filling.isEmpty() && inFlight < MAX_IN_FLIGHT : inFlight < MAX_IN_FLIGHT_IF_FULL;
+        if (!full.isEmpty()) {
+            return inFlight < MAX_IN_FLIGHT_IF_FULL;
+        }
+        return !filling.isEmpty() && inFlight < (busyCount.get() > 1 ? 1 : MAX_IN_FLIGHT);
     }
 
     private synchronized boolean becomeSender() {
@@ -143,14 +157,18 @@ final class RequestBatcher {
             hasSender = false;
             return null;
         }
-        inFlight++;
+        if (inFlight++ == 0) {
+            busyCount.incrementAndGet();
+        }
         return full.isEmpty() ? takeFilling() : full.remove();
     }
 
     private void answered() {
         boolean isSender;
         synchronized (this) {
-            inFlight--;
+            if (--inFlight == 0) {
+                busyCount.decrementAndGet();
+            }
             isSender = becomeSender();
         }
         if (isSender) {

@@ -9,6 +9,7 @@ import io.github.reactiveraft.transport.rsocket.internal.client.RequestBatcher.I
 import io.github.reactiveraft.transport.rsocket.internal.wire.Batch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import reactor.core.Disposable;
@@ -26,11 +27,14 @@ class RequestBatcherTest {
     }
 
     private final List<Sent> sent = new ArrayList<>();
-    private final RequestBatcher batcher = new RequestBatcher((self, items) -> {
+    private final AtomicInteger busyCount = new AtomicInteger();
+    private final RequestBatcher batcher = new RequestBatcher(this::record, busyCount);
+
+    private Mono<Void> record(RequestBatcher from, List<Item> items) {
         Sent next = new Sent(items, Sinks.empty());
         sent.add(next);
         return next.end().asMono();
-    });
+    }
 
     private Mono<Bytes> request(int length) {
         return batcher.send(new BatchItem(null, Bytes.of(new byte[length])));
@@ -58,6 +62,22 @@ class RequestBatcherTest {
 
         sent.get(0).answer(batcher);
         assertThat(sizes()).containsExactly(1, 1, 5);
+    }
+
+    @Test
+    void groupSendsOneBatchAtATimeOnlyWhileAnotherIsBusy() {
+        RequestBatcher other = new RequestBatcher(this::record, busyCount);
+        other.send(new BatchItem(null, Bytes.empty())).subscribe();
+        ask(7, 10);
+        assertThat(sizes()).containsExactly(1, 1);
+
+        sent.get(1).answer(batcher);
+        ask(3, 10);
+        assertThat(sizes()).containsExactly(1, 1, 6);
+
+        sent.get(0).answer(other);
+        ask(1, 10);
+        assertThat(sizes()).containsExactly(1, 1, 6, 4);
     }
 
     @Test
