@@ -97,7 +97,8 @@ final class WaitingSubscribers {
 
     /** The timeout of {@code block(Duration)} begins after the subscription, which must not take real time then. */
     private static boolean blocksForEver() {
-        return StackWalker.getInstance()
+        // Newer JDKs tell the descriptor only with this option.
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
                 .walk(frames -> frames.filter(frame -> frame.getClassName().startsWith("reactor.")
                                 && frame.getMethodName().startsWith("block"))
                         .limit(1)
