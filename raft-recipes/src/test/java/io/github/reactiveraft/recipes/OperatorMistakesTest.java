@@ -14,11 +14,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class OperatorMistakesTest {
 
     static LongStream fewSeeds() {
-        return LongStream.rangeClosed(1, 2);
+        return LongStream.rangeClosed(1, 4);
     }
 
     static LongStream manySeeds() {
-        return LongStream.rangeClosed(3, 500);
+        return LongStream.rangeClosed(5, 500);
     }
 
     @ParameterizedTest(name = "seed {0}")

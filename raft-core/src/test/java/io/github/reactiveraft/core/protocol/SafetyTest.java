@@ -16,7 +16,7 @@ class SafetyTest {
     @ParameterizedTest
     @ValueSource(ints = {3, 4, 5})
     void noRunOfAnySeedBreaksThem(int voterCount) {
-        runSeeds(voterCount, 1, 20);
+        runSeeds(voterCount, 1, 80);
     }
 
     @Tag("sweep")
@@ -26,29 +26,19 @@ class SafetyTest {
         runSeeds(voterCount, 1_000, 20_000);
     }
 
+    /** Five nodes, of which three are members at first; every leader proposes right and wrong changes at random. */
     @Test
     void noChangeOfTheMembershipBreaksThem() {
-        runSeedsWithChanges(1, 10);
-    }
-
-    @Tag("sweep")
-    @Test
-    void noChangeOfTheMembershipInManySeedsBreaksThem() {
-        runSeedsWithChanges(11, 30);
-    }
-
-    /** Five nodes, of which three are members at first; every leader proposes right and wrong changes at random. */
-    private static void runSeedsWithChanges(long firstSeed, int seedCount) {
         int committedCount = 0;
         int changeCount = 0;
-        for (long seed = firstSeed; seed < firstSeed + seedCount; seed++) {
+        for (long seed = 1; seed <= 40; seed++) {
             SafetyChecks checks = run(seed, new LabCluster(seed, 3, 2), 5 * TICK_COUNT);
             committedCount += checks.committedCount();
             changeCount += checks.changeCount();
         }
 
-        assertThat(committedCount).as("something happened").isGreaterThan(seedCount * 30);
-        assertThat(changeCount).as("changes of voters").isGreaterThan(seedCount * 5);
+        assertThat(committedCount).as("something happened").isGreaterThan(40 * 30);
+        assertThat(changeCount).as("changes of voters").isGreaterThan(40 * 5);
     }
 
     private static void runSeeds(int voterCount, long firstSeed, int seedCount) {
