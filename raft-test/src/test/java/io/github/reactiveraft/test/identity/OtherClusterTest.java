@@ -45,12 +45,7 @@ class OtherClusterTest {
     /** Both logs begin with the same terms and indexes, so they would seem to match. */
     @Test
     void memberThatBootstrappedAloneAfterLosingItsDiskIsKeptOut() {
-        growFromOneNode();
-        n2.kill();
-        n3.kill();
-        n1.wipe().start();
-        hosts.awaitReady("n1");
-        n1.add(500);
+        bootstrapAgainWhileTheOthersAreDown();
 
         hosts.forbid(Cause.REMOVED, Cause.DATA_OUTDATED, Cause.STOPPED);
         n2.start();
@@ -69,12 +64,7 @@ class OtherClusterTest {
 
     @Test
     void memberThatBootstrappedAloneKeepsItsClusterIfTheOthersAreStopped() {
-        growFromOneNode();
-        n2.kill();
-        n3.kill();
-        n1.wipe().start();
-        hosts.awaitReady("n1");
-        n1.add(500);
+        bootstrapAgainWhileTheOthersAreDown();
         n2.start();
         hosts.advance(A_WHILE);
         assertThat(n1.node().diagnosis().sentence()).contains("stop the nodes of the other one, and restart n1");
@@ -100,6 +90,15 @@ class OtherClusterTest {
 
         assertThat(n1.clusterId()).isEqualTo(n2.clusterId());
         assertThat(n1.sum()).isEqualTo(1);
+    }
+
+    private void bootstrapAgainWhileTheOthersAreDown() {
+        growFromOneNode();
+        n2.kill();
+        n3.kill();
+        n1.wipe().start();
+        hosts.awaitReady("n1");
+        n1.add(500);
     }
 
     private void growFromOneNode() {
