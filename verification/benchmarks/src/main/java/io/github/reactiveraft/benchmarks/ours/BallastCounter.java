@@ -14,7 +14,7 @@ import reactor.core.publisher.Mono;
 /** Adds up the first eight bytes of commands; the rest is ballast. */
 public final class BallastCounter implements StateMachine<byte[], Long, Long> {
 
-    private static final Codec<byte[]> COMMANDS = Codec.of(byte[]::clone, BallastCounter::withoutBallast);
+    private static final Codec<byte[]> COMMANDS = Codec.of(command -> command, BallastCounter::withoutBallast);
     private static final byte[] BALLAST = randomMib();
 
     private final boolean isEmitting;
