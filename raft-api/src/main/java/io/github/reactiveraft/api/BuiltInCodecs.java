@@ -1,6 +1,9 @@
 package io.github.reactiveraft.api;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -9,12 +12,13 @@ import java.util.function.Function;
 /** The codecs that {@link Codec} offers ready-made. */
 final class BuiltInCodecs {
 
-    static final Codec<Long> INT64 = new FunctionCodec<>(
-            value -> ByteBuffer.allocate(Long.BYTES).putLong(value).array(), BuiltInCodecs::decodeInt64);
+    static final Codec<Long> INT64 = new FunctionCodec<>(BuiltInCodecs::encodeInt64, BuiltInCodecs::decodeInt64);
 
     static final Codec<String> UTF8 = new FunctionCodec<>(BuiltInCodecs::encodeUtf8, BuiltInCodecs::decodeUtf8);
 
     static final Codec<byte[]> BYTES = new FunctionCodec<>(byte[]::clone, BuiltInCodecs::remaining);
+
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private BuiltInCodecs() {}
 
@@ -58,6 +62,12 @@ final class BuiltInCodecs {
         return StackWalker.getInstance()
                 .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().endsWith("Request")
                         && frame.getClassName().equals("io.github.reactiveraft.api.session.PayloadCodec")));
+    }
+
+    private static byte[] encodeInt64(long value) {
+        byte[] bytes = new byte[Long.BYTES];
+        LONG.set(bytes, 0, value);
+        return bytes;
     }
 
     private static Long decodeInt64(ByteBuffer bytes) {

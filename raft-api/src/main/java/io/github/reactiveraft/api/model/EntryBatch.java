@@ -21,9 +21,12 @@ public final class EntryBatch {
     /** The bytes of an entry beside its payload. */
     public static final int ENTRY_OVERHEAD = EntryLayout.OVERHEAD;
 
-    private static final EntryBatch EMPTY = new EntryBatch(new byte[0], new int[] {0}, 0, 0, 0);
+    private static final EntryBatch EMPTY = new EntryBatch(new byte[0], new int[] {0}, 0, 0);
 
     private final byte[] bytes;
+
+    /** A read-only view of the whole array. It is only sliced, so threads and parts can share it. */
+    private final ByteBuffer view;
     /** The starts of the entries, followed by the end of the last one. Shared between parts. */
     private final int[] positions;
 
@@ -31,12 +34,22 @@ public final class EntryBatch {
     private final int count;
     private final long firstIndex;
 
-    private EntryBatch(byte[] bytes, int[] positions, int first, int count, long firstIndex) {
+    private EntryBatch(byte[] bytes, int[] positions, int count, long firstIndex) {
         this.bytes = bytes;
+        this.view = ByteBuffer.wrap(bytes).asReadOnlyBuffer();
         this.positions = positions;
-        this.first = first;
+        this.first = 0;
         this.count = count;
         this.firstIndex = firstIndex;
+    }
+
+    private EntryBatch(EntryBatch whole, long from, long upTo) {
+        this.bytes = whole.bytes;
+        this.view = whole.view;
+        this.positions = whole.positions;
+        this.first = whole.first + (int) (from - whole.firstIndex);
+        this.count = (int) (upTo - from + 1);
+        this.firstIndex = from;
     }
 
     /** A batch without entries; its first and last index are 0. */
@@ -63,7 +76,7 @@ public final class EntryBatch {
         for (int i = 0; i < proposals.size(); i++) {
             EntryLayout.put(bytes, positions[i], new EntryId(term, firstIndex + i), timestamp, proposals.get(i));
         }
-        return new EntryBatch(bytes, positions, 0, proposals.size(), firstIndex);
+        return new EntryBatch(bytes, positions, proposals.size(), firstIndex);
     }
 
     /** Encodes entries with consecutive indexes and non-decreasing terms. */
@@ -109,7 +122,7 @@ public final class EntryBatch {
             at += part.byteCount();
         }
         positions[count] = at;
-        return new EntryBatch(bytes, positions, 0, count, parts.get(0).firstIndex);
+        return new EntryBatch(bytes, positions, count, parts.get(0).firstIndex);
     }
 
     private static void requireFollows(EntryBatch before, EntryBatch part) {
@@ -146,7 +159,7 @@ public final class EntryBatch {
             at = check.next(at);
         }
         positions[count] = at;
-        return new EntryBatch(bytes, positions, 0, count, EntryLayout.index(bytes, from));
+        return new EntryBatch(bytes, positions, count, EntryLayout.index(bytes, from));
     }
 
     public boolean isEmpty() {
@@ -209,7 +222,7 @@ public final class EntryBatch {
 
     /** A read-only view of an entry's payload. */
     public ByteBuffer payload(long index) {
-        return EntryLayout.payload(bytes, position(index));
+        return EntryLayout.payload(bytes, position(index), view);
     }
 
     /** Whether an entry of type {@link EntryType#MEMBERSHIP} is among these. */
@@ -301,7 +314,7 @@ public final class EntryBatch {
 
     /** A read-only view of all entries' bytes. */
     public ByteBuffer bytes() {
-        return ByteBuffer.wrap(bytes, start(), byteCount()).slice().asReadOnlyBuffer();
+        return view.slice(start(), byteCount());
     }
 
     /** The entries from an index on; empty if it is after the last one. */
@@ -328,7 +341,7 @@ public final class EntryBatch {
         if (isEmpty() || (from == firstIndex && to == lastIndex())) {
             return this;
         }
-        return new EntryBatch(bytes, positions, first + (int) (from - firstIndex), (int) (to - from + 1), from);
+        return new EntryBatch(this, from, to);
     }
 
     private int start() {

@@ -56,11 +56,9 @@ final class EntryLayout {
         return (long) LONG.get(bytes, at + 42);
     }
 
-    /** A read-only view of the payload. */
-    static ByteBuffer payload(byte[] bytes, int at) {
-        return ByteBuffer.wrap(bytes, at + OVERHEAD, length(bytes, at) - OVERHEAD)
-                .slice()
-                .asReadOnlyBuffer();
+    /** The payload, as a slice of a view of all these bytes. */
+    static ByteBuffer payload(byte[] bytes, int at, ByteBuffer view) {
+        return view.slice(at + OVERHEAD, length(bytes, at) - OVERHEAD);
     }
 
     static boolean hasValidChecksum(byte[] bytes, int at, int length) {

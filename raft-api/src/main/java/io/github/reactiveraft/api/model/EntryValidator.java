@@ -73,7 +73,7 @@ final class EntryValidator {
             return "Entry flags " + EntryLayout.flags(bytes, at) + " are unknown";
         }
         return EntryLayout.type(bytes, at) == EntryType.MEMBERSHIP.code()
-                ? membershipProblem(EntryLayout.payload(bytes, at))
+                ? membershipProblem(EntryLayout.payload(bytes, at, ByteBuffer.wrap(bytes)))
                 : null;
     }
 

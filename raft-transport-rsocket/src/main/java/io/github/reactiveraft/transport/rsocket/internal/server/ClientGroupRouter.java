@@ -94,7 +94,11 @@ final class ClientGroupRouter implements RSocket {
                 gateway,
                 addresses,
                 connection,
-                claim -> permissions.refusalOf(claim.inGroup(group)),
+                permissionsIn(group),
                 inFlight.computeIfAbsent(group, name -> new AtomicInteger()));
+    }
+
+    private Permissions<Authorizer.Request> permissionsIn(String group) {
+        return permissions.allowsAll() ? permissions : claim -> permissions.refusalOf(claim.inGroup(group));
     }
 }

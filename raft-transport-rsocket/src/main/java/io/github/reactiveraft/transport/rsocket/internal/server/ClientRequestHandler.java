@@ -235,7 +235,9 @@ final class ClientRequestHandler implements RSocket {
     }
 
     private @Nullable RaftException refusalOf(BatchItem item) {
-        Denied denied = permissions.refusalOf(Objects.requireNonNull(ClientClaims.of(ClientRequest.of(item), false)));
+        Denied denied = permissions.allowsAll()
+                ? null
+                : permissions.refusalOf(Objects.requireNonNull(ClientClaims.of(ClientRequest.of(item), false)));
         int length = item.payload().length();
         return denied == null && length > maxBytes
                 ? new RaftException.Rejected("Item of " + length + " bytes, at most " + maxBytes, null)

@@ -19,8 +19,23 @@ public interface Permissions<T> {
         return null;
     }
 
+    /** Whether no claim is ever refused, so that a caller need not build one. */
+    default boolean allowsAll() {
+        return false;
+    }
+
     /** Of a plain connection, whose other side is unknown. */
     static <T> Permissions<T> all() {
-        return claim -> null;
+        return new Permissions<>() {
+            @Override
+            public @Nullable Denied refusalOf(T claim) {
+                return null;
+            }
+
+            @Override
+            public boolean allowsAll() {
+                return true;
+            }
+        };
     }
 }
