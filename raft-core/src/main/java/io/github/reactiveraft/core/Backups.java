@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
+import io.github.reactiveraft.core.backup.internal.compat.LegacyRestore;
 import io.github.reactiveraft.core.backup.internal.file.BackupFiles;
 import io.github.reactiveraft.core.backup.internal.file.BackupRestorer;
 import io.github.reactiveraft.core.backup.internal.file.BackupSchedule;
@@ -170,8 +171,7 @@ public final class Backups {
      */
     public static ClusterIdentity restore(
             Backup backup, Instant moment, NodeId node, Members members, Path directory, BackupProgress progress) {
-        return BackupRestorer.onEveryMember(backup, node, members, moment, now())
-                .into(Disk.in(directory), progress);
+        return LegacyRestore.onEveryMember(backup, node, members, moment, now()).into(Disk.in(directory), progress);
     }
 
     private static Instant now() {

@@ -21,6 +21,7 @@ import io.github.reactiveraft.api.spi.StorageException.Reason;
 import io.github.reactiveraft.api.spi.StorageIdentity;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
+import io.github.reactiveraft.core.backup.internal.compat.LegacyRestore;
 import io.github.reactiveraft.core.backup.internal.file.BackupRestorer;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.RaftStorage;
@@ -73,7 +74,7 @@ class RestoreTest {
 
     private static BackupRestorer onEveryMember(Backup from, Instant moment, RaftSettings settings) {
         Members members = new Members(settings.members(), new TreeSet<>(), new TreeMap<>(), 0);
-        return BackupRestorer.onEveryMember(from, settings.node(), members, moment, NOW);
+        return LegacyRestore.onEveryMember(from, settings.node(), members, moment, NOW);
     }
 
     private static Recovered open(Disk disk, RaftSettings settings) {

@@ -10,7 +10,6 @@ import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
-import io.github.reactiveraft.core.backup.internal.compat.LegacyRestore;
 import io.github.reactiveraft.core.internal.backup.BackupHeader;
 import io.github.reactiveraft.core.runtime.internal.history.FirstSnapshotWriter;
 import io.github.reactiveraft.core.storage.Disk;
@@ -32,9 +31,10 @@ public final class BackupRestorer {
     private final Beginning beginning;
 
     /** What the new history does not take from the backup. */
-    private record Beginning(ClusterId id, long index, long eraChance, Membership membership) {}
+    public record Beginning(ClusterId id, long index, long eraChance, Membership membership) {}
 
-    private BackupRestorer(Backup backup, NodeId node, Beginning beginning) {
+    /** @throws IllegalArgumentException if the new history would not begin after the backup */
+    public BackupRestorer(Backup backup, NodeId node, Beginning beginning) {
         if (beginning.index() <= backup.index()) {
             throw new IllegalArgumentException(backup.file() + " is from after the time of this restore, so the new"
                     + " indexes would not be above the old ones: check the clock");
@@ -58,24 +58,6 @@ public final class BackupRestorer {
         long index = FirstSnapshotWriter.indexAt(now.toEpochMilli());
         Membership membership = RestoredMembership.of(node, data, members);
         return new BackupRestorer(backup, node, new Beginning(ClusterId.random(random), index, data, membership));
-    }
-
-    /**
-     * One member's part of a restore that is run on all of them with the same backup, moment and members.
-     *
-     * @throws IllegalArgumentException if the node is not one of the voters, or the moment is not recent
-     */
-    public static BackupRestorer onEveryMember(
-            Backup backup, NodeId node, Members members, Instant moment, Instant now) {
-        LegacyRestore.requireRecent(moment, now);
-        if (!members.voters().contains(node)) {
-            throw new IllegalArgumentException(
-                    node + " is not among the members " + members.voters() + ": name it too");
-        }
-        long index = FirstSnapshotWriter.indexAt(moment.toEpochMilli());
-        LegacyRestore derived = new LegacyRestore(backup.checksum(), index, members);
-        return new BackupRestorer(
-                backup, node, new Beginning(derived.id(), index, derived.eraChance(), derived.membership()));
     }
 
     /** Reads the backup's file, and returns the identity of the new cluster. Blocks. */

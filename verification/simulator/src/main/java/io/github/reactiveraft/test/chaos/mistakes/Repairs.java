@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.core.backup.Backup;
+import io.github.reactiveraft.core.backup.internal.compat.LegacyRestore;
 import io.github.reactiveraft.core.backup.internal.file.BackupReader;
 import io.github.reactiveraft.core.backup.internal.file.BackupRestorer;
 import io.github.reactiveraft.core.storage.LostMajority;
@@ -286,7 +287,7 @@ final class Repairs<C, Q, R> {
         boolean isOnEveryMember = hosts.size() > 1 || (site.random().nextInt(3) == 0 && intent.isDecided());
         for (Host<C, Q, R> host : hosts) {
             BackupRestorer restore = isOnEveryMember
-                    ? BackupRestorer.onEveryMember(backup, host.id(), members, now, now)
+                    ? LegacyRestore.onEveryMember(backup, host.id(), members, now, now)
                     : BackupRestorer.onOneNode(backup, host.id(), members, now, site.random());
             CrashDisk disk = new CrashDisk();
             restore.into(disk, new ByteArrayInputStream(file), (done, all) -> {});
