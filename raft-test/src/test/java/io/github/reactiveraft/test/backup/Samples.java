@@ -29,7 +29,7 @@ final class Samples {
 
     static byte[] backup(String cluster, String state) {
         return backup(
-                new BackupHeader(100, new EntryId(3, 40), 5, cluster, "g"),
+                new BackupHeader(100, new EntryId(3, 40), 5, cluster, "g", false),
                 Bytes.of(state.getBytes(StandardCharsets.UTF_8)));
     }
 
@@ -41,7 +41,7 @@ final class Samples {
             start.take(state);
             state = start.with(ClusterIdentity.of(id));
         }
-        return backup(new BackupHeader(100, new EntryId(3, index), 5, "c", "g"), Bytes.copyOf(state));
+        return backup(new BackupHeader(100, new EntryId(3, index), 5, "c", "g", false), Bytes.copyOf(state));
     }
 
     private static byte[] backup(BackupHeader described, Bytes state) {

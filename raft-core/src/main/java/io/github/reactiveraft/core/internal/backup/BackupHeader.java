@@ -32,11 +32,6 @@ public record BackupHeader(
     /** The same layout. The version is the mark, so that no release that cannot show it takes the file for complete. */
     private static final int LOCAL_VERSION = 2;
 
-    /** Of a backup that has everything that was acknowledged. */
-    public BackupHeader(long expectedBytes, EntryId last, long timestamp, String cluster, String group) {
-        this(expectedBytes, last, timestamp, cluster, group, false);
-    }
-
     ByteBuffer encode() {
         byte[] clusterName = cluster.getBytes(StandardCharsets.UTF_8);
         byte[] groupName = group.getBytes(StandardCharsets.UTF_8);

@@ -13,13 +13,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param number counts the segments
  * @param firstIndex the next index of the log when the segment was created
- * @param previousTerm the term of the entry before that, 0 for none
  * @param isNewLog whether a new log starts here, behind a snapshot
  */
-public record SegmentSequence(long number, long firstIndex, long previousTerm, boolean isNewLog) {
+public record SegmentSequence(long number, long firstIndex, boolean isNewLog) {
 
     public static SegmentSequence of(SegmentHeader header) {
-        return new SegmentSequence(header.number(), header.firstIndex(), header.previousTerm(), header.isNewLog());
+        return new SegmentSequence(header.number(), header.firstIndex(), header.isNewLog());
     }
 
     /**
