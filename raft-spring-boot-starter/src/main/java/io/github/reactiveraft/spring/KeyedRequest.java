@@ -4,9 +4,8 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.HandlerException;
 import io.github.reactiveraft.tables.Refusal;
+import io.github.reactiveraft.tables.internal.json.Hashes;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.Principal;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -184,13 +183,8 @@ final class KeyedRequest {
     }
 
     private static String hash(String text) {
-        try {
-            return Base64.getUrlEncoder()
-                    .withoutPadding()
-                    .encodeToString(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        byte[] digest = Hashes.sha256(text.getBytes(StandardCharsets.UTF_8));
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(digest);
     }
 
     /** After a reused key, a controller that tries again would reach a free number, so nothing more is sent. */

@@ -13,8 +13,13 @@ public final class Hashes {
 
     /** The first half of the SHA-256, in hexadecimal. */
     public static String of(byte[] text) {
+        return HexFormat.of().formatHex(sha256(text), 0, BYTES);
+    }
+
+    /** All 32 bytes. */
+    public static byte[] sha256(byte[] text) {
         try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text), 0, BYTES);
+            return MessageDigest.getInstance("SHA-256").digest(text);
         } catch (NoSuchAlgorithmException inEveryJdk) {
             throw new IllegalStateException(inEveryJdk);
         }
