@@ -1,11 +1,14 @@
 package io.github.reactiveraft.transport.rsocket;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.Incarnation;
 import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.LocalNode;
+import io.github.reactiveraft.api.spi.PeerException;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftPeer;
 import io.github.reactiveraft.api.spi.RequestHandler;
@@ -92,5 +95,13 @@ public final class Peers implements AutoCloseable {
     @Override
     public void close() {
         started.forEach(transport -> transport.stop().block(SOON));
+    }
+
+    public static void assertPeerException(Throwable error, boolean maybeDelivered, String message) {
+        assertThat(error)
+                .isInstanceOfSatisfying(
+                        PeerException.class,
+                        e -> assertThat(e.isMaybeDelivered()).isEqualTo(maybeDelivered))
+                .hasMessageContaining(message);
     }
 }

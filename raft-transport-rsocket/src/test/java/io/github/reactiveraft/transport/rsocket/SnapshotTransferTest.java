@@ -1,5 +1,6 @@
 package io.github.reactiveraft.transport.rsocket;
 
+import static io.github.reactiveraft.transport.rsocket.Peers.assertPeerException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.NodeId;
@@ -15,7 +16,6 @@ import io.github.reactiveraft.api.model.RaftResponse.SnapshotPiece;
 import io.github.reactiveraft.api.model.RaftResponse.SnapshotWanted;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.LocalNode;
-import io.github.reactiveraft.api.spi.PeerException;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftPeer;
 import io.github.reactiveraft.transport.rsocket.internal.connection.PeerLink;
@@ -175,13 +175,5 @@ final class SnapshotTransferTest {
 
         assertThat(Peers.call(client, "n1", new FetchSnapshot(LAST, 0, 1)).response())
                 .isEqualTo(gone);
-    }
-
-    private static void assertPeerException(Throwable error, boolean maybeDelivered, String message) {
-        assertThat(error)
-                .isInstanceOfSatisfying(
-                        PeerException.class,
-                        e -> assertThat(e.isMaybeDelivered()).isEqualTo(maybeDelivered))
-                .hasMessageContaining(message);
     }
 }

@@ -1,6 +1,6 @@
 package io.github.reactiveraft.transport.rsocket.internal.server;
 
-import static io.github.reactiveraft.transport.rsocket.internal.server.RSocketPeerTest.assertPeerException;
+import static io.github.reactiveraft.transport.rsocket.Peers.assertPeerException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.NodeId;

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.transport.rsocket.internal.server;
 
+import static io.github.reactiveraft.transport.rsocket.Peers.assertPeerException;
 import static io.github.reactiveraft.transport.rsocket.internal.server.PeerSizeLimitsTest.append;
 import static io.github.reactiveraft.transport.rsocket.internal.server.PeerSizeLimitsTest.caller;
 import static io.github.reactiveraft.transport.rsocket.internal.server.PeerSizeLimitsTest.forward;
@@ -18,7 +19,6 @@ import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
 import io.github.reactiveraft.api.model.RaftResponse.PreVoteReply;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.Sender;
-import io.github.reactiveraft.api.spi.PeerException;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftPeer;
 import io.github.reactiveraft.api.spi.RequestHandler;
@@ -313,13 +313,5 @@ final class RSocketPeerTest {
                 .block(Peers.SOON);
 
         assertThat(Peers.callUntilAnswered(peer).from().node()).isEqualTo(N1);
-    }
-
-    static void assertPeerException(Throwable error, boolean maybeDelivered, String message) {
-        assertThat(error)
-                .isInstanceOfSatisfying(
-                        PeerException.class,
-                        e -> assertThat(e.isMaybeDelivered()).isEqualTo(maybeDelivered))
-                .hasMessageContaining(message);
     }
 }

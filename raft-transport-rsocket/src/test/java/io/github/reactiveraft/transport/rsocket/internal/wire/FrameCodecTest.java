@@ -1,5 +1,6 @@
 package io.github.reactiveraft.transport.rsocket.internal.wire;
 
+import static io.github.reactiveraft.transport.rsocket.internal.wire.Frames.assertMalformed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,7 +30,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 final class FrameCodecTest {
@@ -256,17 +256,5 @@ final class FrameCodecTest {
         byte[] changed = frame.clone();
         changed[at] = (byte) value;
         return Frames.resealed(changed);
-    }
-
-    private static void assertMalformed(byte[] frame, String message) {
-        assertMalformed(() -> Frames.request(frame), message);
-    }
-
-    private static void assertMalformed(ThrowingCallable decoding, String message) {
-        assertThatThrownBy(decoding)
-                .isInstanceOfSatisfying(
-                        MalformedFrameException.class,
-                        e -> assertThat(e.reason()).isEqualTo(Refused.Reason.MALFORMED))
-                .hasMessageContaining(message);
     }
 }

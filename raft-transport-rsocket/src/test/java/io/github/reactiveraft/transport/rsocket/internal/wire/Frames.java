@@ -1,8 +1,12 @@
 package io.github.reactiveraft.transport.rsocket.internal.wire;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.github.reactiveraft.api.model.PeerMessage;
 import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.model.RaftResponse;
+import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.netty.buffer.ByteBuf;
@@ -10,6 +14,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.CompositeByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /** Encodes and decodes messages, as both ends of a connection do. */
 public final class Frames {
@@ -83,5 +88,17 @@ public final class Frames {
 
     static PeerReply response(byte[] frame) {
         return ResponseCodec.decode(new FrameFieldReader(Unpooled.wrappedBuffer(frame)));
+    }
+
+    static void assertMalformed(byte[] frame, String message) {
+        assertMalformed(() -> request(frame), message);
+    }
+
+    static void assertMalformed(ThrowingCallable decoding, String message) {
+        assertThatThrownBy(decoding)
+                .isInstanceOfSatisfying(
+                        MalformedFrameException.class,
+                        e -> assertThat(e.reason()).isEqualTo(Refused.Reason.MALFORMED))
+                .hasMessageContaining(message);
     }
 }

@@ -1,7 +1,7 @@
 package io.github.reactiveraft.transport.rsocket.internal.wire;
 
+import static io.github.reactiveraft.transport.rsocket.internal.wire.Frames.assertMalformed;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.Bytes;
@@ -14,7 +14,6 @@ import io.github.reactiveraft.api.model.MembershipCodec;
 import io.github.reactiveraft.api.model.RaftRequest.FetchSnapshot;
 import io.github.reactiveraft.api.model.RaftRequest.InstallSnapshot;
 import io.github.reactiveraft.api.model.RaftRequest.Introduce;
-import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.RaftResponse.SnapshotPiece;
 import io.github.reactiveraft.api.model.RaftResponse.SnapshotWanted;
 import io.github.reactiveraft.api.model.Sender;
@@ -28,7 +27,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 public final class SnapshotFramesTest {
@@ -219,17 +217,5 @@ public final class SnapshotFramesTest {
         byte[] changed = frame.clone();
         changed[at] = (byte) value;
         return Frames.resealed(changed);
-    }
-
-    private static void assertMalformed(byte[] frame, String message) {
-        assertMalformed(() -> Frames.request(frame), message);
-    }
-
-    private static void assertMalformed(ThrowingCallable decoding, String message) {
-        assertThatThrownBy(decoding)
-                .isInstanceOfSatisfying(
-                        MalformedFrameException.class,
-                        e -> assertThat(e.reason()).isEqualTo(Refused.Reason.MALFORMED))
-                .hasMessageContaining(message);
     }
 }
