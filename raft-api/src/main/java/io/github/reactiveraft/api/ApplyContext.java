@@ -39,7 +39,7 @@ public interface ApplyContext<R> {
 
     /**
      * The id of the cluster as of this command, the same on every replica. It changes with a restore or a forced
-     * recovery. Empty while the cluster has none, because members of release 0.2 may still run in it.
+     * recovery. Empty at feature level 0, where the cluster has none.
      */
     default Optional<ClusterId> clusterId() {
         return Optional.empty();

@@ -4,8 +4,9 @@ import java.util.Collection;
 import java.util.Optional;
 
 /**
- * Keys that end with a session. Such a key is an ordinary row of its map, with ordinary events, so that clients of
- * release 0.2 can read and watch it. Two more rows link it with its session, until it is written again or removed.
+ * Keys that end with a session. Such a key is an ordinary row of its map, with ordinary events, so that clients that
+ * know only command version 1 can read and watch it. Two more rows link it with its session, until it is written again
+ * or removed.
  */
 final class EphemeralKeyRules {
 

@@ -20,7 +20,7 @@ final class MapRangeRules {
             return MapRules.Page.of(store, range.least(), range.rowsOf(store, map), limit);
         }
 
-        /** A query that also a member of release 0.2 knows. {@link #cut} makes an answer to this one of its answer. */
+        /** A wider query, for a member that knows only command version 1. {@link #cut} narrows its answer. */
         MapRules.Scan asScan() {
             return new MapRules.Scan(map, range.least());
         }

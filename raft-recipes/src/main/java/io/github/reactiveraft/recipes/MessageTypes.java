@@ -29,7 +29,7 @@ final class MessageTypes {
         }
     }
 
-    /** A command that release 0.2 does not know. */
+    /** A command that needs command version 2. */
     interface SecondVersion<R extends RecipeMessage> extends Command<R> {
         @Override
         default int version() {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * all replicas refuse the same commands, whatever their own settings are.
  */
 final class QuotaRules {
-    /** Also the fixed quota of release 0.2. */
+    /** Also the fixed quota of command version 1. */
     static final long DEFAULT_BYTES = 256L << 20;
 
     static final long LEAST_BYTES = 1L << 20;

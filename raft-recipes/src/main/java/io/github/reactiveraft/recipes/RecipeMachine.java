@@ -44,7 +44,7 @@ public final class RecipeMachine
         this(NEWEST_VERSION);
     }
 
-    /** With version 1, it behaves like a member of release 0.2. */
+    /** A machine that understands no command version above this one. */
     RecipeMachine(int commandVersion) {
         this.commandVersion = commandVersion;
     }

@@ -297,7 +297,7 @@ public final class ReplicatedMap<V> {
                 : read(range.from(from), Limits.PAGE_ENTRIES);
     }
 
-    /** A member of release 0.2 rejects the query, but can answer one that returns more. */
+    /** A member that knows only command version 1 rejects the query, but can answer one that returns more. */
     private Mono<MapRules.Page> read(KeyRange keys, int limit) {
         return UserCodeBoundary.around(Mono.fromSupplier(() -> new MapRangeRules.Read(name, keys, limit))
                 .flatMap(query -> client.read(() -> query)

@@ -99,7 +99,7 @@ final class RevocationRules {
     private static long evict(RecipeState store, ClaimRules.Claim claim) {
         SessionRules.Live session = SessionRules.find(store, claim.session()).orElseThrow();
         if (!understandsNotices(store, session.id())) {
-            // A client of release 0.2 can only learn that its session has ended.
+            // A session of command version 1 gets no notices, so its client can only learn that it has ended.
             revoke(store, session.id());
             return session.expiresAt();
         }

@@ -56,7 +56,7 @@ final class SessionRules {
     }
 
     /**
-     * What a client has said about itself. Sessions of clients of release 0.2 have no such row.
+     * What a client has said about itself. Sessions that were opened with command version 1 have no such row.
      *
      * @param openedAt the log's time
      */

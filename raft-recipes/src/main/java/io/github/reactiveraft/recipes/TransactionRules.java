@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * Transactions over the keys of maps. One checks all its conditions and limits before its first write. Its writes emit
- * the same events as single ones, so that clients of release 0.2 can watch them.
+ * the same events as single ones, so that clients that know only command version 1 can watch them.
  */
 final class TransactionRules {
 

@@ -38,7 +38,7 @@ public final class MembershipCodec {
         return encode(membership, null);
     }
 
-    /** With an identity, these are the bytes of the entry that gives a cluster its id. Release 0.2 refuses them. */
+    /** With an identity, these are the bytes of the entry that gives a cluster its id. They need feature level 1. */
     static Bytes encode(Membership membership, @Nullable ClusterIdentity identity) {
         Membership target = membership.target();
         int optional = (target == null ? 0 : byteCount(target)) + (identity == null ? 0 : ClusterIdentity.BYTES);

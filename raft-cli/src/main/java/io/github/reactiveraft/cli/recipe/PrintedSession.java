@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A session of the recipes, as it is printed.
  *
  * @param session text, because the number is too large for many readers of JSON
- * @param client null, like {@code openedAt}, for a client of release 0.2
+ * @param client null, like {@code openedAt}, for a session that was opened with command version 1
  */
 record PrintedSession(
         String session,

@@ -40,7 +40,8 @@ public abstract class RecipeCommand extends ConnectedCommand {
                                 "This cluster does not serve the recipes. Check --cluster and --seeds, and on hosts --group; for a service,"
                                         + " use 'raft call' and 'raft table ls'",
                                 foreignAnswer))
-                // Release 0.2 does not know the query, and a client may be allowed only to write.
+                // A member that knows only command version 1 rejects the query.
+                // Also, a client may be allowed only to write.
                 .onErrorComplete(RaftException.Rejected.class)
                 .block();
         return recipes;

@@ -30,13 +30,13 @@ public record Handshake(
         Listing receiver,
         Progress progress) {
 
-    /** Stands for a node that does not know handshakes, because it runs release 0.1 or 0.2. */
+    /** Stands for a node that does not know handshakes, and so supports only feature level 0. */
     public static final Handshake UNSUPPORTED =
             new Handshake(null, false, false, 0, 0, Collections.emptySortedSet(), new Listing(0, false, false, 0));
 
     /** Decides which of several restores of one cluster goes on. */
     public enum Progress {
-        /** It is the only voter, and has not led yet; or it was not restored, or runs release 0.3. */
+        /** It is the only voter, and has not led yet; or it was not restored, or does not tell its progress. */
         UNUSED,
         /** It is the only voter, and has led. */
         ALONE,

@@ -12,6 +12,6 @@ package io.github.reactiveraft.core.protocol;
 public record IdentityOptions(
         int supportedLevel, int allowedLevel, boolean isBootstrapStrict, boolean startsHandshakes, int maxLevel) {
 
-    /** A node that works like one of release 0.2. */
+    /** A node that supports only feature level 0, and starts no handshakes. */
     public static final IdentityOptions WITHOUT_ID = new IdentityOptions(0, 0, false, false, 0);
 }

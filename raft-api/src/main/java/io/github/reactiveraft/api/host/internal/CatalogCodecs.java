@@ -19,7 +19,7 @@ public class CatalogCodecs implements Codecs<String, String, String> {
 
     private static final Pattern FULL_SPEC = Pattern.compile("^(create|update) ([^ :\n]*:){6}", Pattern.MULTILINE);
 
-    /** A host of release 0.3 would refuse such a command while the others carry it out. */
+    /** A host that knows only command version 1 would refuse a full spec while the others carry it out. */
     @Override
     public int commandVersionOf(String command) {
         return FULL_SPEC.matcher(command).find() ? FULL_SPECS : 1;

@@ -44,7 +44,7 @@ public final class Fields {
         return field;
     }
 
-    /** An earlier release writes fewer fields. */
+    /** Fields are only ever added at the end of a line, and a writer that does not know them leaves them out. */
     public boolean hasMore() {
         return position <= line.length();
     }

@@ -17,7 +17,7 @@ public record Scope(Set<String> hidden, boolean isStrict, Form form, Map<String,
 
     /** Who else reads or writes the JSON. */
     public enum Form {
-        /** Members of release 0.3, which read only what they would write. */
+        /** Members at command version 1, which may be able to read only what they would write. */
         EXACT,
         /** Any program. */
         ANY,

@@ -30,7 +30,7 @@ public final class TableSharding {
         declarations.add(new Declared(table, false, null));
     }
 
-    /** A checked copy. A service of an earlier release declares nothing, and has to keep running. */
+    /** A checked copy. Declarations are optional: a service without any has to keep running. */
     TableSharding build(Declarations declared, Sharding requests) {
         TableSharding built = new TableSharding();
         Set<String> names = new HashSet<>();

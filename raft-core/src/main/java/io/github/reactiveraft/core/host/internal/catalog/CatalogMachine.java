@@ -36,7 +36,7 @@ public final class CatalogMachine extends CatalogCodecs implements StateMachine<
         return FULL_SPECS;
     }
 
-    /** A host of an earlier release could not follow a catalog that has adopted a group. */
+    /** A host that knows only command version 1 could not follow a catalog that has adopted a group. */
     @Override
     public int commandVersionAt(int featureLevel) {
         return featureLevel >= FULL_SPECS || catalog.adopted().isPresent() ? FULL_SPECS : 1;

@@ -67,7 +67,7 @@ final class AutomaticMembershipChanges {
                         .concatMap(tick -> moves(), 0));
     }
 
-    /** A member that is down may be about to come back with an earlier release. */
+    /** A member that is down may be about to come back with a lower feature level. */
     private void switchFeatures(Runnable offerId) {
         if (loop.view().membership().members().keySet().stream().allMatch(followers::isAnswering)) {
             offerId.run();

@@ -133,7 +133,7 @@ public final class MembershipRequests {
                     leader -> leader.send(
                             MessageType.CHECK_CHANGE.message(request),
                             timeouts(MembershipRequestHandler.BEGIN_TIMEOUTS)),
-                    // A leader of an earlier release cannot check a change without making it.
+                    // A leader that does not know this message cannot check a change without making it.
                     (leader, response) ->
                             PeerClient.isUnknown(response) ? Bytes.empty() : LeaderForwarding.result(leader, response));
         });
@@ -192,7 +192,7 @@ public final class MembershipRequests {
                 leader -> leader.send(MessageType.VERSIONS_IN_FORCE.message(), timeouts(REPORT_TIMEOUTS)),
                 (leader, response) ->
                         response instanceof Refused refused && refused.reason() == Refused.Reason.MALFORMED
-                                // Release 0.1 leads.
+                                // A leader that does not know the question has version 1.
                                 ? CommandVersions.parse("1 " + leader + "=1")
                                 : CommandVersions.parse(Codec.utf8()
                                         .decode(LeaderForwarding.result(leader, response)

@@ -146,7 +146,7 @@ final class VersionSwitch {
                         lost -> new RaftException.Unavailable(group.self() + " has lost its leadership"));
     }
 
-    /** 0 if it does not answer. Release 0.1 does not know the question. */
+    /** 0 if it does not answer. A node that does not know the question understands only version 1. */
     private Mono<Integer> understoodBy(NodeId node) {
         if (node.equals(group.self())) {
             return Mono.just(told());

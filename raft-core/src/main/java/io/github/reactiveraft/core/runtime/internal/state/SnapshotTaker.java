@@ -155,9 +155,7 @@ public final class SnapshotTaker {
                 .onErrorMap(failure -> !isSurvivable(failure), CaptureException::new);
     }
 
-    /**
-     * Empty if snapshots are streams. A cluster without an id may have members of release 0.2, which know no others.
-     */
+    /** Empty if snapshots are streams. Snapshots of files need feature level 1, at which the cluster has an id. */
     private Optional<FileSnapshotStorage> fileStorage() {
         return group.files().store().isPresent()
                         && replica.cluster() != null

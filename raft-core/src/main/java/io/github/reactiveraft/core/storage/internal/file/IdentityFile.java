@@ -33,7 +33,7 @@ public record IdentityFile(
 
     public static final String NAME = "identity";
 
-    /** The format version of release 0.1. */
+    /** The format version of a directory with its initial members and no cluster id. */
     public static final int PLAIN = 1;
 
     /** The format version in which entries and snapshots may change the members. */

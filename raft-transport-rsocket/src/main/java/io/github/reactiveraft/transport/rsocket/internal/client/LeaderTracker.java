@@ -64,7 +64,7 @@ final class LeaderTracker implements CallRouter {
      * What a member reports.
      *
      * @param address of that leader, if the member knows it
-     * @param members all members with their addresses; null from members of earlier releases
+     * @param members all members with their addresses; null if the member tells only the leader
      */
     record LeaderReport(
             LeaderChange change,
