@@ -11,6 +11,10 @@ import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.Update;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -78,6 +82,26 @@ class ShardCommandsTest extends HostFixture {
         assertThat(raft("call Total --group bank").done().strip()).isEqualTo("{\"bank.0of2\":0,\"bank.1of2\":5}");
         assertThat(raft("call Total --group bank.1of2").err()).contains("only the part of shard 1 of 2");
         assertThat(raft("call Add {} --group bank").failed(5)).contains("account");
+    }
+
+    @Test
+    void statusCoversEveryShard() {
+        assertThat(raft("service --group bank").done()).containsSubsequence("0 of 2", "Handlers", "1 of 2", "Handlers");
+        assertThat(raft("service --group bank --json").done()).hasLineCount(2);
+        assertThat(raft("service --group bank.1of2 --json").done()).hasLineCount(1);
+    }
+
+    @Test
+    void verificationOfADirectoryNoticesAWholeFileInTheWrongPlace() throws IOException {
+        Path all = root.resolve("all");
+        raft("groups backup DIR/all").done();
+        assertThat(raft("verify-backup DIR/all").done())
+                .contains("bank.0of2.backup is whole", "bank.1of2.backup is whole");
+
+        Files.copy(
+                all.resolve("bank.0of2.backup"), all.resolve("bank.1of2.backup"), StandardCopyOption.REPLACE_EXISTING);
+
+        assertThat(raft("verify-backup DIR/all").failed(1)).contains("is not the file that the manifest lists");
     }
 
     @Test

@@ -111,31 +111,14 @@ final class GroupsRestoreCommand extends HostClusterCommand {
                 && now.hosts().values().stream().noneMatch(host -> host.kinds().contains(Hosts.MAIN))) {
             throw new IllegalArgumentException("A backup of single nodes does not tell its kind: add --kind");
         }
-        chosen.stream()
-                .filter(name -> Files.exists(BackupManifest.warning(source, name)))
-                .forEach(name -> tell("The shards of " + name
-                        + " are not of one moment: what was on its way between them may be lost or repeated"));
+        chosen.forEach(name -> BackupManifest.warningOf(source, name).ifPresent(this::tell));
         return manifest.groups().stream()
                 .filter(group -> chosen.contains(group.name()))
                 .map(group -> kind == null ? group : group.withKind(kind))
                 .map(group -> new Wanted(
                         replicas.applyTo(group.named(Objects.requireNonNullElse(newName, group.name()))),
-                        group.named(group.name()).groupNames().stream()
-                                .map(shard -> listed(manifest, shard))
-                                .toList()))
+                        manifest.verified(source, group, this::verify)))
                 .toList();
-    }
-
-    private Backup listed(BackupManifest manifest, String group) {
-        String checksum = manifest.checksums().get(group);
-        if (checksum == null) {
-            throw refused(group + " could not be saved in this backup: name the other groups, or use another backup");
-        }
-        Backup backup = verify(BackupManifest.file(source, group));
-        if (!backup.checksum().equals(checksum)) {
-            throw refused(backup.file() + " is not the file that the manifest lists: copy the backup again");
-        }
-        return backup;
     }
 
     private Backup verify(Path file) {

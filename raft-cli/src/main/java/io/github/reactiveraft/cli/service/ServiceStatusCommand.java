@@ -24,7 +24,13 @@ public final class ServiceStatusCommand extends ServiceCommand {
 
     @Override
     protected int run() {
-        return withService((client, status) -> {
+        List<String> shards = shardsOfGroup();
+        (shards.isEmpty() ? List.of(group()) : shards).forEach(this::show);
+        return ExitCodes.DONE;
+    }
+
+    private void show(String group) {
+        withService(group, (client, status) -> {
             if (isSchemaWanted) {
                 printSchema(status);
             } else if (isJsonWanted()) {
@@ -47,6 +53,10 @@ public final class ServiceStatusCommand extends ServiceCommand {
     private static TextTable summary(JsonText status) {
         TextTable lines = new TextTable(
                 "Service", DisplayFormat.name(status.field("service").string()));
+        JsonText shard = status.field("schema").fields().get("raft-shard");
+        if (shard != null && !shard.string().startsWith("all")) {
+            lines.add("Shard", shard.string());
+        }
         lines.add("Revision", status.field("revision").text());
         lines.add("Commands", listed(commands(status)));
         lines.add("Queries", listed(strings(status.field("queries"))));

@@ -1,8 +1,10 @@
 package io.github.reactiveraft.cli.backup;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.cli.json.Json;
+import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
 import java.io.IOException;
@@ -10,11 +12,14 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -89,6 +94,14 @@ public record BackupManifest(int format, List<Group> groups, Map<String, String>
         return directory.resolve(name + ".warning");
     }
 
+    /** What somebody who relies on this backup must be told, if the {@link #warning} file exists. */
+    public static Optional<String> warningOf(Path directory, String name) {
+        return Files.exists(warning(directory, name))
+                ? Optional.of("The shards of " + name
+                        + " are not of one moment: what was on its way between them may be lost or repeated")
+                : Optional.empty();
+    }
+
     public static Path file(Path directory, String group) {
         return directory.resolve(group + ".backup");
     }
@@ -108,6 +121,32 @@ public record BackupManifest(int format, List<Group> groups, Map<String, String>
         } catch (JacksonException malformed) {
             throw new IllegalArgumentException(file + " is damaged: copy the backup again", malformed);
         }
+    }
+
+    /**
+     * The backups of a group's shards, in their order.
+     *
+     * @param verifier reads one file
+     * @throws RaftException.Rejected if a shard was not saved, or its file is from another backup
+     */
+    public List<Backup> verified(Path directory, Group group, Function<Path, Backup> verifier) {
+        List<Backup> backups = new ArrayList<>();
+        for (String shard : group.named(group.name()).groupNames()) {
+            String checksum = checksums.get(shard);
+            if (checksum == null) {
+                throw new RaftException.Rejected(
+                        shard
+                                + " could not be saved in this backup: restore only the other groups, or use another backup",
+                        null);
+            }
+            Backup backup = verifier.apply(file(directory, shard));
+            if (!backup.checksum().equals(checksum)) {
+                throw new RaftException.Rejected(
+                        backup.file() + " is not the file that the manifest lists: copy the backup again", null);
+            }
+            backups.add(backup);
+        }
+        return backups;
     }
 
     void write(Path directory) throws IOException {
