@@ -66,6 +66,11 @@ public final class Admission {
         return false;
     }
 
+    /** The bytes of the waiting requests, with this overhead for each. */
+    long usedBytes(int overhead) {
+        return bytes.get() + (long) count.get() * overhead;
+    }
+
     private boolean fits(long requestCount, long size) {
         return size + requestCount * requestBytes <= maxBytes.getAsLong();
     }

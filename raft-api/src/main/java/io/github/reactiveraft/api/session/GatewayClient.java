@@ -83,6 +83,18 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
             ClientBounds bounds,
             Scheduler timers,
             Mono<Void> ways) {
+        this(codecs, binding, gateways, bounds, ClientBudget.unlimited(), timers, ways);
+    }
+
+    /** The same for one of several groups, whose waiting calls share a budget. */
+    public GatewayClient(
+            Codecs<C, Q, R> codecs,
+            ClusterBinding binding,
+            Function<ClusterPin, ClientGateway> gateways,
+            ClientBounds bounds,
+            ClientBudget budget,
+            Scheduler timers,
+            Mono<Void> ways) {
         this.codecs = codecs;
         this.binding = binding;
         this.gateways = gateways;
@@ -90,7 +102,7 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
         this.timers = timers;
         this.retries = new Retries(
                 () -> pauses(FIRST_PAUSE), timeout, () -> timers.now(TimeUnit.NANOSECONDS), GatewayClient::mayPass);
-        this.calls = new RemoteCalls<>(codecs, this::attachment, binding, retries, bounds);
+        this.calls = new RemoteCalls<>(codecs, this::attachment, binding, retries, bounds, budget);
         this.admin = new GatewayAdmin(this::attachment, retries, closed);
         this.close = Mono.defer(() -> closeAll(ways)).cache();
     }

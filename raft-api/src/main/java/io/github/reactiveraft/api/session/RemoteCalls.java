@@ -30,6 +30,7 @@ final class RemoteCalls<C, Q, R> {
     private final ClusterBinding binding;
     private final Retries retries;
     private final Admission admission;
+    private final ClientBudget budget;
     private final PayloadCodec payloads;
 
     RemoteCalls(
@@ -37,13 +38,15 @@ final class RemoteCalls<C, Q, R> {
             Supplier<Attachment<C>> attachment,
             ClusterBinding binding,
             Retries retries,
-            ClientBounds bounds) {
+            ClientBounds bounds,
+            ClientBudget budget) {
         this.commandCodec = codecs::commandCodec;
         this.queryCodec = codecs::queryCodec;
         this.resultCodec = codecs::resultCodec;
         this.attachment = attachment;
         this.binding = binding;
         this.retries = retries;
+        this.budget = budget;
         this.payloads = new PayloadCodec(bounds.entryBytes());
         this.admission = new Admission("this client", bounds.maxCount(), bounds.maxBytes());
     }
@@ -78,10 +81,7 @@ final class RemoteCalls<C, Q, R> {
 
     private <T> Bytes admitted(Supplier<Codec<T>> codec, T value) {
         Bytes payload = payloads.encodeRequest(codec, value);
-        RaftException overloaded = admission.admit(payload.length());
-        if (overloaded != null) {
-            throw overloaded;
-        }
+        budget.admit(admission, payload.length());
         return payload;
     }
 
@@ -115,7 +115,7 @@ final class RemoteCalls<C, Q, R> {
 
         @Override
         void ended() {
-            admission.release(payload.length());
+            budget.release(admission, payload.length());
         }
     }
 

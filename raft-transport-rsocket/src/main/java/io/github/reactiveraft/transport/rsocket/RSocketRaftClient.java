@@ -8,6 +8,7 @@ import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.internal.CatalogClient;
 import io.github.reactiveraft.api.host.internal.CatalogCodecs;
+import io.github.reactiveraft.api.session.ClientBudget;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.transport.rsocket.internal.client.ClientConnections;
 import io.github.reactiveraft.transport.rsocket.internal.client.ClientSettings;
@@ -187,12 +188,15 @@ public final class RSocketRaftClient<C, Q, R> {
      * on an event loop, or fails with {@link RaftException.Fatal}.
      */
     public Mono<RaftClient<C, Q, R>> connect() {
-        return connect(dialer -> new ClusterLinks(settings, dialer).client(codecs, () -> {}), RaftClient::close);
+        return connect(
+                dialer -> new ClusterLinks(settings, dialer).client(codecs, ClientBudget.unlimited(), () -> {}),
+                RaftClient::close);
     }
 
     /**
      * Like {@link #connect}, for a client of all groups of a cluster of hosts. The timeout and the limits apply to each
-     * group's client; the codecs and the group of this configuration are not used.
+     * group's client, and the calls of all groups share a quarter of the heap. The codecs and the group of this
+     * configuration are not used.
      */
     public Mono<HostClient> connectToHosts() {
         if (settings.clusterId() != null) {

@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.session.ClientBudget;
 import io.github.reactiveraft.api.session.ClusterBinding;
 import io.github.reactiveraft.api.session.ClusterPin;
 import io.github.reactiveraft.api.session.GatewayClient;
@@ -112,12 +113,13 @@ public final class ClusterLinks {
     }
 
     /** The client that uses these links, and closes them. */
-    public <C, Q, R> RaftClient<C, Q, R> client(Codecs<C, Q, R> codecs, Runnable onClosed) {
+    public <C, Q, R> RaftClient<C, Q, R> client(Codecs<C, Q, R> codecs, ClientBudget budget, Runnable onClosed) {
         return new GatewayClient<>(
                 codecs,
                 binding,
                 pin -> new ClientCalls(this, requests(pin), settings),
                 settings.bounds(),
+                budget,
                 timers(),
                 close().doOnTerminate(onClosed));
     }

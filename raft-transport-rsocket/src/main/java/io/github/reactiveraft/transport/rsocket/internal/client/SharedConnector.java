@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.session.ClientBounds;
+import io.github.reactiveraft.api.session.ClientBudget;
 import io.github.reactiveraft.api.spi.GroupConnector;
 import io.github.reactiveraft.transport.rsocket.internal.connection.HostResolver;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
@@ -19,12 +20,15 @@ public final class SharedConnector implements GroupConnector {
     private final ClientSettings settings;
     private final ClientConnections connections;
     private final Map<ClusterLinks, RaftClient<?, ?, ?>> open = new ConcurrentHashMap<>();
+    private final ClientBudget budget;
     private final Mono<Void> close;
     private boolean isClosed;
 
     public SharedConnector(ClientSettings settings, ClientConnections connections) {
         this.settings = settings;
         this.connections = connections;
+        this.budget = new ClientBudget(
+                Math.max(Runtime.getRuntime().maxMemory() / 4, settings.bounds().maxBytes()), open::size);
         this.close = Mono.fromSupplier(this::lastClients)
                 .flatMapIterable(all -> all)
                 .flatMap(RaftClient::close)
@@ -44,7 +48,7 @@ public final class SharedConnector implements GroupConnector {
                 : settings.bounds();
         ClusterLinks links =
                 new ClusterLinks(settings.withGroup(group).with(bounds), connections, true, HostResolver::addressesOf);
-        RaftClient<C, Q, R> client = links.client(codecs, () -> open.remove(links));
+        RaftClient<C, Q, R> client = links.client(codecs, budget, () -> open.remove(links));
         open.put(links, client);
         return client;
     }

@@ -1,0 +1,51 @@
+package io.github.reactiveraft.api.session;
+
+import io.github.reactiveraft.api.RaftException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
+
+/**
+ * Limits the memory of the calls that wait in the clients of several groups, whose own limits would add up to more than
+ * the heap. When it is used up, a group may still fill its equal share, so that groups without a leader cannot keep the
+ * others from working. For any thread.
+ */
+public final class ClientBudget {
+
+    /** What a waiting call counts beside its payload. */
+    private static final int CALL_BYTES = 1024;
+
+    private final long maxBytes;
+    private final IntSupplier groupCount;
+    private final AtomicLong usedBytes = new AtomicLong();
+
+    public ClientBudget(long maxBytes, IntSupplier groupCount) {
+        this.maxBytes = maxBytes;
+        this.groupCount = groupCount;
+    }
+
+    /** For the client of a single group, whose own limits are enough. */
+    public static ClientBudget unlimited() {
+        return new ClientBudget(Long.MAX_VALUE, () -> 1);
+    }
+
+    /** Counts a call here and in its group, or throws {@link RaftException.Overloaded}. */
+    void admit(Admission group, int size) {
+        if (usedBytes.get() >= maxBytes
+                && group.usedBytes(CALL_BYTES) > maxBytes / Math.max(1, groupCount.getAsInt())) {
+            throw new RaftException.Overloaded(
+                    "Requests of " + usedBytes.get()
+                            + " bytes are waiting on this client for all its groups already: send less at a time, or raise -Xmx");
+        }
+        RaftException overloaded = group.admit(size);
+        if (overloaded != null) {
+            throw overloaded;
+        }
+        usedBytes.addAndGet(size + CALL_BYTES);
+    }
+
+    /** A counted call has ended. */
+    void release(Admission group, int size) {
+        group.release(size);
+        usedBytes.addAndGet(-size - CALL_BYTES);
+    }
+}

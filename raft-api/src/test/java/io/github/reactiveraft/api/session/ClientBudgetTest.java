@@ -1,0 +1,47 @@
+package io.github.reactiveraft.api.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.github.reactiveraft.api.RaftException;
+import org.junit.jupiter.api.Test;
+
+class ClientBudgetTest {
+
+    private static final int MIB = 1 << 20;
+
+    private final ClientBudget budget = new ClientBudget(8 * MIB, () -> 4);
+
+    private static Admission group() {
+        return new Admission("this client", 100_000, 32 * MIB);
+    }
+
+    private int fill(Admission group, int size) {
+        int count = 0;
+        while (catchThrowableOfType(RaftException.Overloaded.class, () -> budget.admit(group, size)) == null) {
+            count++;
+        }
+        return count;
+    }
+
+    @Test
+    void groupThatHasUsedUpTheBudgetLeavesTheOthersTheirShare() {
+        assertThat(fill(group(), MIB)).isEqualTo(8);
+        assertThat(fill(group(), MIB)).isEqualTo(2);
+    }
+
+    @Test
+    void emptyCallsCountToo() {
+        assertThat(fill(group(), 0)).isEqualTo(8 * 1024);
+    }
+
+    @Test
+    void callsThatHaveEndedOrThatTheirGroupHasRefusedCountNoMore() {
+        Admission small = new Admission("this client", 1, 32 * MIB);
+        assertThat(fill(small, MIB)).isEqualTo(1);
+
+        budget.release(small, MIB);
+
+        assertThat(fill(group(), MIB)).isEqualTo(8);
+    }
+}
