@@ -27,7 +27,8 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "busy-groups",
-        description = "Spreads the same load over more and more groups; then measures a quiet group beside a flood.")
+        description = "Spreads the same load over more and more groups; then measures a quiet group beside a flood.",
+        footer = "Syncs, requests, processor time and bytes are those of one command.")
 final class BusyGroupsCommand extends HostScenario {
 
     private static final LoadSpec QUIET = LoadSpec.writes(PAYLOAD, 64).withRate(200);
@@ -68,6 +69,7 @@ final class BusyGroupsCommand extends HostScenario {
         onHosts(systems, concurrency, this::measure);
         if (!points.isEmpty()) {
             Files.writeString(plot, points.svg());
+            note("Written: " + plot);
         }
     }
 

@@ -106,6 +106,7 @@ public record Costs(long nanos, long foreignNanos, long memberNanos, long client
                 .with(
                         "sleeps",
                         threads.stream().mapToLong(ThreadUsage::sleepCount).sum() / count)
-                .with("foreignCpu", (double) foreignNanos / nanos);
+                .with("foreignCpu", (double) foreignNanos / nanos)
+                .with("disturbed", isDisturbed());
     }
 }
