@@ -1,18 +1,18 @@
 package io.github.reactiveraft.test.mutants;
 
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.TagFilter;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
-import org.junit.platform.launcher.listeners.TestExecutionSummary.Failure;
 
 /** Runs the test classes that are its arguments: ends with 0 if all are green, with 1 and the first failure if not. */
 final class TestSearch {
@@ -27,14 +27,7 @@ final class TestSearch {
         LauncherConfig alone = LauncherConfig.builder()
                 .enableTestExecutionListenerAutoRegistration(false)
                 .build();
-        LauncherFactory.create(alone).execute(request(arguments), listener);
-        List<Failure> failures = listener.getSummary().getFailures();
-        if (!failures.isEmpty()) {
-            listener.getSummary().printFailuresTo(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
-            System.out.println(said(failures));
-            // Threads that a failed test left behind would keep the virtual machine.
-            System.exit(1);
-        }
+        LauncherFactory.create(alone).execute(request(arguments), listener, new ExitOnFailure());
         System.exit(listener.getSummary().getTestsSucceededCount() > 0 ? 0 : NOTHING_TO_RUN);
     }
 
@@ -48,10 +41,17 @@ final class TestSearch {
                 .build();
     }
 
-    private static String said(List<Failure> failures) {
-        Failure first = failures.get(0);
-        String source = first.getTestIdentifier().getUniqueId().replaceAll(".*\\[class:([^]]*)].*", "$1");
-        return failures.size() + " red: " + source.substring(source.lastIndexOf('.') + 1) + "."
-                + first.getTestIdentifier().getDisplayName();
+    /** One failure is enough, and the later tests of broken code often run into their timeouts. */
+    private static final class ExitOnFailure implements TestExecutionListener {
+
+        @Override
+        public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+            if (result.getStatus() == TestExecutionResult.Status.FAILED) {
+                result.getThrowable().ifPresent(cause -> cause.printStackTrace(System.out));
+                String source = test.getUniqueId().replaceAll(".*\\[class:([^]]*)].*", "$1");
+                System.out.println(source.substring(source.lastIndexOf('.') + 1) + "." + test.getDisplayName());
+                System.exit(1);
+            }
+        }
     }
 }
