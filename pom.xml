@@ -787,6 +787,18 @@
                 </plugins>
             </build>
         </profile>
+        <!-- Unit tests without the formatter and Error Prone, in a separate directory for the same reason: mvnw -Pno-lint test. -->
+        <profile>
+            <id>no-lint</id>
+            <properties>
+                <errorprone>-Xdoclint:none</errorprone>
+                <spotless.check.skip>true</spotless.check.skip>
+            </properties>
+            <build>
+                <directory>${project.basedir}/target/no-lint</directory>
+            </build>
+        </profile>
+
         <!-- Failsafe does not read skipTests. -->
         <profile>
             <id>skip-tests</id>

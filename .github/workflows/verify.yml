@@ -37,4 +37,6 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      # The cache is in $HOME, which in a container is not the directory that Java takes for the user's home.
+      - run: mkdir -p "$HOME/.m2" && ln -s "$HOME/.m2" /root/.m2
       - run: .ci/run
