@@ -26,6 +26,7 @@ class LinksTest {
     void everyLinkLeadsToAFileAndAHeadingThatExist() throws IOException {
         List<Path> pages = new ArrayList<>(pages(DOCS, Integer.MAX_VALUE));
         pages.addAll(pages(ROOT, 1));
+        pages.addAll(pages(ROOT.resolve("verification/simulator/src"), Integer.MAX_VALUE));
         List<String> broken = new ArrayList<>();
         for (Path page : pages) {
             for (MatchResult link : RELATIVE_LINK.matcher(prose(page)).results().toList()) {
