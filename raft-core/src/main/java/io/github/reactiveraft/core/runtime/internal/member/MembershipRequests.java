@@ -21,6 +21,7 @@ import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
+import io.github.reactiveraft.core.runtime.internal.peer.compat.OlderPeers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -135,7 +136,7 @@ public final class MembershipRequests {
                             timeouts(MembershipRequestHandler.BEGIN_TIMEOUTS)),
                     // A leader that does not know this message cannot check a change without making it.
                     (leader, response) ->
-                            PeerClient.isUnknown(response) ? Bytes.empty() : LeaderForwarding.result(leader, response));
+                            OlderPeers.isUnknown(response) ? Bytes.empty() : LeaderForwarding.result(leader, response));
         });
         return checked.then(report()).flatMapIterable(now -> {
             List<PlannedStep> steps = new ArrayList<>();

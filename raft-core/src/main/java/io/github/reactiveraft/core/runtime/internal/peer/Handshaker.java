@@ -21,6 +21,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.log.EntryTimestamps;
 import io.github.reactiveraft.core.runtime.internal.log.LogClock;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
+import io.github.reactiveraft.core.runtime.internal.peer.compat.OlderPeers;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -124,7 +125,7 @@ public final class Handshaker {
                     logTime.heard(peer, message.logTime());
                 }
             }
-        } else if (PeerClient.isUnknown(response)) {
+        } else if (OlderPeers.isUnknown(response)) {
             loops.get().step(new Event.HandshakeReceived(from, Handshake.UNSUPPORTED));
         }
         return reply;

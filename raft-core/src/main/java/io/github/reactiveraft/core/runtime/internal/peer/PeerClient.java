@@ -3,8 +3,6 @@ package io.github.reactiveraft.core.runtime.internal.peer;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.PeerMessage;
 import io.github.reactiveraft.api.model.RaftRequest;
-import io.github.reactiveraft.api.model.RaftResponse;
-import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.RaftResponse.Status;
 import io.github.reactiveraft.api.model.Sender;
@@ -15,6 +13,7 @@ import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.protocol.Handshake;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.peer.compat.OlderPeers;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
@@ -141,14 +140,6 @@ public final class PeerClient implements RaftPeer {
         return contact;
     }
 
-    /** Whether an answer says that the peer's release does not know a message. */
-    public static boolean isUnknown(RaftResponse response) {
-        return (response instanceof Refused refused && refused.reason() == Refused.Reason.MALFORMED)
-                || (response instanceof Forwarded answer
-                        && answer.outcome() == Forwarded.Outcome.REJECTED
-                        && answer.message().contains("does not know this question"));
-    }
-
     /** A refused request has changed nothing, so it can be sent again. */
     private Mono<PeerReply> afterHandshake(Mono<PeerReply> request) {
         if (handshaker == null) {
@@ -163,7 +154,7 @@ public final class PeerClient implements RaftPeer {
     }
 
     private static Mono<PeerReply> proceed(RaftView view, PeerReply handshake, Mono<PeerReply> request) {
-        if (handshake.response() instanceof Refused && !isUnknown(handshake.response())) {
+        if (handshake.response() instanceof Refused && !OlderPeers.isUnknown(handshake.response())) {
             return Mono.just(handshake);
         }
         Refused stranger = view.strangerRefusal(handshake.from());
@@ -174,23 +165,17 @@ public final class PeerClient implements RaftPeer {
         return recorded(request, () -> transport.peer(id).call(request));
     }
 
-    /** A peer of release 0.2 knows messages only within a request. */
     Mono<PeerReply> sendUnchecked(PeerMessage message) {
         RaftRequest asRequest = message.toRequest();
-        return Mono.defer(() -> runsEarlierRelease()
-                ? callUnchecked(asRequest)
-                : recorded(asRequest, () -> transport.peer(id).send(message))
-                        .flatMap(reply -> reply.response() instanceof Refused && isUnknown(reply.response())
-                                ? callUnchecked(asRequest)
-                                : Mono.just(reply)));
+        Mono<PeerReply> sent = recorded(asRequest, () -> transport.peer(id).send(message));
+        return Mono.defer(() -> OlderPeers.send(latestHandshake(), sent, callUnchecked(asRequest)));
     }
 
-    private boolean runsEarlierRelease() {
+    private @Nullable Handshake latestHandshake() {
         Sender sender = answeredBy;
-        return handshaker != null
-                && sender != null
-                && Handshake.UNSUPPORTED.equals(
-                        handshaker.view().binding().handshakes().of(sender));
+        return handshaker == null || sender == null
+                ? null
+                : handshaker.view().binding().handshakes().of(sender);
     }
 
     private Mono<PeerReply> recorded(RaftRequest request, Supplier<Mono<PeerReply>> call) {

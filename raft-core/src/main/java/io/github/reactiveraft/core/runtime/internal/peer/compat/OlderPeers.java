@@ -1,0 +1,37 @@
+package io.github.reactiveraft.core.runtime.internal.peer.compat;
+
+import io.github.reactiveraft.api.model.RaftResponse;
+import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
+import io.github.reactiveraft.api.model.RaftResponse.Refused;
+import io.github.reactiveraft.api.spi.PeerReply;
+import io.github.reactiveraft.core.protocol.Handshake;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/** Sends messages to peers that may run release 0.1 or 0.2. Those know a message only within a request, if at all. */
+public final class OlderPeers {
+
+    private OlderPeers() {}
+
+    /** Whether an answer says that the peer's release does not know a message. */
+    public static boolean isUnknown(RaftResponse response) {
+        return (response instanceof Refused refused && refused.reason() == Refused.Reason.MALFORMED)
+                || (response instanceof Forwarded answer
+                        && answer.outcome() == Forwarded.Outcome.REJECTED
+                        && answer.message().contains("does not know this question"));
+    }
+
+    /**
+     * Sends a message in the form that the peer knows.
+     *
+     * @param handshake the peer's latest one; null if there is none
+     */
+    public static Mono<PeerReply> send(
+            @Nullable Handshake handshake, Mono<PeerReply> asMessage, Mono<PeerReply> asRequest) {
+        return Handshake.UNSUPPORTED.equals(handshake)
+                ? asRequest
+                : asMessage.flatMap(reply -> reply.response() instanceof Refused && isUnknown(reply.response())
+                        ? asRequest
+                        : Mono.just(reply));
+    }
+}
