@@ -19,4 +19,7 @@ open module io.github.reactiveraft.tables {
     exports io.github.reactiveraft.tables.internal.store to
             io.github.reactiveraft.recipes,
             io.github.reactiveraft.rocksdb;
+    exports io.github.reactiveraft.tables.internal.value to
+            io.github.reactiveraft.spring,
+            io.github.reactiveraft.test;
 }

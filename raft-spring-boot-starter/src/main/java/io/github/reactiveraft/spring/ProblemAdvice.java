@@ -7,7 +7,7 @@ import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.machine.ServiceMachine;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
-import io.github.reactiveraft.tables.internal.protocol.RangeSpec;
+import io.github.reactiveraft.tables.internal.protocol.RangeKeys;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -88,7 +88,7 @@ final class ProblemAdvice {
     }
 
     private @Nullable ProblemDetail describe(@Nullable Throwable failure) {
-        if (failure instanceof Refusal page && RangeSpec.isBadPage(page)) {
+        if (failure instanceof Refusal page && RangeKeys.isBadPage(page)) {
             return problem(400, "rejected", page.getMessage());
         }
         if (failure instanceof Refusal whole) {

@@ -1,6 +1,6 @@
 package io.github.reactiveraft.tables;
 
-import io.github.reactiveraft.tables.internal.protocol.RangeSpec;
+import io.github.reactiveraft.tables.internal.value.RangeSpec;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,7 +27,7 @@ public interface Range {
 
     /** The rows whose first parts are equal to these. To match the start of a string, use {@link #startingWith}. */
     static Range prefix(Object... parts) {
-        return new RangeSpec(List.of(parts), List.of(), null, false);
+        return new ImmutableRange(new RangeSpec(List.of(parts), List.of(), null, false));
     }
 
     /** Only rows from these parts on, inclusive. */

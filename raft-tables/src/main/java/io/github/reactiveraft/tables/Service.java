@@ -9,7 +9,6 @@ import io.github.reactiveraft.tables.internal.client.ShardRouter;
 import io.github.reactiveraft.tables.internal.compat.CommandReplay;
 import io.github.reactiveraft.tables.internal.json.ShardKey;
 import io.github.reactiveraft.tables.internal.machine.ServiceMachine;
-import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import java.util.List;
 import java.util.SortedMap;
@@ -115,7 +114,9 @@ public final class Service {
         List<String> groups = groupSpec(name).groupNames();
         List<Calls> calls = IntStream.range(0, shards())
                 .mapToObj(shard -> new Calls(
-                        hosts.group(groups.get(shard), JsonMessage.CODECS), timers, shards() == 1 ? "" : "-s" + shard))
+                        hosts.group(groups.get(shard), ServiceMessage.codecs()),
+                        timers,
+                        shards() == 1 ? "" : "-s" + shard))
                 .toList();
         return new ServiceClient(ShardRouter.owning(calls, definition.sharding()));
     }

@@ -3,7 +3,6 @@ package io.github.reactiveraft.tables;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.session.PayloadCodec;
-import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 
 /**
  * The JSON of a command, query, result or change, as nodes and clients carry it. Use a {@link ServiceClient} to work
@@ -17,12 +16,12 @@ public interface ServiceMessage {
      * @throws IllegalArgumentException if the text has an unpaired surrogate that is not written as an escape
      */
     static ServiceMessage of(String json) {
-        return new JsonMessage(PayloadCodec.encodeForRequest(Codec.utf8(), json));
+        return new MessageCodecs.Received(PayloadCodec.encodeForRequest(Codec.utf8(), json));
     }
 
     /** The codecs for a remote client, which are the same for every service. */
     static Codecs<ServiceMessage, ServiceMessage, ServiceMessage> codecs() {
-        return JsonMessage.CODECS;
+        return MessageCodecs.INSTANCE;
     }
 
     String json();

@@ -15,7 +15,7 @@ import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.KeyType;
 import io.github.reactiveraft.tables.internal.json.RowShardKey;
 import io.github.reactiveraft.tables.internal.json.ShardKey;
-import io.github.reactiveraft.tables.internal.protocol.RangeSpec;
+import io.github.reactiveraft.tables.internal.protocol.RangeKeys;
 import io.github.reactiveraft.tables.internal.schema.Sharding;
 import java.util.List;
 import java.util.Objects;
@@ -146,8 +146,9 @@ public final class ShardRouter {
 
     public <K, V> Flux<Update<K, V>> follow(Table<K, V> table, Range range, @Nullable String position) {
         RowShardKey key = sharding.tables().keyOf(table.name());
-        OptionalInt owner =
-                key == null ? OptionalInt.empty() : key.shardOf(null, ((RangeSpec) range).prefix(), count());
+        OptionalInt owner = key == null
+                ? OptionalInt.empty()
+                : key.shardOf(null, RangeKeys.of(range).spec().prefix(), count());
         if (owner.isPresent()) {
             return shard(owner.getAsInt()).follow(table, range, position);
         }

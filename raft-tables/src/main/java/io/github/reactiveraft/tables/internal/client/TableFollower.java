@@ -14,7 +14,7 @@ import io.github.reactiveraft.tables.internal.json.TypeMapper;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.Changes;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
-import io.github.reactiveraft.tables.internal.protocol.RangeSpec;
+import io.github.reactiveraft.tables.internal.protocol.RangeKeys;
 import io.github.reactiveraft.tables.internal.store.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +51,7 @@ public final class TableFollower<K, V> {
         this.table = table.name();
         this.types =
                 new TableUpdate.Types(new KeyType(TypeMapper.of(table.keyType())), TypeMapper.of(table.valueType()));
-        this.range = ((RangeSpec) range).keys(table.name(), types.keys()::prefix);
+        this.range = RangeKeys.of(range).keys(table.name(), types.keys()::prefix);
         this.stream = new TopicStream(calls, Changes.tableTopic(table.name()), this.range);
     }
 

@@ -2,6 +2,7 @@ package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.ClusterId;
+import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.StateMachine;
@@ -34,7 +35,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** The state machine of a service. */
-public final class ServiceMachine extends JsonMessage.JsonCodecs
+public final class ServiceMachine
         implements StateMachine<ServiceMessage, ServiceMessage, ServiceMessage>,
                 StoredState.Owner<ServiceMessage, ServiceMessage> {
 
@@ -129,6 +130,31 @@ public final class ServiceMachine extends JsonMessage.JsonCodecs
             throw new RaftException.Rejected(HIDDEN_BY_WRAPPER, null);
         }
         new CommandCheck(binding, execution.isSwitchedOn()).validate(JsonMessage.bytesOf(message));
+    }
+
+    @Override
+    public Codec<ServiceMessage> commandCodec() {
+        return ServiceMessage.codecs().commandCodec();
+    }
+
+    @Override
+    public Codec<ServiceMessage> queryCodec() {
+        return ServiceMessage.codecs().queryCodec();
+    }
+
+    @Override
+    public Codec<ServiceMessage> resultCodec() {
+        return ServiceMessage.codecs().resultCodec();
+    }
+
+    @Override
+    public String topicOf(ServiceMessage change) {
+        return ServiceMessage.codecs().topicOf(change);
+    }
+
+    @Override
+    public byte @Nullable [] keyOf(ServiceMessage change) {
+        return ServiceMessage.codecs().keyOf(change);
     }
 
     @Override

@@ -8,7 +8,7 @@ import io.github.reactiveraft.tables.Row;
 import io.github.reactiveraft.tables.RowSource;
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.View;
-import io.github.reactiveraft.tables.internal.protocol.RangeSpec;
+import io.github.reactiveraft.tables.internal.protocol.RangeKeys;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.ShardScope;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
@@ -128,7 +128,7 @@ public class StateView implements View {
     @Override
     public final <K, V> Page<K, V> page(RowSource<K, V> source, Range range, int limit) {
         if (limit < 1) {
-            throw new Refusal(RangeSpec.BAD_LIMIT + limit);
+            throw new Refusal(RangeKeys.BAD_LIMIT + limit);
         }
         TableDefinition table = tableOf(source);
         List<Row<K, V>> rows = new ArrayList<>();
@@ -173,18 +173,18 @@ public class StateView implements View {
         if (source instanceof Index<?, ?> index) {
             int position = state.definition().positionOf(index);
             TableDefinition.IndexDefinition fields = table.indexes().get(position);
-            shard.requireRange(table, fields.parts(), ((RangeSpec) range).prefix());
-            return select(data(table), position, fields.name(), fields.parts()::prefix, (RangeSpec) range);
+            shard.requireRange(table, fields.parts(), RangeKeys.of(range).spec().prefix());
+            return select(data(table), position, fields.name(), fields.parts()::prefix, RangeKeys.of(range));
         }
-        shard.requireRange(table, null, ((RangeSpec) range).prefix());
-        return select(data(table), TableData.BY_KEY, table.name(), table.keys()::prefix, (RangeSpec) range);
+        shard.requireRange(table, null, RangeKeys.of(range).spec().prefix());
+        return select(data(table), TableData.BY_KEY, table.name(), table.keys()::prefix, RangeKeys.of(range));
     }
 
     private static Selection select(
-            TableData data, int index, String name, Function<List<Object>, byte[]> encode, RangeSpec range) {
+            TableData data, int index, String name, Function<List<Object>, byte[]> encode, RangeKeys range) {
         KeyRange keys = range.keys(name, encode);
         return new Selection(
-                data.select(index, keys, range.isDescending()),
+                data.select(index, keys, range.spec().isDescending()),
                 index,
                 index == TableData.BY_KEY && keys.isAll(),
                 key -> range.cursorOf(name, encode, key));

@@ -1,9 +1,8 @@
 package io.github.reactiveraft.tables.internal.protocol;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.value.MessageBytes;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 
@@ -19,7 +18,6 @@ import tools.jackson.core.JsonParser;
  */
 public final class Changes {
 
-    private static final String START = "{\"topic\":\"";
     private static final byte[] KEY = Json.utf8(",\"key\":");
     private static final byte[] VALUE = Json.utf8(",\"value\":");
 
@@ -50,16 +48,7 @@ public final class Changes {
     }
 
     private static byte[] start(String topic, long number) {
-        return Json.utf8(START + topic + "\",\"number\":" + number);
-    }
-
-    /** Needs no parser, because a topic has no escapes. */
-    static String topicOf(byte[] change) {
-        int end = START.length();
-        while (end < change.length && change[end] != '"') {
-            end++;
-        }
-        return end < change.length ? new String(change, START.length(), end - START.length(), UTF_8) : "";
+        return Json.utf8(MessageBytes.CHANGE_START + topic + "\",\"number\":" + number);
     }
 
     public static long numberOf(byte[] change) {

@@ -192,9 +192,6 @@ class PackagesTest {
             .should()
             .beFreeOfCycles()
             .ignoreDependency(ENTRIES, DescribedPredicate.alwaysTrue())
-            // The static factories of these released interfaces must name their only implementations.
-            .ignoreDependency(TABLES + ".Range", TABLES + ".internal.protocol.RangeSpec")
-            .ignoreDependency(TABLES + ".ServiceMessage", TABLES + ".internal.protocol.JsonMessage")
             // A refusal encodes its reason, and the JSON mapping reads the annotations beside it.
             .ignoreDependency(nameMatching(TABLES + "\\.Refusal"), resideInAnyPackage(TABLES + ".internal.json"));
 

@@ -5,29 +5,27 @@ import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.store.KeyRange;
+import io.github.reactiveraft.tables.internal.value.RangeSpec;
+import io.github.reactiveraft.tables.internal.value.RangeSpec.Bound;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
 
-/**
- * The only {@link Range}.
- *
- * @param cursor the key of the last row of the page before
- */
-public record RangeSpec(
-        List<Object> prefix, List<Bound> bounds, @Nullable String cursor, boolean isDescending) implements Range {
+/** Turns a {@link Range} into the keys of a table or an index, and writes and checks the cursors of its pages. */
+public record RangeKeys(RangeSpec spec) {
 
     /** Begins the message of a refusal. */
     public static final String BAD_LIMIT = "The limit of a page must be at least 1, but is ";
 
     private static final String BAD_CURSOR = " is not the cursor of a page of this range";
+
+    public static RangeKeys of(Range range) {
+        return new RangeKeys(((RangeSpec.Holder) range).spec());
+    }
 
     /** Whether the request for a page is at fault, and not the state. */
     public static boolean isBadPage(Refusal refusal) {
@@ -37,50 +35,11 @@ public record RangeSpec(
                 .isPresent();
     }
 
-    /** A bound. Its function takes the range so far, and the bytes of the prefix followed by the parts. */
-    public record Bound(List<Object> parts, BiFunction<KeyRange, byte[], KeyRange> narrow) {}
-
-    @Override
-    public Range from(Object... parts) {
-        return with(new Bound(List.of(parts), (range, key) -> range.from(key)));
-    }
-
-    @Override
-    public Range before(Object... parts) {
-        return with(new Bound(List.of(parts), (range, key) -> range.before(key)));
-    }
-
-    @Override
-    public Range upTo(Object... parts) {
-        return with(new Bound(List.of(parts), KeyRange::upTo));
-    }
-
-    @Override
-    public Range startingWith(String text) {
-        // The last byte would end the string.
-        return with(new Bound(List.of(text), (range, key) -> range.withPrefix(Arrays.copyOf(key, key.length - 1))));
-    }
-
-    private Range with(Bound bound) {
-        return new RangeSpec(
-                prefix, Stream.concat(bounds.stream(), Stream.of(bound)).toList(), cursor, isDescending);
-    }
-
-    @Override
-    public Range after(Optional<String> cursor) {
-        return new RangeSpec(
-                prefix, bounds, cursor.filter(text -> !text.isEmpty()).orElse(null), isDescending);
-    }
-
-    @Override
-    public Range descending() {
-        return new RangeSpec(prefix, bounds, cursor, true);
-    }
-
     /** The cursor after a key. It begins with a checksum, so that no other table, index or prefix accepts it. */
     public String cursorOf(String source, Function<List<Object>, byte[]> encode, byte[] key) {
         CRC32C crc = new CRC32C();
-        crc.update(Json.concat(Json.utf8(source + (isDescending ? " < " : " > ")), encode.apply(prefix), key));
+        crc.update(Json.concat(
+                Json.utf8(source + (spec.isDescending() ? " < " : " > ")), encode.apply(spec.prefix()), key));
         byte[] checked = ByteBuffer.allocate(Integer.BYTES + key.length)
                 .putInt((int) crc.getValue())
                 .put(key)
@@ -95,14 +54,15 @@ public record RangeSpec(
      * @param encode gives the bytes of the first parts of a key
      */
     public KeyRange keys(String source, Function<List<Object>, byte[]> encode) {
-        KeyRange range = KeyRange.ALL.withPrefix(encode.apply(prefix));
-        for (Bound bound : bounds) {
+        KeyRange range = KeyRange.ALL.withPrefix(encode.apply(spec.prefix()));
+        for (Bound bound : spec.bounds()) {
             range = bound.narrow()
                     .apply(
                             range,
-                            encode.apply(Stream.concat(prefix.stream(), bound.parts().stream())
+                            encode.apply(Stream.concat(spec.prefix().stream(), bound.parts().stream())
                                     .toList()));
         }
+        String cursor = spec.cursor();
         if (cursor == null) {
             return range;
         }
@@ -112,6 +72,6 @@ public record RangeSpec(
         if (!cursor.equals(cursorOf(source, encode, last))) {
             throw new Refusal(InvalidValueException.quoted(cursor) + BAD_CURSOR);
         }
-        return isDescending ? range.before(last) : range.after(last);
+        return spec.isDescending() ? range.before(last) : range.after(last);
     }
 }
