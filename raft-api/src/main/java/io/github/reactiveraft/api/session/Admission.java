@@ -66,9 +66,12 @@ public final class Admission {
         return false;
     }
 
-    /** The bytes of the waiting requests, with this overhead for each. */
-    long usedBytes(int overhead) {
-        return bytes.get() + (long) count.get() * overhead;
+    int waitingCount() {
+        return count.get();
+    }
+
+    long waitingBytes() {
+        return bytes.get();
     }
 
     private boolean fits(long requestCount, long size) {

@@ -30,8 +30,7 @@ public final class ClientBudget {
 
     /** Counts a call here and in its group, or throws {@link RaftException.Overloaded}. */
     void admit(Admission group, int size) {
-        if (usedBytes.get() >= maxBytes
-                && group.usedBytes(CALL_BYTES) > maxBytes / Math.max(1, groupCount.getAsInt())) {
+        if (usedBytes.get() >= maxBytes && isBeyondShare(group, size)) {
             throw new RaftException.Overloaded(
                     "Requests of " + usedBytes.get()
                             + " bytes are waiting on this client for all its groups already: send less at a time, or raise -Xmx");
@@ -41,6 +40,12 @@ public final class ClientBudget {
             throw overloaded;
         }
         usedBytes.addAndGet(size + CALL_BYTES);
+    }
+
+    /** Large calls leave room for small ones, such as the renewal of a lease. */
+    private boolean isBeyondShare(Admission group, int size) {
+        long used = (long) group.waitingCount() * CALL_BYTES + (size > CALL_BYTES ? group.waitingBytes() : 0);
+        return used > maxBytes / Math.max(1, groupCount.getAsInt());
     }
 
     /** A counted call has ended. */

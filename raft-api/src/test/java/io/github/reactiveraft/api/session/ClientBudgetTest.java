@@ -31,6 +31,14 @@ class ClientBudgetTest {
     }
 
     @Test
+    void largeCallsLeaveRoomForSmallOnes() {
+        Admission group = group();
+        fill(group, MIB);
+
+        assertThat(fill(group, 100)).isBetween(2_000, 2_048);
+    }
+
+    @Test
     void emptyCallsCountToo() {
         assertThat(fill(group(), 0)).isEqualTo(8 * 1024);
     }
