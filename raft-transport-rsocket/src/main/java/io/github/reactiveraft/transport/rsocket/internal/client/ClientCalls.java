@@ -56,7 +56,8 @@ public final class ClientCalls implements ClientGateway {
         this.watches = new WatchCalls(links, requests);
         this.commands = new RequestBatcher(
                 new BatchSender(calls, requests, leaderRoute)::send,
-                links.connections().busyGroupCount());
+                links.connections().busyGroupCount(),
+                Mono.delay(RequestBatcher.MAX_HOLD, links.timers()));
         this.reads = batcher(leaderRoute);
         this.balancer = settings.readsFromFollowers()
                 ? new ReadBalancer(links.tracker().members()::readers, this::batcher, links.timers())

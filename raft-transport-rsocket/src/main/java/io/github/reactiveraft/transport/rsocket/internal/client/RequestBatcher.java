@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.transport.rsocket.internal.wire.Batch;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -12,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import reactor.core.CoreSubscriber;
+import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 
@@ -20,10 +22,13 @@ import reactor.core.publisher.Operators;
  * once. Later ones join a batch, which waits until one of those is answered, or until it is full. For any thread. The
  * queue is bounded by the client's admission.
  *
- * <p>While other groups of the same client have commands in flight too, a group sends one batch at a time. The hosts
- * have work meanwhile, and each batch costs them a round of requests and syncs, however small it is.
+ * <p>While other groups of the same client have commands in flight too, a batch of several commands holds the next one
+ * back. The hosts have work meanwhile, and each batch costs them a round of requests and syncs, however small it is.
  */
 final class RequestBatcher {
+
+    /** On a slow connection, a longer hold would add a whole round trip, also to the renewal of a lease. */
+    static final Duration MAX_HOLD = Duration.ofMillis(50);
 
     private static final int MAX_IN_FLIGHT = 2;
 
@@ -34,6 +39,7 @@ final class RequestBatcher {
 
     private final BiFunction<RequestBatcher, List<Item>, Mono<Void>> sender;
     private final AtomicInteger busyCount;
+    private final Mono<?> holdTimer;
 
     // All guarded by this.
     private final Deque<List<Item>> full = new ArrayDeque<>();
@@ -41,18 +47,26 @@ final class RequestBatcher {
     private int fillingBytes;
     private int inFlight;
 
+    /** The batches in flight that hold the next one back. */
+    private int holdCount;
+
     /** Whether a thread sends, or will when its callbacks are done. Only one does, so that batches keep their order. */
     private boolean hasSender;
 
     /** @param sender sends a batch, completes its items, and then itself, never with an error */
     RequestBatcher(BiFunction<RequestBatcher, List<Item>, Mono<Void>> sender) {
-        this(sender, new AtomicInteger());
+        this(sender, new AtomicInteger(), Mono.empty());
     }
 
-    /** @param busyCount counts how many of the batchers that share it have a batch in flight */
-    RequestBatcher(BiFunction<RequestBatcher, List<Item>, Mono<Void>> sender, AtomicInteger busyCount) {
+    /**
+     * @param busyCount counts how many of the batchers that share it have a batch in flight
+     * @param holdTimer ends after {@link #MAX_HOLD}
+     */
+    RequestBatcher(
+            BiFunction<RequestBatcher, List<Item>, Mono<Void>> sender, AtomicInteger busyCount, Mono<?> holdTimer) {
         this.sender = sender;
         this.busyCount = busyCount;
+        this.holdTimer = holdTimer;
     }
 
     /** A request with its subscriber. */
@@ -122,7 +136,7 @@ final class RequestBatcher {
         if (!full.isEmpty()) {
             return inFlight < MAX_IN_FLIGHT_IF_FULL;
         }
-        return !filling.isEmpty() && inFlight < (busyCount.get() > 1 ? 1 : MAX_IN_FLIGHT);
+        return !filling.isEmpty() && inFlight < MAX_IN_FLIGHT && holdCount == 0;
     }
 
     private synchronized boolean becomeSender() {
@@ -147,8 +161,19 @@ final class RequestBatcher {
         for (List<Item> items = next(); items != null; items = next()) {
             items.removeIf(Item::isCancelled);
             Mono<Void> sent = items.isEmpty() ? Mono.empty() : sender.apply(this, items);
+            if (items.size() > 1 && busyCount.get() > 1) {
+                sent = sent.doOnTerminate(hold()::dispose);
+            }
             sent.subscribe(ignored -> {}, failure -> answered(), this::answered);
         }
+    }
+
+    /** Holds the next batch back until the timer ends, or the result is disposed. */
+    private Disposable hold() {
+        synchronized (this) {
+            holdCount++;
+        }
+        return holdTimer.doFinally(signal -> sendAfter(() -> holdCount--)).subscribe();
     }
 
     /** The next batch, which then counts as in flight; or null, and then the caller is the sender no more. */
@@ -164,11 +189,18 @@ final class RequestBatcher {
     }
 
     private void answered() {
-        boolean isSender;
-        synchronized (this) {
+        sendAfter(() -> {
             if (--inFlight == 0) {
                 busyCount.decrementAndGet();
             }
+        });
+    }
+
+    /** Makes a change under the lock, and sends what it has made room for. */
+    private void sendAfter(Runnable change) {
+        boolean isSender;
+        synchronized (this) {
+            change.run();
             isSender = becomeSender();
         }
         if (isSender) {

@@ -28,7 +28,8 @@ class RequestBatcherTest {
 
     private final List<Sent> sent = new ArrayList<>();
     private final AtomicInteger busyCount = new AtomicInteger();
-    private final RequestBatcher batcher = new RequestBatcher(this::record, busyCount);
+    private final Sinks.Empty<Void> holdTimer = Sinks.empty();
+    private final RequestBatcher batcher = new RequestBatcher(this::record, busyCount, holdTimer.asMono());
 
     private Mono<Void> record(RequestBatcher from, List<Item> items) {
         Sent next = new Sent(items, Sinks.empty());
@@ -65,19 +66,43 @@ class RequestBatcherTest {
     }
 
     @Test
-    void groupSendsOneBatchAtATimeOnlyWhileAnotherIsBusy() {
-        RequestBatcher other = new RequestBatcher(this::record, busyCount);
-        other.send(new BatchItem(null, Bytes.empty())).subscribe();
-        ask(7, 10);
-        assertThat(sizes()).containsExactly(1, 1);
-
-        sent.get(1).answer(batcher);
+    void busyGroupSendsOneBatchAtATimeOnlyWhileAnotherIsBusy() {
+        RequestBatcher other = otherBusyGroup();
+        batcher.deferSends(() -> ask(6, 10));
         ask(3, 10);
-        assertThat(sizes()).containsExactly(1, 1, 6);
+        assertThat(sizes()).containsExactly(1, 6);
 
         sent.get(0).answer(other);
+        sent.get(1).answer(batcher);
         ask(1, 10);
-        assertThat(sizes()).containsExactly(1, 1, 6, 4);
+        assertThat(sizes()).containsExactly(1, 6, 3, 1);
+    }
+
+    @Test
+    void singleRequestHoldsNothingBackBesideABusyGroup() {
+        otherBusyGroup();
+
+        ask(2, 10);
+
+        assertThat(sizes()).containsExactly(1, 1, 1);
+    }
+
+    @Test
+    void slowBatchHoldsTheNextOneBackOnlyUntilTheTimerEnds() {
+        otherBusyGroup();
+        batcher.deferSends(() -> ask(6, 10));
+        ask(1, 10);
+        assertThat(sizes()).containsExactly(1, 6);
+
+        holdTimer.tryEmitEmpty().orThrow();
+
+        assertThat(sizes()).containsExactly(1, 6, 1);
+    }
+
+    private RequestBatcher otherBusyGroup() {
+        RequestBatcher other = new RequestBatcher(this::record, busyCount, holdTimer.asMono());
+        other.send(new BatchItem(null, Bytes.empty())).subscribe();
+        return other;
     }
 
     @Test
