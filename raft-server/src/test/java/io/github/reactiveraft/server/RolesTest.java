@@ -71,6 +71,8 @@ class RolesTest {
                 "--peers=n1=" + address,
                 "--http=127.0.0.1:0",
                 "--hosting=" + isHosting,
+                // A host creates its group after the start, and the first call has to outlast that.
+                "--timeout=" + LIMIT.toSeconds() + "s",
                 "--admin=nobody, root");
         var service = await(CommandLine.populateCommand(
                         new NodeCommand(), Stream.concat(files, others).toArray(String[]::new))
