@@ -133,7 +133,9 @@ final class BusyGroupsCommand extends HostScenario {
         Result alone = medians(samples(cluster, quiet, QUIET));
         flooding.begin(LoadSpec.writes(PAYLOAD, flood));
         Result beside = medians(samples(cluster, quiet, QUIET));
-        return Result.of("quietAlone", alone).with("quietBesideFlood", beside).with("flood", flooding.end());
+        Result flooded = flooding.end();
+        check(flooded.number("wrongSumCount") == 0, "The sum of the flooded group is wrong: " + flooded.json());
+        return Result.of("quietAlone", alone).with("quietBesideFlood", beside).with("flood", flooded);
     }
 
     private List<Measurement> samples(Cluster cluster, Client client, LoadSpec load) {

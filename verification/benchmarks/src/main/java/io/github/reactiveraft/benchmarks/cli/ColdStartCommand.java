@@ -19,9 +19,6 @@ class ColdStartCommand extends Scenario {
     private static final int FIRST_STEPS = 2;
     private static final int STEADY_STEPS = 4;
 
-    /** A compiler thread that ends would take its processor time with it. */
-    private static final String KEEP_COMPILERS = "-XX:-UseDynamicNumberOfCompilerThreads";
-
     @Option(names = "--system", split = ",", description = SYSTEMS)
     private List<String> systems = List.of("ours");
 
@@ -31,7 +28,7 @@ class ColdStartCommand extends Scenario {
     @Override
     final void run() {
         require(seconds >= (FIRST_STEPS + STEADY_STEPS) * STEP.toSeconds(), "--seconds takes 30 and more");
-        onEach(systems, system -> spec(system, FULL_LOAD).withJavaOption(KEEP_COMPILERS), this::measure);
+        onEach(systems, system -> spec(system, FULL_LOAD), this::measure);
     }
 
     /** Runs the load that comes before the full one; a cold start has none. */

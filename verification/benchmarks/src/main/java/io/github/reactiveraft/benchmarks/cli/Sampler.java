@@ -51,11 +51,11 @@ final class Sampler {
         }
     }
 
-    /** Measures a point; repeats it up to three times if other work disturbed it. */
+    /** Measures a point; repeats it up to three times if other work disturbed it, but never hides a failure. */
     Sample sample(Point point, Duration time) {
         Duration settling = time.compareTo(MAX_SETTLING) < 0 ? time : MAX_SETTLING;
         Sample sample = sampleOnce(point, settling, time);
-        for (int i = 1; i < ATTEMPTS && sample.isDisturbed(); i++) {
+        for (int i = 1; i < ATTEMPTS && sample.isDisturbed() && !sample.hasFailures(); i++) {
             notes.accept(sample.system() + ", " + sample.point() + ": the machine had other work; again");
             sample = sampleOnce(point, settling, time);
         }

@@ -91,6 +91,8 @@ abstract class Scenario implements Callable<Integer> {
     /** A cluster with the system's defaults, for at most this many calls under way. */
     final ClusterSpec spec(String system, int inFlight) {
         List<String> options = new ArrayList<>(system.startsWith("aeron") ? AeronOptions.prepare() : List.of());
+        // A compiler thread that ends would take its processor time with it.
+        options.add("-XX:-UseDynamicNumberOfCompilerThreads");
         options.addAll(javaOptions);
         Duration timeout = Duration.ofSeconds(timeoutSeconds);
         return new ClusterSpec(

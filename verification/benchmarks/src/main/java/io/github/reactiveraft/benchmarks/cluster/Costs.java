@@ -34,13 +34,14 @@ public record Costs(long nanos, long foreignNanos, long memberNanos, long client
 
     static Costs now(List<ChildProcess> members, ChildProcess client) {
         long nanos = System.nanoTime();
+        // The threads come first, because the load is already running and the other readings are slow.
+        List<ThreadUsage> threads = new ArrayList<>();
+        members.forEach(member -> member.threads().forEach(thread -> threads.add(byKind("member", thread))));
+        client.threads().forEach(thread -> threads.add(byKind("client", thread)));
         long memberNanos =
                 members.stream().mapToLong(each -> each.cpuTime().toNanos()).sum();
         long clientNanos = client.cpuTime().toNanos();
         long foreignNanos = LinuxMetrics.foreignNanos();
-        List<ThreadUsage> threads = new ArrayList<>();
-        members.forEach(member -> member.threads().forEach(thread -> threads.add(byKind("member", thread))));
-        client.threads().forEach(thread -> threads.add(byKind("client", thread)));
         return new Costs(nanos, foreignNanos, memberNanos, clientNanos, threads);
     }
 

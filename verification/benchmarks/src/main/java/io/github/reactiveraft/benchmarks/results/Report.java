@@ -45,7 +45,7 @@ public record Report(List<Sample> samples, String origin) {
         StringBuilder table = new StringBuilder(caption + ":\n\n");
         table.append(row("", points.stream())).append(row("---", points.stream().map(point -> "---")));
         for (String system : samples.stream().map(Sample::system).distinct().toList()) {
-            table.append(row(system, points.stream().map(point -> cell(counted(system, point), figure, unit))));
+            table.append(row(system, points.stream().map(point -> cell(samplesOf(system, point), figure, unit))));
         }
         return table.toString();
     }
@@ -54,21 +54,21 @@ public record Report(List<Sample> samples, String origin) {
         return cells.collect(Collectors.joining(" | ", "| " + first + " | ", " |\n"));
     }
 
-    private List<Sample> counted(String system, String point) {
-        List<Sample> all = samples.stream()
+    private List<Sample> samplesOf(String system, String point) {
+        return samples.stream()
                 .filter(sample ->
                         sample.system().equals(system) && sample.point().equals(point))
                 .toList();
-        List<Sample> calm = all.stream().filter(sample -> !sample.isDisturbed()).toList();
-        return calm.isEmpty() ? all : calm;
     }
 
-    private static String cell(List<Sample> counted, String figure, double unit) {
+    private static String cell(List<Sample> all, String figure, double unit) {
+        List<Sample> calm = all.stream().filter(sample -> !sample.isDisturbed()).toList();
+        List<Sample> counted = calm.isEmpty() ? all : calm;
         double median = Statistics.median(counted, sample -> sample.figures().number(figure)) / unit;
         if (Double.isNaN(median)) {
             return "–";
         }
-        boolean isDoubtful = counted.stream().anyMatch(sample -> sample.isDisturbed() || sample.hasFailures());
+        boolean isDoubtful = calm.isEmpty() || all.stream().anyMatch(Sample::hasFailures);
         String format = median >= 100 ? "%.0f" : median >= 10 ? "%.1f" : "%.2f";
         return String.format(Locale.ROOT, format, median) + (isDoubtful ? "*" : "");
     }

@@ -65,6 +65,15 @@ class ResultsTest {
         assertThat(report.into("# B\n")).startsWith("# B\n\n" + Report.BEGIN);
     }
 
+    @Test
+    void failuresAreMarkedAlsoIfTheirSampleWasDisturbed() {
+        Sample failed = new Sample("ours", "small", true, true, Result.of("opsPerSecond", 5_000));
+
+        Report report = new Report(List.of(failed, sample("ours", "small", 99_000, false)), "");
+
+        assertThat(report.text()).contains("| ours | 99.0* |");
+    }
+
     private static Sample sample(String system, String point, double opsPerSecond, boolean isDisturbed) {
         return new Sample(system, point, isDisturbed, false, Result.of("opsPerSecond", opsPerSecond));
     }
