@@ -18,7 +18,7 @@ public enum EntryType {
     OPEN_SESSION(3),
     /**
      * Changes the {@link Membership}, as soon as it is in the log (thesis §4.1). The payload is the whole new one, see
-     * {@link MembershipCodec}. Members of release 0.1 do not know this type.
+     * {@link MembershipCodec}.
      */
     MEMBERSHIP(4);
 

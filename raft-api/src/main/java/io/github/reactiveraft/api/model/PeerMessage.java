@@ -39,7 +39,7 @@ public final class PeerMessage {
         return Optional.of(new PeerMessage(type, type == 0 ? Bytes.empty() : Bytes.copyOf(bytes)));
     }
 
-    /** The same message for members and transports of release 0.2, which know no requests but {@link RaftRequest}. */
+    /** The same message for a member or a transport that carries nothing but {@link RaftRequest}s. */
     public RaftRequest toRequest() {
         byte[] bytes = new byte[type == 0 ? 0 : 1 + payload.length()];
         if (type != 0) {

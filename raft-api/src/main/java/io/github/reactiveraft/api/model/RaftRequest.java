@@ -215,8 +215,7 @@ public sealed interface RaftRequest {
     }
 
     /**
-     * Introduces the sender after each of its starts, and asks how the receiver was bootstrapped. Members of release
-     * 0.1 refuse it.
+     * Introduces the sender after each of its starts, and asks how the receiver was bootstrapped.
      *
      * @param own how the sender was bootstrapped
      * @param address where others can reach it now, as the transport writes it; empty if that is unknown

@@ -62,7 +62,7 @@ public final class NodeReport {
     private static NodeReport of(NodeId node, ClientGateway gateway, boolean isAdded) {
         Optional<LeaderChange> leader = present(gateway.leaders());
         ClusterId id = clusterIdOf(gateway);
-        // A client must not take a cluster that is about to get its id for one of an earlier release.
+        // A client must not take a cluster that is about to get its id for one that will never have an id.
         boolean isEmpty = id == null
                 && (gateway.isBootstrapping()
                         || leader.filter(now -> now.term() == 0).isPresent());
@@ -81,7 +81,7 @@ public final class NodeReport {
         return new NodeReport(node.value(), node.value(), id, voterCount, flags);
     }
 
-    /** The report of a node that tells nothing but its leader, as those of releases 0.1 and 0.2 do. */
+    /** The report of a node that tells nothing but its leader. */
     public static NodeReport ofLeader(String address, LeaderChange change) {
         List<String> flags =
                 List.of(change.term() > 0 ? MEMBER : "", change.leader().isPresent() ? LED : "");

@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.session.compat.UnnumberedChanges;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.TopicEvent;
 import java.time.Duration;
@@ -101,19 +102,8 @@ final class ResumingWatches {
         /** The changes after the latest one. */
         Flux<Change<Bytes>> remaining() {
             return untilCancelled(() -> last == null ? beginning : cluster.watch(last))
-                    .map(this::withPosition);
-        }
-
-        /** Members of earlier releases do not number the changes of a command, so they are counted here. */
-        private Change<Bytes> withPosition(Change<Bytes> change) {
-            WatchPosition before = last;
-            WatchPosition position = change.position();
-            if (!position.isOfKnownLog()) {
-                int count = before != null && before.index() == change.index() ? before.count() : 0;
-                position = new WatchPosition(change.index(), count + 1, 0, 0, 0);
-            }
-            last = position;
-            return new Change<>(change.index(), change.value(), position);
+                    .map(change -> UnnumberedChanges.numbered(change, last))
+                    .doOnNext(change -> last = change.position());
         }
     }
 }

@@ -35,7 +35,7 @@ public interface RaftPeer {
 
     /**
      * Sends a message like {@link #call}, for {@link RequestHandler#receive} on the peer. The default sends it within a
-     * request that transports of release 0.2 know.
+     * request, see {@link PeerMessage#toRequest}.
      */
     default Mono<PeerReply> send(PeerMessage message) {
         return call(message.toRequest());
