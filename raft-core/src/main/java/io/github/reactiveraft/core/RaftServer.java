@@ -112,11 +112,11 @@ public final class RaftServer<C, Q, R> {
     }
 
     /**
-     * Holds back the features above a level, so that members can still be rolled back to an earlier release. Level 0 is
-     * that of release 0.2; level 1 gives the cluster its id, and allows snapshots of files; level 2 lets services log
-     * their writes in place of their commands. By default, the cluster switches to a level as soon as all members
-     * support it. A switch is final: a lower level here does not undo it. The level also holds back the commands of the
-     * recipes, see {@link StateMachine#commandVersionAt}.
+     * Holds back the features above a level, so that members can still be rolled back to an earlier release. Level 1
+     * gives the cluster its id, and allows snapshots of files; level 2 lets services log their writes in place of their
+     * commands. By default, the cluster switches to a level as soon as all members support it. A switch is final: a
+     * lower level here does not undo it. The level also holds back the commands of the recipes, see
+     * {@link StateMachine#commandVersionAt}.
      *
      * @throws IllegalArgumentException if the level is negative
      */

@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.RaftResponse.Refused.Reason;
 import io.github.reactiveraft.api.model.Sender;
+import io.github.reactiveraft.core.protocol.compat.FirstContactRules;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +29,7 @@ public record ClusterBindingState(
         long entryIndex,
         LatestHandshakes handshakes) {
 
-    /** The sender repeats its request after a handshake. Nodes of earlier releases ask again later. */
+    /** The sender repeats its request after a handshake. */
     private static final String HANDSHAKE_FIRST = "The receiver has had no handshake from this start of the sender yet";
 
     /** How far a node is on the way to its cluster. It never goes back. */
@@ -116,10 +117,7 @@ public record ClusterBindingState(
             return new Refused(
                     Reason.CLUSTER, from.node() + " belongs to cluster " + told.cluster() + ", not to " + cluster);
         }
-        // A node of release 0.2 introduces itself again after SENDER, but takes it for a wrong list of initial members.
-        return new Refused(
-                members.isPlain() && !members.equals(Membership.NONE) ? Reason.NOT_RUNNING : Reason.SENDER,
-                HANDSHAKE_FIRST);
+        return new Refused(FirstContactRules.reasonWithoutHandshake(members), HANDSHAKE_FIRST);
     }
 
     /** Whether this answer asks for a handshake. */

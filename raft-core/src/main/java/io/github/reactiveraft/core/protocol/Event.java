@@ -173,7 +173,7 @@ public sealed interface Event {
      */
     record Proposed(List<Proposal> proposals, long timestamp) implements Event {
 
-        /** The timestamp; release 0.1 has this name for it. */
+        /** Another name for {@link #timestamp}. */
         public long wallMillis() {
             return timestamp;
         }

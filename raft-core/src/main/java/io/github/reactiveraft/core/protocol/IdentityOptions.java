@@ -6,7 +6,7 @@ package io.github.reactiveraft.core.protocol;
  * @param supportedLevel the highest feature level that the release and the storage support; a cluster id needs 1
  * @param allowedLevel the highest feature level that the node lets its cluster switch to
  * @param isBootstrapStrict whether all initial members must answer and be empty
- * @param startsHandshakes false for a transport of an earlier release: until the node is bound, it only answers them
+ * @param startsHandshakes false if the transport carries no messages: until the node is bound, it only answers them
  * @param maxLevel the operator's setting, whatever the storage and the transport support
  */
 public record IdentityOptions(

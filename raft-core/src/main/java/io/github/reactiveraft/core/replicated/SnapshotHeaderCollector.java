@@ -42,8 +42,8 @@ public final class SnapshotHeaderCollector {
     }
 
     /**
-     * The bytes that were taken, with this identity in the first block. A payload of release 0.1, which begins with the
-     * application's state, gets such a block.
+     * The bytes that were taken, with this identity in the first block. A payload that begins with the application's
+     * state gets such a block.
      *
      * @throws IllegalArgumentException if the block is invalid
      */

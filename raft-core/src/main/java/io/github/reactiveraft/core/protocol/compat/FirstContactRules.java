@@ -25,6 +25,14 @@ public final class FirstContactRules {
     private EntryId toldAt = EntryId.NONE;
 
     /**
+     * The reason to give a sender that has had no handshake. A node of release 0.2 introduces itself again after
+     * {@code SENDER}, but takes that for a wrong list of initial members as long as the membership is plain.
+     */
+    public static Reason reasonWithoutHandshake(Membership members) {
+        return members.isPlain() && !members.equals(Membership.NONE) ? Reason.NOT_RUNNING : Reason.SENDER;
+    }
+
+    /**
      * Why a candidate's request is refused, or null if it is not. One that was re-added must have got the log that far:
      * before, it counts its own vote in place of the one that it has lost.
      */

@@ -55,7 +55,7 @@ public final class BackupReader {
         return identity;
     }
 
-    /** The identity is in the first bytes of the snapshot, so that clients of release 0.2 can still save the file. */
+    /** The identity is in the first bytes of the snapshot, so that a client need not know it to save the file. */
     private @Nullable ClusterIdentity peekIdentity(BufferedInputStream content) throws IOException {
         content.mark(PEEK_BYTES);
         ByteBuffer records = ByteBuffer.wrap(content.readNBytes(PEEK_BYTES));

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param address where the sender can be reached; empty if it does not know. One that no member can have is not sent
  * @param logTime the log's time as the sender keeps it
- * @param tenure null unless the sender leads; release 0.3 does not send it
+ * @param tenure null unless the sender leads and tells it
  */
 record HandshakeMessage(
         Handshake handshake, String address, LogClock.Reading logTime, StartPoint.@Nullable Tenure tenure) {

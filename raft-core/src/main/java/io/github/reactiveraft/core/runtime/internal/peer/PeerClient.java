@@ -179,8 +179,8 @@ public final class PeerClient implements RaftPeer {
     }
 
     private Mono<PeerReply> recorded(RaftRequest request, Supplier<Mono<PeerReply>> call) {
-        // Neither says how the peer is: a transport of release 0.1 fails at the first, and a peer whose loop or disk
-        // has stalled still answers the second.
+        // Neither says how the peer is: a transport need not carry the first, and a peer whose loop or disk has
+        // stalled still answers the second.
         if (request instanceof RaftRequest.Introduce || request instanceof RaftRequest.GetDigest) {
             return Mono.defer(call);
         }

@@ -181,7 +181,7 @@ public final class PeerClients {
         if (latest == null || member == null) {
             return null;
         }
-        // A log that release 0.1 can read has no addresses, and stays so unless a member has left that of the settings.
+        // A plain membership has no addresses, and gets them only if a member has left the address of the settings.
         boolean hasMoved = (latest.isNews() || !view.membership().isPlain())
                 && !latest.address().equals(member.address())
                 && latest.address().equals(client(node).address())

@@ -15,6 +15,7 @@ import io.github.reactiveraft.api.model.Sender;
 import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.protocol.ClusterBindingState;
+import io.github.reactiveraft.core.runtime.internal.peer.compat.OlderPeers;
 import java.time.Duration;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -215,19 +216,10 @@ public final class PeerContactHistory {
                 || (response instanceof VoteReply vote && !vote.isGranted());
     }
 
-    /**
-     * Members of release 0.1 refuse some requests and large batches as malformed, and a snapshot may be gone: that is
-     * no harm.
-     */
+    /** It does no harm that a snapshot is gone, or that the peer wants a handshake first. */
     private static boolean isProblem(RaftRequest request, Refused refused) {
-        return !ClusterBindingState.asksForHandshake(refused)
-                && switch (refused.reason()) {
-                    case GONE -> false;
-                    case MALFORMED ->
-                        isVote(request)
-                                || (request instanceof AppendEntries append
-                                        && append.entries().isEmpty());
-                    default -> true;
-                };
+        return refused.reason() != Refused.Reason.GONE
+                && !ClusterBindingState.asksForHandshake(refused)
+                && !OlderPeers.isHarmless(request, refused);
     }
 }

@@ -13,6 +13,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerMismatch;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerRequestSizer;
+import io.github.reactiveraft.core.runtime.internal.peer.compat.OlderPeers;
 import io.github.reactiveraft.core.runtime.internal.role.FollowerProgress.Append;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -110,7 +111,6 @@ final class FollowerLink {
         }
     }
 
-    /** A member of release 0.1 refuses requests beyond its own limits, and cannot be asked for them. */
     private void learnSize(Append append, @Nullable PeerReply reply, long sentAt, long inFlightBytes) {
         if (reply == null) {
             size.unanswered(sentAt);
@@ -118,7 +118,7 @@ final class FollowerLink {
             size.answeredAlone(sentAt);
         } else if (append.isHeartbeat()) {
             size.answeredWithoutData(sentAt);
-        } else if (!(reply.response() instanceof Refused refused) || refused.reason() != Refused.Reason.MALFORMED) {
+        } else if (!OlderPeers.mayBeTooLarge(reply.response())) {
             size.answered(append.byteCount(), sentAt);
         } else if (append.request().entries().count() > 1 && append.byteCount() <= size.bytes()) {
             size.refused();

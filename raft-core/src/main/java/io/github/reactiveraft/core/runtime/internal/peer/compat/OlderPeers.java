@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.peer.compat;
 
+import io.github.reactiveraft.api.model.RaftRequest;
 import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
@@ -33,5 +34,19 @@ public final class OlderPeers {
                 : asMessage.flatMap(reply -> reply.response() instanceof Refused && isUnknown(reply.response())
                         ? asRequest
                         : Mono.just(reply));
+    }
+
+    /** A member of release 0.1 refuses a request beyond its own limits as malformed, and cannot be asked for them. */
+    public static boolean mayBeTooLarge(RaftResponse response) {
+        return response instanceof Refused refused && refused.reason() == Refused.Reason.MALFORMED;
+    }
+
+    /** Whether a refusal may only mean that the peer runs release 0.1, which takes all votes and heartbeats. */
+    public static boolean isHarmless(RaftRequest request, Refused refused) {
+        boolean isAlwaysTaken = request instanceof RaftRequest.PreVote
+                || request instanceof RaftRequest.RequestVote
+                || (request instanceof RaftRequest.AppendEntries append
+                        && append.entries().isEmpty());
+        return refused.reason() == Refused.Reason.MALFORMED && !isAlwaysTaken;
     }
 }
