@@ -14,6 +14,7 @@ import reactor.core.publisher.Mono;
 /**
  * Serves a connection with the metadata type that members of release 0.1 name. That is also RSocket's default, so the
  * caller may be a client that has forgotten to set one. It would take a refusal in the members' format for its result.
+ * Such a member accepts only what its own limits allow.
  */
 public final class LegacyCaller extends RSocketProxy {
 

@@ -17,11 +17,21 @@ public final class OlderMembers {
 
     private OlderMembers() {}
 
+    /** Decodes a change like {@link PositionCodec#change}, or one of release 0.1, whose metadata is only its index. */
+    public static Change<Bytes> anyChange(Bytes metadata, Bytes value) {
+        if (metadata.length() != Long.BYTES) {
+            return PositionCodec.change(metadata, value);
+        }
+        long index = metadata.buffer().getLong();
+        return new Change<>(index, value, new WatchPosition(index, 0, 0, 0, 0));
+    }
+
     /** A member of release 0.1 knows only indexes, so it sends the command's earlier changes again. */
     public static Flux<Change<Bytes>> withoutRepeats(Flux<Change<Bytes>> changes, WatchPosition after) {
         int seenCount = after.isWhole() ? 0 : after.count();
         return changes.index()
-                .skipWhile(next -> next.getT1() < seenCount && PositionCodec.isIndexOnly(next.getT2()))
+                .skipWhile(next ->
+                        next.getT1() < seenCount && next.getT2().position().count() == 0)
                 .map(Tuple2::getT2);
     }
 

@@ -201,7 +201,7 @@ public final class ClusterLinks {
 
     /**
      * Reads a term, and the name and address of its leader if there is one, separated by spaces; in the metadata all
-     * members, from this release on.
+     * members.
      */
     static LeaderReport report(Payload payload) {
         String[] words;

@@ -85,7 +85,7 @@ final class OperatorCalls {
         return Mono.fromSupplier(() -> links.tracker().target().endpoint());
     }
 
-    /** One that does not tell the members, as those of earlier releases, gets the request itself, and may refuse it. */
+    /** A leader that does not tell the members gets the request itself, and may refuse it. */
     private Mono<Endpoint> locate(@Nullable NodeId member, Operation operation) {
         if (member == null) {
             return leader();

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes a client's requests so that only the nodes of one cluster take them, and reads the refusals of the others.
- * The id is a part of the route, because nodes of releases 0.1 and 0.2 refuse an unknown route but ignore unknown
- * metadata. For any thread.
+ * The id is a part of the route, because every node refuses an unknown route, but ignores unknown metadata. For any
+ * thread.
  */
 public final class PinnedRequests {
 

@@ -39,22 +39,22 @@ final class WatchCalls {
         ClientRequest request = ClientRequest.watch(-1, Bytes.empty());
         return atTarget(target -> {
             if (links.binding().isSettled()) {
-                return watch(target, () -> requests.payload(request), PositionCodec::change);
+                return watch(target, () -> requests.payload(request), OlderMembers::anyChange);
             }
             Mono<?> proof =
                     links.binding().bound().then(links.reports(target, requests).next());
-            return watch(target, () -> request.payload(requests.prefix()), PositionCodec::change)
+            return watch(target, () -> request.payload(requests.prefix()), OlderMembers::anyChange)
                     .switchOnFirst((first, all) -> first.hasValue() ? proof.thenMany(all) : all);
         });
     }
 
     Flux<Change<Bytes>> from(long index) {
-        return stream(ClientRequest.watch(index, Bytes.empty()), PositionCodec::change);
+        return stream(ClientRequest.watch(index, Bytes.empty()), OlderMembers::anyChange);
     }
 
     Flux<Change<Bytes>> after(WatchPosition position) {
         ClientRequest request = ClientRequest.watch(position.nextIndex(), PositionCodec.encode(position));
-        return OlderMembers.withoutRepeats(stream(request, PositionCodec::change), position);
+        return OlderMembers.withoutRepeats(stream(request, OlderMembers::anyChange), position);
     }
 
     Flux<TopicEvent<Bytes>> topic(String topic, WatchPosition position) {

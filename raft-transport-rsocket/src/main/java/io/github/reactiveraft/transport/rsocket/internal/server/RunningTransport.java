@@ -48,10 +48,7 @@ import reactor.netty.tcp.TcpServer;
 /** The open resources of a started transport: event loops, listener and connections. */
 public final class RunningTransport {
 
-    /**
-     * The metadata type in a member's setup frame distinguishes it from a client; members send no metadata. Those of
-     * release 0.1 name another type, and accept only what their own limits allow.
-     */
+    /** The metadata type in a member's setup frame distinguishes it from a client; members send no metadata. */
     public static final String MEMBER_MIME = "application/vnd.reactive-raft.member";
 
     private static final List<String> SETUP_MIMES = List.of(ClientRequest.SETUP_MIME, MEMBER_MIME, LegacyCaller.MIME);

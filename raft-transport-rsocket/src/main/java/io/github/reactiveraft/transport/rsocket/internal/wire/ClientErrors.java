@@ -92,8 +92,8 @@ public final class ClientErrors {
     }
 
     /**
-     * A member of an earlier release refuses a route that it does not know, and lists those that it does. One of
-     * another cluster does so too, but its routes have another start.
+     * A member refuses a route that it does not know, and lists those that it does. One of another cluster does so too,
+     * but its routes have another start.
      */
     public static RaftException withAdvice(
             RaftException.Rejected refused, String prefix, ClientRequest.Operation operation) {

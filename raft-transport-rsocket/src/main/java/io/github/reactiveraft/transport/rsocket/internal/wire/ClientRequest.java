@@ -117,7 +117,7 @@ public record ClientRequest(
                 Operation.TOPIC, null, -1, position, false, Bytes.of(topic.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Members of earlier releases tell the leader only. */
+    /** Asks for the leader and the members. An answer may leave out the members. */
     public static ClientRequest leadersAndMembers() {
         return new ClientRequest(Operation.LEADERS, null, -1, null, true, Bytes.empty());
     }

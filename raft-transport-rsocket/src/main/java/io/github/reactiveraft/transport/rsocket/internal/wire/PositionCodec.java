@@ -37,11 +37,9 @@ public final class PositionCodec {
         }
     }
 
-    /** Decodes a change; members of earlier releases send only its index as metadata. */
+    /** Decodes a change. */
     public static Change<Bytes> change(Bytes metadata, Bytes value) {
-        WatchPosition position = metadata.length() == Long.BYTES
-                ? new WatchPosition(metadata.buffer().getLong(), 0, 0, 0, 0)
-                : decode(metadata);
+        WatchPosition position = decode(metadata);
         return new Change<>(position.index(), value, position);
     }
 
@@ -58,12 +56,6 @@ public final class PositionCodec {
             metadata.buffer().get(position);
             return TopicEvent.bookmark(decode(Bytes.of(position)));
         }
-        WatchPosition position = decode(metadata);
-        return TopicEvent.of(new Change<>(position.index(), value, position));
-    }
-
-    /** Whether a change has no position. */
-    public static boolean isIndexOnly(Change<?> change) {
-        return change.position().count() == 0;
+        return TopicEvent.of(change(metadata, value));
     }
 }

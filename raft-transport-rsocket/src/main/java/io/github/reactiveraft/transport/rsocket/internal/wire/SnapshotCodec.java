@@ -31,8 +31,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>If the names of the voters do not say everything, members are a 0, a length u32 and the bytes of a
- * {@link MembershipCodec}; none in the founding of a node that was started to join a cluster. Release 0.1 refuses that
- * as malformed.
+ * {@link MembershipCodec}; none in the founding of a node that was started to join a cluster.
  */
 public final class SnapshotCodec {
 

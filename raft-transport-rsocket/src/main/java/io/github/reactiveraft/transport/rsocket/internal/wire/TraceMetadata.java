@@ -10,7 +10,7 @@ import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
-/** Carries a command's trace from one subscriber's context to another's. Members of release 0.1 pass over it. */
+/** Carries a command's trace from one subscriber's context to another's. */
 public final class TraceMetadata {
 
     /** Its type in a client's composite metadata. Between members, it is the whole metadata. */

@@ -3,11 +3,9 @@ package io.github.reactiveraft.transport.rsocket.internal.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.RaftException.Rejected;
 import io.github.reactiveraft.api.WatchPosition;
 import io.github.reactiveraft.api.model.Bytes;
-import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,10 +13,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PositionCodecTest {
 
     private static final Bytes VALUE = Bytes.of(new byte[] {7});
-
-    private static Bytes number(long index) {
-        return Bytes.of(ByteBuffer.allocate(Long.BYTES).putLong(index).array());
-    }
 
     @Test
     void positionStartsWithTheIndexAndRoundTrips() {
@@ -29,15 +23,6 @@ class PositionCodecTest {
         assertThat(encoded.buffer().getLong()).isEqualTo(300);
         assertThat(PositionCodec.decode(encoded)).isEqualTo(position);
         assertThat(PositionCodec.change(encoded, VALUE).position()).isEqualTo(position);
-    }
-
-    @Test
-    void membersOfEarlierReleasesSendOnlyTheIndex() {
-        Change<Bytes> change = PositionCodec.change(number(300), VALUE);
-
-        assertThat(change).isEqualTo(new Change<>(300, VALUE));
-        assertThat(PositionCodec.isIndexOnly(change)).isTrue();
-        assertThat(PositionCodec.isIndexOnly(new Change<>(300, VALUE))).isFalse();
     }
 
     @ParameterizedTest
