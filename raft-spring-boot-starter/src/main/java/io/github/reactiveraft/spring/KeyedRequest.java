@@ -42,7 +42,7 @@ final class KeyedRequest {
     private static final Pattern CREDENTIAL =
             Pattern.compile("(?!user-agent).*(auth|cookie|token|api-?key|session|user|tenant).*");
 
-    /** What the leader says below feature level 2, and in release 0.3. */
+    /** What a leader says below feature level 2, depending on whether it knows keys at all. */
     private static final Pattern NO_KEYS = Pattern.compile("has no idempotency keys|has no command 'raft-once'");
 
     private final IdempotencyKeys keys;

@@ -39,7 +39,7 @@ public record BackupManifest(int format, List<Group> groups, Map<String, String>
         checksums = new TreeMap<>(checksums);
     }
 
-    /** A group, or all shards of one name. Release 0.3 wrote nothing after the hosts. */
+    /** A group, or all shards of one name. A file may leave out what follows the hosts. */
     public record Group(
             String name,
             String kind,

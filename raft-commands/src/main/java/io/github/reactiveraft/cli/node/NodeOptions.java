@@ -160,7 +160,7 @@ public final class NodeOptions {
     /**
      * The member that the options describe. Throws as {@link #start} does.
      *
-     * @deprecated It has only the settings of release 0.2. Use {@link #start}.
+     * @deprecated It has only some of the settings. Use {@link #start}.
      */
     @Deprecated
     public Member member() {

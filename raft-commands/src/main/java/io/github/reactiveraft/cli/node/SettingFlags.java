@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /** A flag for each {@link Setting}, under its own name. */
 final class SettingFlags {
 
-    /** The names that these flags had in release 0.2. */
+    /** Further names of these flags. */
     private static final Map<Setting, String> ALIASES = Map.of(
             Setting.NODE,
             "--id",

@@ -1,21 +1,17 @@
 package io.github.reactiveraft.config.internal;
 
+import io.github.reactiveraft.config.internal.compat.LiteralDirectory;
 import io.github.reactiveraft.transport.rsocket.internal.TextFiles;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Optional;
 
 /**
  * Reads the name of a node's directory. What is no plain path must not become a folder below the working directory,
  * which a container loses.
  */
 public final class DataDirectory {
-
-    private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
 
     /** What a properties file makes of a comment after the value, and of single backslashes. */
     private static final String MISREAD = ".*(\\s#|\\p{Cntrl}).*";
@@ -36,26 +32,14 @@ public final class DataDirectory {
         String path = TextFiles.strip(typed);
         boolean isPlain = path.equals(typed)
                 && !path.matches("(?s)([\"'\u2018\u201C\u201E~$%]|[a-zA-Z][\\w+.-]+:).*|.*\\$\\{.*|" + MISREAD);
-        if (!isPlain && isTakenLiterally(typed)) {
-            LOG.warn(
-                    "The data are in {}, because an earlier release took the directory {} literally. Stop the node, and move them",
-                    Path.of(typed).toAbsolutePath(),
-                    typed);
-            return Path.of(typed);
+        Optional<Path> literal = isPlain ? Optional.empty() : LiteralDirectory.find(typed);
+        if (literal.isPresent()) {
+            return literal.get();
         }
         require(
                 !path.matches("(?s)" + MISREAD),
                 "It has a comment or a control character: put comments on their own line, and write / or \\\\ for \\");
         return Path.of(withHome(withoutScheme(ValueParser.resolved(path)), home));
-    }
-
-    /** A node that moved on to the directory that was meant would come back without its data. */
-    private static boolean isTakenLiterally(String typed) {
-        try {
-            return Files.isDirectory(Path.of(typed));
-        } catch (InvalidPathException noPath) {
-            return false;
-        }
     }
 
     private static String withoutScheme(String path) {

@@ -41,7 +41,7 @@ public final class SettingValues {
         this.labels = labels;
         new TreeMap<>(byName).forEach((name, typed) -> {
             Setting setting = named(TextFiles.strip(name));
-            // A directory that an earlier release took literally has to be found again.
+            // DataDirectory needs the name exactly as it was typed.
             String text = typed == null || setting == Setting.DIRECTORY ? typed : ValueParser.pasted(typed);
             if (text != null && !text.isBlank()) {
                 texts.put(setting, text);
