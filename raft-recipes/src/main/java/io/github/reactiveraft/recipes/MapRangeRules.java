@@ -20,23 +20,6 @@ final class MapRangeRules {
             return MapRules.Page.of(store, range.least(), range.rowsOf(store, map), limit);
         }
 
-        /** A wider query, for a member that knows only command version 1. {@link #cut} narrows its answer. */
-        MapRules.Scan asScan() {
-            return new MapRules.Scan(map, range.least());
-        }
-
-        MapRules.Page cut(MapRules.Page scanned) {
-            List<MapRules.Stored> all = scanned.entries();
-            List<MapRules.Stored> kept = all.stream()
-                    .takeWhile(stored -> range.contains(stored.text()))
-                    .limit(limit)
-                    .toList();
-            boolean hasMore = kept.size() == all.size()
-                    ? scanned.hasMore()
-                    : range.contains(all.get(kept.size()).text());
-            return new MapRules.Page(scanned.index(), scanned.from(), kept, hasMore);
-        }
-
         @Override
         public List<String> touched() {
             return List.of(map);

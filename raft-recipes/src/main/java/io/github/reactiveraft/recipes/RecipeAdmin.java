@@ -11,7 +11,7 @@ import reactor.core.publisher.Mono;
  * Shows what the recipes hold, and takes leases away. Get it from {@link Recipes#admin}. It opens no session. For any
  * thread.
  *
- * <p>A member of release 0.2 answers these calls with {@link RaftException.Rejected}.
+ * <p>A member that knows only command version 1 answers these calls with {@link RaftException.Rejected}.
  */
 public final class RecipeAdmin {
     private final RecipeClient client;

@@ -297,13 +297,10 @@ public final class ReplicatedMap<V> {
                 : read(range.from(from), Limits.PAGE_ENTRIES);
     }
 
-    /** A member that knows only command version 1 rejects the query, but can answer one that returns more. */
     private Mono<MapRules.Page> read(KeyRange keys, int limit) {
         return UserCodeBoundary.around(Mono.fromSupplier(() -> new MapRangeRules.Read(name, keys, limit))
                 .flatMap(query -> client.read(() -> query)
-                        .onErrorResume(
-                                failure -> failure.getClass() == RaftException.Rejected.class,
-                                unknown -> client.read(query::asScan).map(query::cut))));
+                        .onErrorResume(failure -> LegacyMapRanges.instead(client, query, failure))));
     }
 
     private MapChange<V> change(RecipeMessage event, long index) {

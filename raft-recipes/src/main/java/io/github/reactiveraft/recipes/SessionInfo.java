@@ -11,7 +11,7 @@ public interface SessionInfo {
 
     /**
      * What the client says about itself, see {@link Recipes.Builder#description}. It may contain any character. Empty
-     * if the client or its cluster had release 0.2 when the session was opened.
+     * if the client or its cluster had command version 1 when the session was opened.
      */
     String description();
 

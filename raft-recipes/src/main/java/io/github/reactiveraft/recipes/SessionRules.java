@@ -10,7 +10,7 @@ import java.util.Optional;
 /** Sessions in the replicated state. One that is not renewed in time ends for good, and all its claims with it. */
 final class SessionRules {
 
-    /** Above every log index. The transport knows this number too, for the clients of release 0.2. */
+    /** Above every log index. The transport's {@code ReleasedRecipes} has the same number. */
     private static final long FIRST_NUMBER = 1L << 62;
 
     private SessionRules() {}

@@ -49,7 +49,8 @@ class MapPartsTest extends RecipesFixture {
             assertThat(page.entries().stream().map(MapRules.Stored::text))
                     .containsExactlyElementsOf(expected.stream().limit(5).toList());
             assertThat(page.hasMore()).isEqualTo(expected.size() > 5);
-            assertThat(read.cut(state.ask(read.asScan()))).isEqualTo(page);
+            assertThat(LegacyMapRanges.cut(state.ask(LegacyMapRanges.wider(read)), read))
+                    .isEqualTo(page);
             assertThat(state.ask(new MapRangeRules.Count("m", range)).value()).isEqualTo(expected.size());
         }
     }

@@ -88,7 +88,7 @@ public final class SimNetwork {
         return SimGateway.client(codecs, this, name, nodes, ClientBounds.defaults());
     }
 
-    /** Like {@link #client}, but it knows no cluster ids, as the clients of releases 0.1 and 0.2. */
+    /** Like {@link #client}, but it knows no cluster ids, and so talks to whichever cluster answers. */
     public <C, Q, R> RaftClient<C, Q, R> clientWithoutIds(Codecs<C, Q, R> codecs, NodeId name, List<NodeId> nodes) {
         Scheduler world = simulation.scheduler();
         ClientGateway gateway = new LegacyClientGateway(new SimClientLinks(this, name, nodes, ""), world);

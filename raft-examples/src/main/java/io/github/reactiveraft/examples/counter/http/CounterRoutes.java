@@ -77,7 +77,7 @@ final class CounterRoutes {
         if (lastEventId.contains(".")) {
             return Mono.just(client.watch(position(lastEventId)));
         }
-        // Ids of earlier releases, and of "compacted" events, are indexes.
+        // An id without a dot is an index, as that of a "compacted" event.
         OptionalLong from =
                 lastEventId.isEmpty() ? asked : OptionalLong.of(RequestQuery.number(LAST_EVENT_ID, lastEventId) + 1);
         if (from.isPresent() && from.getAsLong() < 1) {

@@ -218,7 +218,7 @@ public final class PendingTransaction extends StateView implements Transaction {
     public <K> boolean remove(Table<K, ?> table, K key) {
         TableDefinition types = state.definition().table(table);
         StoredRow old = row(data(types), types.keys().encode(key));
-        // A row that an earlier release has put into the wrong shard can still be removed.
+        // A row that got into the wrong shard before its table declared a shard key can still be removed.
         if (old == null) {
             shard.requireRow(types, key);
         }
