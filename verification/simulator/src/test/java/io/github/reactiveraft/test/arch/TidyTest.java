@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
@@ -73,6 +74,29 @@ class TidyTest {
                         .forEach(line -> found.add(PROJECT.relativize(file) + ": " + line.strip())));
 
         assertThat(found).isEmpty();
+    }
+
+    /** Messages and help texts may name a release, because operators need that. */
+    @Test
+    void onlyCodeForEarlierReleasesExplainsItselfByThem() {
+        Pattern forThePast = Pattern.compile("^verification/|/src/test/|/compat/|/(Legacy|Deprecated)\\w+\\.java$");
+        Pattern release = Pattern.compile("(?i)\\breleases?\\s+0\\.\\d");
+
+        List<String> found = sources()
+                .filter(file -> release.matcher(comments(file)).find())
+                .map(file -> PROJECT.relativize(file).toString().replace('\\', '/'))
+                .filter(name -> !forThePast.matcher(name).find())
+                .toList();
+
+        assertThat(found).as("files that belong in a package named compat").isEmpty();
+    }
+
+    private static String comments(Path file) {
+        return lines(file).stream()
+                .map(String::strip)
+                .filter(line -> line.startsWith("*") || line.startsWith("/"))
+                .map(line -> line.replaceFirst("^[/*]+", ""))
+                .collect(Collectors.joining(" "));
     }
 
     private static Stream<Path> sources() {
