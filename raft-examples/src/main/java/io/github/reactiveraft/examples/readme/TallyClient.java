@@ -1,6 +1,7 @@
 package io.github.reactiveraft.examples.readme;
 
 import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -18,6 +19,16 @@ public final class TallyClient {
                 .connect();
 
         return Mono.usingWhen(connected, client -> client.submitAll(numbers).last(), RaftClient::close);
+        // end
+    }
+
+    /** Adds 5, and tells the user what has become of it. */
+    public static Mono<String> add(RaftClient<Long, String, Long> client) {
+        // snippet: failure
+        return client.submit(5L)
+                .map(total -> "The total is " + total)
+                .onErrorReturn(RaftException.Unavailable.class, "Nothing was added, so try again later")
+                .onErrorReturn(RaftException.OutcomeUnknown.class, "It may have been added");
         // end
     }
 }
