@@ -22,7 +22,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -33,10 +35,12 @@ final class BankClients implements AutoCloseable {
 
     private final Path directory;
     private final String[] seeds;
+    private final Supplier<RaftClient<ServiceMessage, ServiceMessage, ServiceMessage>> connect;
     private final List<ChildProcess> loads = new ArrayList<>();
+    private final AtomicLong paymentCount = new AtomicLong();
 
     /** The acknowledged balance after each payment. */
-    private final Map<String, Long> paid = new HashMap<>();
+    private final Map<String, Long> paid = new ConcurrentHashMap<>();
 
     /** The payment and the id of each delivery. */
     private final Set<Map.Entry<String, String>> mailed = ConcurrentHashMap.newKeySet();
@@ -45,16 +49,25 @@ final class BankClients implements AutoCloseable {
     private ServiceClient bank;
 
     BankClients(Path directory, String... seeds) {
+        this(directory, () -> Bank.connect(seeds), seeds);
+    }
+
+    /** @param connect makes the client in this process; those in others use the seeds */
+    BankClients(
+            Path directory,
+            Supplier<RaftClient<ServiceMessage, ServiceMessage, ServiceMessage>> connect,
+            String... seeds) {
         this.directory = directory;
         this.seeds = seeds.clone();
-        raft = Bank.connect(seeds);
+        this.connect = connect;
+        raft = connect.get();
         bank = ServiceClient.of(raft);
     }
 
     /** A restored or recovered cluster does not know the former sessions. */
     void reconnect() {
         raft.close().block(SOON);
-        raft = Bank.connect(seeds);
+        raft = connect.get();
         bank = ServiceClient.of(raft);
     }
 
@@ -64,10 +77,13 @@ final class BankClients implements AutoCloseable {
 
     /** Pays from this process, and returns the amount that the handler has added. */
     long pay() {
-        String id = "test-" + paid.size();
-        long balance = value(bank.submit(new Bank.Pay(id, id)));
-        paid.put(id, balance);
-        return balance;
+        return value(payment());
+    }
+
+    /** Like {@link #pay}, once for each subscription. */
+    Mono<Long> payment() {
+        return Mono.fromSupplier(() -> "test-" + paymentCount.getAndIncrement())
+                .flatMap(id -> bank.submit(new Bank.Pay(id, id)).doOnNext(balance -> paid.put(id, balance)));
     }
 
     void startLoad(String name, String classPath) {
