@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.session.SubscriberHooks;
 import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import io.github.reactiveraft.recipes.internal.LogSanitizer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.reactivestreams.Publisher;
@@ -117,8 +118,9 @@ public final class DelayedQueue<T> {
      * several times to handle several at once.
      *
      * <p>An item is removed when its handler completes. If the handler or the codec fails, that is logged, and the item
-     * comes again after the delay. If the session is lost or the subscriber cancels, the handler is cancelled, and the
-     * item gets its old place. A {@link LinkageError} or {@link VirtualMachineError} also ends this stream.
+     * comes again after the delay. A blocking call that a timeout has cancelled keeps its item until it returns. If the
+     * session is lost or the subscriber cancels, the handler is cancelled, and the item gets its old place. A
+     * {@link LinkageError} or {@link VirtualMachineError} also ends this stream.
      *
      * @return each item whose removal the cluster has confirmed
      */
@@ -145,7 +147,7 @@ public final class DelayedQueue<T> {
                 .singleOrEmpty()
                 // The item goes back with the session, whose loss is logged.
                 .onErrorComplete(LeaseLostException.class)
-                .flatMapMany(outcome -> settle(lease, outcome, retryDelay)
+                .flatMapMany(outcome -> settleWhenIdle(lease, outcome, retryDelay)
                         .flatMap(isConfirmed -> outcome.failure()
                                 .filter(Exceptions::isJvmFatal)
                                 .map(UserCodeBoundary::<Delivery<T>>error)
@@ -177,11 +179,26 @@ public final class DelayedQueue<T> {
     }
 
     /**
+     * A blocking call goes on after a timeout, and no other attempt may run beside it. So its item stays taken until it
+     * has returned, but the consumer does not wait for that.
+     */
+    private Mono<Boolean> settleWhenIdle(Lease lease, Outcome<T> outcome, long retryDelay) {
+        lease.end();
+        Mono<Boolean> settled = Mono.defer(() -> settle(lease, outcome, retryDelay));
+        List<Mono<Void>> calls =
+                outcome.failure().isPresent() ? lease.tasks().unfinished(true, client.timers()) : List.of();
+        if (calls.isEmpty()) {
+            return settled;
+        }
+        lease.session().orByExpiry(Mono.when(calls).then(settled)).subscribe();
+        return Mono.just(false);
+    }
+
+    /**
      * Returns whether the cluster has confirmed it. The session knows the claim until then, or a renewal would release
      * it.
      */
     private Mono<Boolean> settle(Lease lease, Outcome<T> outcome, long retryDelay) {
-        lease.end();
         Session session = lease.session();
         boolean isDone = outcome.done().isPresent();
         boolean isGivenUp = !isDone && outcome.item().attempts() >= deliveryLimit;

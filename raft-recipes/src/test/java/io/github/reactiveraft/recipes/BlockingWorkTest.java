@@ -1,5 +1,7 @@
 package io.github.reactiveraft.recipes;
 
+import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
@@ -7,10 +9,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
@@ -24,14 +28,7 @@ class BlockingWorkTest {
     @ParameterizedTest
     @ValueSource(strings = {"cancelled", "failed", "replaced", "detached"})
     void lockOutlastsABlockingCallThatWasGivenUp(String how, @TempDir Path directory) {
-        var node = Objects.requireNonNull(RaftServer.of(
-                        new RecipeMachine(),
-                        RaftSettings.of(spec -> spec.cluster("c").node("n1").members("n1")))
-                .transport(RSocketRaftTransport.listening("127.0.0.1:0"))
-                .directory(directory)
-                .warmUp(false)
-                .start()
-                .block(WAIT));
+        var node = start(directory);
         FencedLock lock = Recipes.over(node).lock("invoice");
         Semaphore begun = new Semaphore(0);
         Semaphore mayReturn = new Semaphore(0);
@@ -66,5 +63,51 @@ class BlockingWorkTest {
             mayReturn.release();
             node.close().block(WAIT);
         }
+    }
+
+    @Test
+    void itemIsNotHandledAgainWhileItsTimedOutCallRuns(@TempDir Path directory) {
+        var node = start(directory);
+        DelayedQueue<String> queue = Recipes.over(node).queue("mails", Codec.utf8());
+        Semaphore mayReturn = new Semaphore(0);
+        Sinks.One<String> timeout = Sinks.one();
+        Mono<Void> call = Mono.<Void>fromRunnable(() -> {
+                    // The timeout has to come from another thread, as that of a timer does.
+                    Schedulers.single()
+                            .schedule(() -> timeout.tryEmitValue("now").orThrow());
+                    mayReturn.acquireUninterruptibly();
+                })
+                .subscribeOn(Schedulers.boundedElastic())
+                .timeout(timeout.asMono());
+        queue.offer("slow").then(queue.offer("second")).block(WAIT);
+
+        Flux<String> handled = queue.consume(
+                        Duration.ZERO, item -> item.value().equals("slow") && item.attempt() == 1 ? call : Mono.empty())
+                .map(Delivery::value);
+
+        try {
+            StepVerifier.create(handled)
+                    .expectNext("second")
+                    .then(() -> queue.offer("third").subscribe())
+                    .expectNext("third")
+                    .then(mayReturn::release)
+                    .expectNext("slow")
+                    .thenCancel()
+                    .verify(WAIT);
+        } finally {
+            mayReturn.release();
+            node.close().block(WAIT);
+        }
+    }
+
+    private static RaftNode<RecipeMessage, RecipeMessage, RecipeMessage> start(Path directory) {
+        return Objects.requireNonNull(RaftServer.of(
+                        new RecipeMachine(),
+                        RaftSettings.of(spec -> spec.cluster("c").node("n1").members("n1")))
+                .transport(RSocketRaftTransport.listening("127.0.0.1:0"))
+                .directory(directory)
+                .warmUp(false)
+                .start()
+                .block(WAIT));
     }
 }
