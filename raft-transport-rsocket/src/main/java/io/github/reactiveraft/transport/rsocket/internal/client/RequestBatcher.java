@@ -115,14 +115,21 @@ final class RequestBatcher {
     private synchronized boolean add(Item item) {
         int bytes = Batch.encodedBytes(item.request);
         if (fillingBytes + bytes > Batch.MAX_BYTES) {
-            full.add(takeFilling());
+            closeFilling();
         }
         filling.add(item);
         fillingBytes += bytes;
         if (filling.size() == Batch.MAX_COUNT) {
-            full.add(takeFilling());
+            closeFilling();
         }
         return canSend() && becomeSender();
+    }
+
+    /** Cancelled requests count against no limit, so they must not pile up while a connection stalls. */
+    private void closeFilling() {
+        full.forEach(items -> items.removeIf(Item::isCancelled));
+        full.removeIf(List::isEmpty);
+        full.add(takeFilling());
     }
 
     private List<Item> takeFilling() {

@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.transport.rsocket.Peers;
 import io.github.reactiveraft.transport.rsocket.internal.client.RequestBatcher.Item;
 import io.github.reactiveraft.transport.rsocket.internal.wire.Batch;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -161,6 +162,25 @@ class RequestBatcherTest {
         sent.get(0).answer(batcher);
 
         assertThat(sizes()).containsExactly(1, 1, 1);
+    }
+
+    @Test
+    void cancelledRequestsDoNotPileUpOnAStalledConnection() {
+        ask(100, Batch.MAX_BYTES / 5);
+
+        List<WeakReference<Bytes>> payloads = IntStream.range(0, 100)
+                .mapToObj(number -> cancelled(Batch.MAX_BYTES / 5))
+                .toList();
+        System.gc();
+
+        assertThat(payloads).filteredOn(payload -> payload.get() != null).hasSizeLessThan(10);
+        assertThat(sizes()).hasSize(8);
+    }
+
+    private WeakReference<Bytes> cancelled(int length) {
+        Bytes payload = Bytes.of(new byte[length]);
+        batcher.send(new BatchItem(null, payload)).subscribe().dispose();
+        return new WeakReference<>(payload);
     }
 
     @Test
