@@ -116,7 +116,7 @@ public final class RaftServer<C, Q, R> {
      * gives the cluster its id, and allows snapshots of files; level 2 lets services log their writes in place of their
      * commands. By default, the cluster switches to a level as soon as all members support it. A switch is final: a
      * lower level here does not undo it. The level also holds back the commands of the recipes, see
-     * {@link StateMachine#commandVersionAt}.
+     * {@link StateMachine#commandVersionAt}. The manual's page on upgrades has the level for each release.
      *
      * @throws IllegalArgumentException if the level is negative
      */

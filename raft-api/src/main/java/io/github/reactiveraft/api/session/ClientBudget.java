@@ -14,6 +14,9 @@ public final class ClientBudget {
     /** What a waiting call counts beside its payload. */
     private static final int CALL_BYTES = 1024;
 
+    /** A call up to this size, such as the renewal of a lease, does not wait for the payloads of larger ones. */
+    private static final int SMALL_CALL_BYTES = 256;
+
     private final long maxBytes;
     private final IntSupplier groupCount;
     private final AtomicLong usedBytes = new AtomicLong();
@@ -30,7 +33,7 @@ public final class ClientBudget {
 
     /** Counts a call here and in its group, or throws {@link RaftException.Overloaded}. */
     void admit(Admission group, int size) {
-        if (usedBytes.get() >= maxBytes && isBeyondShare(group, size)) {
+        if (!hasRoom(group, size)) {
             throw new RaftException.Overloaded(
                     "Requests of " + usedBytes.get()
                             + " bytes are waiting on this client for all its groups already: send less at a time, or raise -Xmx");
@@ -42,10 +45,13 @@ public final class ClientBudget {
         usedBytes.addAndGet(size + CALL_BYTES);
     }
 
-    /** Large calls leave room for small ones, such as the renewal of a lease. */
-    private boolean isBeyondShare(Admission group, int size) {
-        long used = (long) group.waitingCount() * CALL_BYTES + (size > CALL_BYTES ? group.waitingBytes() : 0);
-        return used > maxBytes / Math.max(1, groupCount.getAsInt());
+    /** Whether this budget would admit a call now. */
+    boolean hasRoom(Admission group, int size) {
+        if (usedBytes.get() < maxBytes) {
+            return true;
+        }
+        long used = (long) group.waitingCount() * CALL_BYTES + (size > SMALL_CALL_BYTES ? group.waitingBytes() : 0);
+        return used <= maxBytes / Math.max(1, groupCount.getAsInt());
     }
 
     /** A counted call has ended. */

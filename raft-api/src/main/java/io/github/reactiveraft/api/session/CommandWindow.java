@@ -10,6 +10,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -29,6 +30,7 @@ public final class CommandWindow<C> extends BaseSubscriber<C> {
     private static final int MOST_BYTES = ReadAhead.MOST_BYTES;
 
     private final Supplier<Codec<C>> codec;
+    private final IntPredicate hasRoom;
     private final Context context;
     private final Sinks.Many<C> admitted = Sinks.many().unicast().onBackpressureBuffer();
 
@@ -54,8 +56,9 @@ public final class CommandWindow<C> extends BaseSubscriber<C> {
 
     private record Sized<C>(C command, int bytes) {}
 
-    private CommandWindow(Supplier<Codec<C>> codec, Context context) {
+    private CommandWindow(Supplier<Codec<C>> codec, IntPredicate hasRoom, Context context) {
         this.codec = codec;
+        this.hasRoom = hasRoom;
         this.context = context;
     }
 
@@ -66,9 +69,18 @@ public final class CommandWindow<C> extends BaseSubscriber<C> {
      */
     public static <C, R> Flux<R> submitAll(
             Publisher<? extends C> commands, Codecs<C, ?, R> codecs, Function<Flux<C>, Flux<R>> submitInOrder) {
+        return submitAll(commands, codecs, size -> true, submitInOrder);
+    }
+
+    /** @param hasRoom whether a command of some size would be admitted now; if not, it waits for those under way */
+    static <C, R> Flux<R> submitAll(
+            Publisher<? extends C> commands,
+            Codecs<C, ?, R> codecs,
+            IntPredicate hasRoom,
+            Function<Flux<C>, Flux<R>> submitInOrder) {
         Flux<C> theirs = UserCodeGuard.from(SubscriberHooks.restoredFor(commands));
         return UserCodeGuard.around(Flux.deferContextual(context -> {
-            CommandWindow<C> window = new CommandWindow<>(codecs::commandCodec, Context.of(context));
+            CommandWindow<C> window = new CommandWindow<>(codecs::commandCodec, hasRoom, Context.of(context));
             return submitInOrder
                     .apply(window.admit(theirs))
                     .doOnNext(result -> window.onResultTaken(sizeOf(result, codecs::resultCodec)));
@@ -170,7 +182,9 @@ public final class CommandWindow<C> extends BaseSubscriber<C> {
     private boolean fits(Sized<C> next) {
         long resultBytes = (underWay.size() + 1) * expectedResultBytes;
         return underWay.isEmpty()
-                || (expectedResultBytes >= 0 && underWayBytes + next.bytes() + resultBytes <= MOST_BYTES);
+                || (expectedResultBytes >= 0
+                        && underWayBytes + next.bytes() + resultBytes <= MOST_BYTES
+                        && hasRoom.test(next.bytes()));
     }
 
     private boolean hasRoomToRequest() {

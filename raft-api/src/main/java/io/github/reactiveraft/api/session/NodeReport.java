@@ -62,7 +62,7 @@ public final class NodeReport {
     private static NodeReport of(NodeId node, ClientGateway gateway, boolean isAdded) {
         Optional<LeaderChange> leader = present(gateway.leaders());
         ClusterId id = clusterIdOf(gateway);
-        // A client must not take a cluster that is about to get its id for one that will never have an id.
+        // A client must not take a cluster that is about to get its id for one that runs without an id.
         boolean isEmpty = id == null
                 && (gateway.isBootstrapping()
                         || leader.filter(now -> now.term() == 0).isPresent());

@@ -55,7 +55,17 @@ final class RemoteCalls<C, Q, R> {
         Attachment<C> first = attachment.get();
         Mono<R> once = Submission.of((submission, outcome) ->
                 new Command(outcome, admitted(commandCodec, command), command, first, submission).start());
-        return first.versions().before(command, once);
+        return first.versions().isKnownInForce(command)
+                ? once
+                : first.versions().before(command, once, () -> {
+                    int size = admitted(commandCodec, command).length();
+                    return () -> budget.release(admission, size);
+                });
+    }
+
+    /** Whether the budget that all groups share would admit a call of this size now. */
+    boolean hasRoom(int size) {
+        return budget.hasRoom(admission, size);
     }
 
     Mono<R> read(Q query, ReadMode mode) {

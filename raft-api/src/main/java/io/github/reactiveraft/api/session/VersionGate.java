@@ -3,6 +3,7 @@ package io.github.reactiveraft.api.session;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.RaftException;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import reactor.core.publisher.Mono;
@@ -15,7 +16,7 @@ import reactor.core.publisher.Mono;
  */
 public final class VersionGate<C> {
 
-    /** Commands that wait here are not counted against other limits yet. */
+    /** Not all commands that wait here count against other limits. */
     private static final int MAX_WAITING = 10_000;
 
     private final Codecs<C, ?, ?> codecs;
@@ -49,6 +50,15 @@ public final class VersionGate<C> {
 
     /** Subscribes to the submission of a command if its version is in force. */
     public <T> Mono<T> before(C command, Mono<T> submission) {
+        return before(command, submission, () -> () -> {});
+    }
+
+    /**
+     * The same for a command that no limit counts yet.
+     *
+     * @param admit counts the command while it waits here, or throws; its result ends the counting
+     */
+    public <T> Mono<T> before(C command, Mono<T> submission, Callable<Runnable> admit) {
         int version;
         try {
             version = codecs.commandVersionOf(command);
@@ -58,11 +68,11 @@ public final class VersionGate<C> {
         if (version <= inForce.get()) {
             return submission;
         }
+        Mono<CommandVersions> asked = Mono.using(admit, release -> question, Runnable::run);
         // Once it has passed, it must not be refused: it may have been executed.
         return UserCodeGuard.around(Mono.defer(() -> version <= inForce.get()
                 ? submission
-                : question.flatMap(
-                        told -> version <= inForce.get() ? submission : Mono.error(refusal(version, told)))));
+                : asked.flatMap(told -> version <= inForce.get() ? submission : Mono.error(refusal(version, told)))));
     }
 
     private static RaftException refusal(int version, CommandVersions told) {

@@ -39,6 +39,14 @@ class ClientBudgetTest {
     }
 
     @Test
+    void onlyVerySmallCallsGetThatRoom() {
+        Admission group = group();
+        fill(group, MIB);
+
+        assertThat(fill(group, 1000)).isZero();
+    }
+
+    @Test
     void emptyCallsCountToo() {
         assertThat(fill(group(), 0)).isEqualTo(8 * 1024);
     }

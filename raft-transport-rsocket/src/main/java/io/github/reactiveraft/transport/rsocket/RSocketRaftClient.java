@@ -195,7 +195,7 @@ public final class RSocketRaftClient<C, Q, R> {
 
     /**
      * Like {@link #connect}, for a client of all groups of a cluster of hosts. The timeout and the limits apply to each
-     * group's client. Once the calls of all groups take a quarter of the heap, each group may fill only an equal share
+     * group's client. Once the calls of all groups take an eighth of the heap, each group may fill only an equal share
      * of that. The codecs and the group of this configuration are not used.
      */
     public Mono<HostClient> connectToHosts() {

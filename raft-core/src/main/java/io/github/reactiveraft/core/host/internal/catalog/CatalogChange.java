@@ -182,7 +182,7 @@ public final class CatalogChange {
         }
     }
 
-    /** @param knowsRoles false for a command of version 1, whose sender has not seen what it would drop */
+    /** @param knowsRoles false if the command lacks this flag: its sender has not seen what it would drop */
     private void update(GroupSpec spec, boolean knowsRoles) {
         List<CatalogGroup> all = matching(spec);
         require(

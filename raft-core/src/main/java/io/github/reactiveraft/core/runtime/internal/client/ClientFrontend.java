@@ -27,6 +27,7 @@ import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -148,14 +149,19 @@ public final class ClientFrontend<C, Q, R> {
         }
         // It is encoded only after the wait for its version, when the caller may have modified it.
         AtomicReference<C> subscribed = new AtomicReference<>(command);
-        return UserCodeGuard.around(versions.before(command, submission(subscribed::get))
+        Callable<Runnable> admit = () -> admit(payloads.encodeRequest(commandCodec, subscribed.get()));
+        return UserCodeGuard.around(versions.before(command, submission(subscribed::get), admit)
                 .doFirst(() -> subscribed.compareAndSet(command, PayloadCodec.unsharedRequest(commandCodec, command))));
+    }
+
+    private Runnable admit(Bytes payload) {
+        return admission.admit(EntryBatch.ENTRY_OVERHEAD + payload.length());
     }
 
     private Mono<R> submission(Supplier<C> command) {
         return Submission.once(submission -> {
             Bytes payload = payloads.encodeRequest(commandCodec, command.get());
-            Runnable release = admission.admit(EntryBatch.ENTRY_OVERHEAD + payload.length());
+            Runnable release = admit(payload);
             return retries.work(
                     left -> settings.sessions().isExactlyOnce()
                             ? session.send(ticket -> send(ticket, payload, submission::taken), left)

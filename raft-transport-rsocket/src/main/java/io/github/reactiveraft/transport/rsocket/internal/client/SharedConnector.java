@@ -27,8 +27,9 @@ public final class SharedConnector implements GroupConnector {
     public SharedConnector(ClientSettings settings, ClientConnections connections) {
         this.settings = settings;
         this.connections = connections;
+        // The groups' shares can double this, and callers keep their commands beside the encoded ones.
         this.budget = new ClientBudget(
-                Math.max(Runtime.getRuntime().maxMemory() / 4, settings.bounds().maxBytes()), open::size);
+                Math.max(Runtime.getRuntime().maxMemory() / 8, settings.bounds().maxBytes()), open::size);
         this.close = Mono.fromSupplier(this::lastClients)
                 .flatMapIterable(all -> all)
                 .flatMap(RaftClient::close)
