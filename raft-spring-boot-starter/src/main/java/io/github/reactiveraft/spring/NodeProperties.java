@@ -5,7 +5,6 @@ import static io.github.reactiveraft.spring.StartFailureTranslator.configured;
 import io.github.reactiveraft.config.NodeConfig;
 import io.github.reactiveraft.config.internal.Setting;
 import io.github.reactiveraft.config.internal.SettingValues;
-import io.github.reactiveraft.spring.compat.OldProperty;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,13 +31,7 @@ final class NodeProperties {
                 binder.bind("raft." + setting.key(), String.class).ifBound(text -> set(setting, text));
             }
         }
-        RaftProperties.Timing timing = properties.timing();
-        OldProperty.of(
-                        properties.patience(),
-                        timing.heartbeat(),
-                        timing.electionTimeoutMin(),
-                        timing.electionTimeoutMax())
-                .forEach(old -> override(old.name(), old.setting(), old.value()));
+        LegacyProperty.of(properties).forEach(old -> override(old.name(), old.setting(), old.value()));
     }
 
     private void override(String property, Setting setting, Duration value) {
