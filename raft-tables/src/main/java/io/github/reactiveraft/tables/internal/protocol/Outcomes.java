@@ -15,8 +15,8 @@ public final class Outcomes {
     private static final byte[] RESULT = Json.utf8("{\"result\":");
     private static final byte[] END = Json.utf8("}");
 
-    public static final String BUSY_TEXT =
-            "The service is starting, changing its leader or migrating its data: try again in a moment";
+    /** Clients of all releases recognise {@link #BUSY} by these exact words. A change of the leader causes it too. */
+    public static final String BUSY_TEXT = "The service is starting or migrating its data: try again in a moment";
 
     /** Ends the message of a {@link RaftException.NewerVersion}, which crosses the network as a plain rejection. */
     public static final String NOT_YET_TEXT = " yet: send it again when all members are upgraded and run";
