@@ -127,8 +127,12 @@ final class VersionSwitch {
     }
 
     private Mono<?> switchTo(SortedMap<NodeId, Integer> understood) {
-        // Members may have been added since they were asked.
-        int common = everybody(proposer.leading().membership()).stream()
+        SortedSet<NodeId> members = everybody(proposer.leading().membership());
+        // Callers must ask again. A new service would otherwise go on without the switch, and log its commands.
+        if (!understood.keySet().containsAll(members)) {
+            throw new RaftException.Unavailable("A member was added while the members were asked for their versions");
+        }
+        int common = members.stream()
                 .mapToInt(node -> understood.getOrDefault(node, 0))
                 .min()
                 .orElseThrow();
