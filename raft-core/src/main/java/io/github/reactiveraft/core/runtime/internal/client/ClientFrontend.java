@@ -149,7 +149,7 @@ public final class ClientFrontend<C, Q, R> {
         }
         // It is encoded only after the wait for its version, when the caller may have modified it.
         AtomicReference<C> subscribed = new AtomicReference<>(command);
-        Callable<Runnable> admit = () -> admit(payloads.encodeRequest(commandCodec, subscribed.get()));
+        Callable<Runnable> admit = () -> admit(payloads.encodeRequest(commandCodec, command));
         return UserCodeGuard.around(versions.before(command, submission(subscribed::get), admit)
                 .doFirst(() -> subscribed.compareAndSet(command, PayloadCodec.unsharedRequest(commandCodec, command))));
     }
