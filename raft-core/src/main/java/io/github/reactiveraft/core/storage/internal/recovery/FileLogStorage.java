@@ -30,6 +30,7 @@ import io.github.reactiveraft.core.storage.internal.file.StorageErrors;
 import io.github.reactiveraft.core.storage.internal.log.SegmentSizes;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -116,7 +117,7 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory {
             prepare(open, writes);
             open.write(writes);
         } catch (IOException e) {
-            throw StorageErrors.io(directory(), "Writing to", e);
+            throw failedWrite(e);
         }
         failed = false;
     }
@@ -138,7 +139,7 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory {
         try {
             open.prepareAhead();
         } catch (IOException e) {
-            throw StorageErrors.io(directory(), "Writing to", e);
+            throw failedWrite(e);
         }
         failed = false;
     }
@@ -175,7 +176,7 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory {
         try {
             open.supersede();
         } catch (IOException e) {
-            throw StorageErrors.io(directory(), "Writing to", e);
+            throw failedWrite(e);
         }
         failed = false;
     }
@@ -187,7 +188,7 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory {
         try {
             MissingTailFile.delete(disk);
         } catch (IOException e) {
-            throw StorageErrors.io(directory(), "Writing to", e);
+            throw failedWrite(e);
         }
         failed = false;
     }
@@ -198,7 +199,7 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory {
         try {
             DivergedFile.create(disk);
         } catch (IOException e) {
-            throw StorageErrors.io(directory(), "Writing to", e);
+            throw failedWrite(e);
         }
     }
 
@@ -259,6 +260,14 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory {
             // The lock must be released in any case.
             LOG.warn("Closing {} was not complete; nothing is lost", directory(), e);
         }
+    }
+
+    /** A write may meet a moved directory before the periodic check does. A restart would be the wrong advice then. */
+    private StorageException failedWrite(IOException cause) {
+        if (cause instanceof NoSuchFileException && log != null && isWatched()) {
+            deletedFiles.requireFiles(log);
+        }
+        return StorageErrors.io(directory(), "Writing to", cause);
     }
 
     private OpenLog requireOpen() {
@@ -349,7 +358,7 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory {
                 failed = false;
                 throw StorageErrors.full(directory(), e);
             } catch (IOException e) {
-                throw StorageErrors.io(directory(), "Writing to", e);
+                throw failedWrite(e);
             }
             failed = false;
         }
