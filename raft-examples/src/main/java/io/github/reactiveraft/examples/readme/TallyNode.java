@@ -1,11 +1,7 @@
 package io.github.reactiveraft.examples.readme;
 
 import io.github.reactiveraft.api.RaftNode;
-import io.github.reactiveraft.api.RaftSettings;
-import io.github.reactiveraft.api.spi.LogStorage;
-import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.config.NodeConfig;
-import io.github.reactiveraft.core.RaftServer;
 import java.util.Map;
 import reactor.core.publisher.Mono;
 
@@ -32,16 +28,5 @@ public final class TallyNode {
         Mono<Long> total = node.submit(5L).then(node.read("total"));
         // end
         return total;
-    }
-
-    /** Starts a member with a transport and a storage of your own. */
-    public static Mono<RaftNode<Long, String, Long>> startWith(
-            RaftSettings settings, RaftTransport transport, LogStorage storage) {
-        // snippet: own
-        return RaftServer.of(new Tally(), settings)
-                .transport(transport)
-                .storage(storage)
-                .start();
-        // end
     }
 }
