@@ -3,16 +3,12 @@ package io.github.reactiveraft.api.session;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.Codecs;
-import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
-import io.github.reactiveraft.api.spi.ClientGateway;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +21,7 @@ import reactor.core.publisher.Sinks;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
 /** What becomes of a client's calls when its gateway tells another cluster id. */
-class ClusterChangeTest implements ClientGateway {
+class ClusterChangeTest implements QuietGateway {
 
     private static final ClusterId FIRST = ClusterId.of(1, 1);
     private static final ClusterId SECOND = ClusterId.of(2, 2);
@@ -113,25 +109,5 @@ class ClusterChangeTest implements ClientGateway {
     public Mono<Bytes> submit(@Nullable Ticket ticket, Bytes command) {
         sessions.add(requireNonNull(ticket).session());
         return answer == null ? Mono.just(command) : answer;
-    }
-
-    @Override
-    public Mono<Bytes> read(Bytes query, ReadMode mode) {
-        return Mono.just(query);
-    }
-
-    @Override
-    public Flux<Change<Bytes>> watch() {
-        return Flux.never();
-    }
-
-    @Override
-    public Flux<Change<Bytes>> watch(long fromIndex) {
-        return Flux.never();
-    }
-
-    @Override
-    public Flux<LeaderChange> leaders() {
-        return Flux.never();
     }
 }

@@ -2,14 +2,11 @@ package io.github.reactiveraft.api.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.CommandVersions;
-import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.ClientGateway;
@@ -85,11 +82,7 @@ class CrowdedClientTest {
     }
 
     /** Answers each command after a millisecond. */
-    private final class SlowGroup implements ClientGateway {
-        @Override
-        public Mono<Long> openSession() {
-            return Mono.just(1L);
-        }
+    private final class SlowGroup implements QuietGateway {
 
         @Override
         public Mono<Bytes> submit(@Nullable Ticket ticket, Bytes command) {
@@ -99,26 +92,6 @@ class CrowdedClientTest {
         @Override
         public Mono<CommandVersions> commandVersions() {
             return versions.asMono();
-        }
-
-        @Override
-        public Mono<Bytes> read(Bytes query, ReadMode mode) {
-            return Mono.never();
-        }
-
-        @Override
-        public Flux<Change<Bytes>> watch() {
-            return Flux.never();
-        }
-
-        @Override
-        public Flux<Change<Bytes>> watch(long fromIndex) {
-            return Flux.never();
-        }
-
-        @Override
-        public Flux<LeaderChange> leaders() {
-            return Flux.never();
         }
     }
 }

@@ -2,7 +2,6 @@ package io.github.reactiveraft.api.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.api.LeaderChange;
@@ -11,7 +10,6 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
-import io.github.reactiveraft.api.spi.ClientGateway;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +80,7 @@ class NextLeaderTest {
     }
 
     /** Echoes each request, once it has its second leader. */
-    private static final class Cluster implements ClientGateway {
+    private static final class Cluster implements QuietGateway {
 
         private final Sinks.Many<LeaderChange> leaders = Sinks.many().replay().latest();
         private boolean isServing;
@@ -115,16 +113,6 @@ class NextLeaderTest {
         @Override
         public Mono<Bytes> read(Bytes query, ReadMode mode) {
             return served(query);
-        }
-
-        @Override
-        public Flux<Change<Bytes>> watch() {
-            return Flux.never();
-        }
-
-        @Override
-        public Flux<Change<Bytes>> watch(long fromIndex) {
-            return Flux.never();
         }
 
         @Override

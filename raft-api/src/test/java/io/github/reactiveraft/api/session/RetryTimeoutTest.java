@@ -2,15 +2,12 @@ package io.github.reactiveraft.api.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.reactiveraft.api.Change;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.Codecs;
-import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
-import io.github.reactiveraft.api.spi.ClientGateway;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,7 +15,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
@@ -114,12 +110,7 @@ class RetryTimeoutTest {
         }
     }
 
-    private final class Members implements ClientGateway {
-
-        @Override
-        public Mono<Long> openSession() {
-            return Mono.just(7L);
-        }
+    private final class Members implements QuietGateway {
 
         @Override
         public Mono<Bytes> submit(@Nullable Ticket ticket, Bytes command) {
@@ -129,21 +120,6 @@ class RetryTimeoutTest {
         @Override
         public Mono<Bytes> read(Bytes query, ReadMode mode) {
             return answer;
-        }
-
-        @Override
-        public Flux<Change<Bytes>> watch() {
-            return Flux.never();
-        }
-
-        @Override
-        public Flux<Change<Bytes>> watch(long fromIndex) {
-            return Flux.never();
-        }
-
-        @Override
-        public Flux<LeaderChange> leaders() {
-            return Flux.never();
         }
     }
 }
