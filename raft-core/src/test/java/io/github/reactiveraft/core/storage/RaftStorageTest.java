@@ -45,6 +45,19 @@ class RaftStorageTest {
     }
 
     @Test
+    void writeThatMeetsAMovedDirectorySaysToPutItBack() throws IOException {
+        Path data = directory.resolve("data");
+        LogStorage storage = RaftStorage.in(data).log();
+        storage.open(GoldenFiles.IDENTITY);
+        Files.move(data, directory.resolve("moved"));
+
+        assertThatThrownBy(storage::markDiverged)
+                .isInstanceOf(StorageException.class)
+                .hasMessageContaining("Put the directory back");
+        storage.close();
+    }
+
+    @Test
     void segmentBytesHaveARange() {
         assertThat(StorageSettings.defaults().segmentBytes()).isEqualTo(64 << 20);
         assertThat(StorageSettings.defaults().withSegmentBytes(4096).segmentBytes())
