@@ -79,9 +79,8 @@ final class BusyGroupsCommand extends HostScenario {
         for (int groups : steps) {
             cluster.client().select(hosted.growTo(groups));
             hosted.balance();
-            if (groups == steps.get(0)) {
-                warmUp.run(system, time -> cluster.load(load.lasting(time)), cluster::compilerTime, this::note);
-            }
+            // More groups mean smaller batches, whose code is not compiled yet.
+            warmUp.run(system, time -> cluster.load(load.lasting(time)), cluster::compilerTime, this::note);
             List<Measurement> samples = samples(cluster, cluster.client(), load);
             Result throughput = medians(samples);
             samples.sort(Comparator.comparingLong(sample -> sample.calls().doneCount()));
