@@ -1,6 +1,5 @@
 package io.github.reactiveraft.spring;
 
-import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.HandlerException;
 import io.github.reactiveraft.tables.Refusal;
@@ -41,9 +40,6 @@ final class KeyedRequest {
     private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(-?\\p{XDigit}{4}){3}-?\\p{XDigit}{12}");
     private static final Pattern CREDENTIAL =
             Pattern.compile("(?!user-agent).*(auth|cookie|token|api-?key|session|user|tenant).*");
-
-    /** What a leader says below feature level 2, depending on whether it knows keys at all. */
-    private static final Pattern NO_KEYS = Pattern.compile("has no idempotency keys|has no command 'raft-once'");
 
     private final IdempotencyKeys keys;
     private final List<String> values;
@@ -113,7 +109,8 @@ final class KeyedRequest {
         Keyed keyed = next(shard, command, key);
         return tracked(keyed, send.apply(keyed.key()))
                 .onErrorResume(
-                        this::allowsNoKey, failure -> withoutKey("the cluster is not at feature level 2 yet", plain));
+                        failure -> !isStrict() && LegacyLeader.hasRejectedKey(failure),
+                        failure -> withoutKey("the cluster is not at feature level 2 yet", plain));
     }
 
     /** A command on a thread that knows nothing of the request cannot be refused, but it can be reported. */
@@ -162,12 +159,6 @@ final class KeyedRequest {
 
     private String route() {
         return handler.get() instanceof HandlerMethod method ? method.toString() : "A route";
-    }
-
-    private boolean allowsNoKey(Throwable failure) {
-        return !isStrict()
-                && failure instanceof RaftException.Rejected
-                && NO_KEYS.matcher(String.valueOf(failure.getMessage())).find();
     }
 
     private synchronized Keyed next(Object shard, Command<?> command, String key) {

@@ -12,17 +12,6 @@ import picocli.CommandLine.Model.OptionSpec;
 /** A flag for each {@link Setting}, under its own name. */
 final class SettingFlags {
 
-    /** Further names of these flags. */
-    private static final Map<Setting, String> ALIASES = Map.of(
-            Setting.NODE,
-            "--id",
-            Setting.MEMBERS,
-            "--peers",
-            Setting.DIRECTORY,
-            "--data",
-            Setting.READMIT_EMPTY_MEMBERS,
-            "--refill-empty-disks");
-
     private static final Set<Setting> REQUIRED = EnumSet.of(Setting.NODE, Setting.MEMBERS, Setting.DIRECTORY);
 
     /** The help lists the settings up to this one before a command's own options, and the others after them. */
@@ -41,7 +30,7 @@ final class SettingFlags {
     void addTo(CommandSpec command) {
         command.usageMessage().abbreviateSynopsis(true);
         for (Setting setting : Setting.values()) {
-            String alias = ALIASES.get(setting);
+            String alias = LegacyFlags.ALIASES.get(setting);
             add(
                     command,
                     option("--" + setting.key(), setting)
@@ -90,10 +79,11 @@ final class SettingFlags {
         Map<String, String> texts = new HashMap<>();
         for (Setting setting : Setting.values()) {
             Optional<String> own = given("--" + setting.key());
-            Optional<String> ofAlias = Optional.ofNullable(ALIASES.get(setting)).flatMap(this::given);
+            Optional<String> ofAlias =
+                    Optional.ofNullable(LegacyFlags.ALIASES.get(setting)).flatMap(this::given);
             if (own.isPresent() && ofAlias.isPresent()) {
-                throw new IllegalArgumentException(
-                        ALIASES.get(setting) + " is another name of --" + setting.key() + ": give only one of them");
+                throw new IllegalArgumentException(LegacyFlags.ALIASES.get(setting) + " is another name of --"
+                        + setting.key() + ": give only one of them");
             }
             own.or(() -> ofAlias)
                     .or(() -> Optional.ofNullable(defaults.get(setting)))
@@ -104,7 +94,7 @@ final class SettingFlags {
 
     /** The flag of a setting, as the user has written it. */
     String label(String name) {
-        return ALIASES.entrySet().stream()
+        return LegacyFlags.ALIASES.entrySet().stream()
                 .filter(alias -> alias.getKey().key().equals(name)
                         && given(alias.getValue()).isPresent())
                 .map(Map.Entry::getValue)

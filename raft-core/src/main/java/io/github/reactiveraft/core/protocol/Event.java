@@ -173,7 +173,13 @@ public sealed interface Event {
      */
     record Proposed(List<Proposal> proposals, long timestamp) implements Event {
 
-        /** Another name for {@link #timestamp}. */
+        /**
+         * The same as {@link #timestamp}.
+         *
+         * @deprecated It is the log's time, not a wall clock's. Use {@link #timestamp}.
+         */
+        @Deprecated(since = "0.4")
+        @SuppressWarnings("InlineMeSuggester")
         public long wallMillis() {
             return timestamp;
         }

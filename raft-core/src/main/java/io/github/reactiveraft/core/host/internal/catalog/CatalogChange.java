@@ -61,7 +61,7 @@ public final class CatalogChange {
     private void apply(Fields in) {
         switch (in.text()) {
             case "create" -> create(GroupSpec.parse(in.text()));
-            case "update" -> update(GroupSpec.parse(in.text()), in.hasMore());
+            case "update" -> update(GroupSpec.parse(in.text()), in);
             case "delete" -> delete(GroupId.parse(in.text()));
             case "restart" -> existing(in.text()).forEach(group -> put(group.restarted(version)));
             case "replace" -> ifPresent(in, group -> replace(group, in.host()));
@@ -182,12 +182,9 @@ public final class CatalogChange {
         }
     }
 
-    /** @param knowsRoles false if the command lacks this flag: its sender has not seen what it would drop */
-    private void update(GroupSpec spec, boolean knowsRoles) {
+    private void update(GroupSpec spec, Fields rest) {
         List<CatalogGroup> all = matching(spec);
-        require(
-                knowsRoles || withRole(all.get(0).spec()).isEmpty(),
-                "The group " + spec.name() + " has learners or preferred leaders: move it with release 0.4 or later");
+        LegacyMove.requireNoRolesDropped(all.get(0).spec(), rest);
         // Only its placement changes, not where a group gets its first state from.
         GroupSpec placed = spec.withImportFrom(null);
 
@@ -229,7 +226,7 @@ public final class CatalogChange {
                         + ": check the kind, add hosts, or use fewer replicas");
     }
 
-    private static List<NodeId> withRole(GroupSpec spec) {
+    static List<NodeId> withRole(GroupSpec spec) {
         return Stream.concat(spec.learners().stream(), spec.preferredLeaders().stream())
                 .toList();
     }

@@ -7,7 +7,6 @@ import io.github.reactiveraft.transport.rsocket.internal.client.StartQueue.Early
 import io.github.reactiveraft.transport.rsocket.internal.connection.DeniedConnection;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import io.github.reactiveraft.transport.rsocket.internal.connection.PeerLink;
-import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest.Operation;
 import io.netty.channel.ConnectTimeoutException;
@@ -194,13 +193,7 @@ final class NodeDiscovery implements ClusterBinding.Nodes {
         return socket.requestResponse(ClientRequest.of(Operation.IDENTITY).payload(prefix))
                 .map(NodeDiscovery::text)
                 .map(text -> NodeReport.parse(node.toString(), text))
-                .onErrorResume(
-                        failure -> ClientErrors.isUnknownRoute(ClientErrors.decode(node.toString(), failure), prefix),
-                        unknown -> socket.requestStream(
-                                        ClientRequest.of(Operation.LEADERS).payload(prefix))
-                                .map(ClusterLinks::report)
-                                .next()
-                                .map(told -> NodeReport.ofLeader(node.toString(), told.change())))
+                .onErrorResume(failure -> LegacyNodeReport.after(failure, node.toString(), socket, prefix))
                 .timeout(progress.timeout, links.timers());
     }
 
