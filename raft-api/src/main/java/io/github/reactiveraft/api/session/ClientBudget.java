@@ -45,13 +45,22 @@ public final class ClientBudget {
         usedBytes.addAndGet(size + CALL_BYTES);
     }
 
-    /** Whether this budget would admit a call now. */
-    boolean hasRoom(Admission group, int size) {
+    /** A stream can wait, so it fills only half of the room. The rest is for calls that would be refused. */
+    boolean hasRoomForStream(Admission group, int size) {
+        long used = (long) group.waitingCount() * CALL_BYTES + group.waitingBytes();
+        return usedBytes.get() + size < maxBytes / 2 || used + size <= share() / 2;
+    }
+
+    private boolean hasRoom(Admission group, int size) {
         if (usedBytes.get() < maxBytes) {
             return true;
         }
         long used = (long) group.waitingCount() * CALL_BYTES + (size > SMALL_CALL_BYTES ? group.waitingBytes() : 0);
-        return used <= maxBytes / Math.max(1, groupCount.getAsInt());
+        return used <= share();
+    }
+
+    private long share() {
+        return maxBytes / Math.max(1, groupCount.getAsInt());
     }
 
     /** A counted call has ended. */

@@ -72,7 +72,7 @@ public final class CommandWindow<C> extends BaseSubscriber<C> {
         return submitAll(commands, codecs, size -> true, submitInOrder);
     }
 
-    /** @param hasRoom whether a command of some size would be admitted now; if not, it waits for those under way */
+    /** @param hasRoom whether a command of some size may be sent now; if not, it waits for those under way */
     static <C, R> Flux<R> submitAll(
             Publisher<? extends C> commands,
             Codecs<C, ?, R> codecs,

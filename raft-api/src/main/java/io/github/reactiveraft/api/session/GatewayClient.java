@@ -156,7 +156,7 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
 
     @Override
     public Flux<R> submitAll(Publisher<? extends C> commands) {
-        return CommandWindow.submitAll(commands, codecs, calls::hasRoom, RaftClient.super::submitAll);
+        return CommandWindow.submitAll(commands, codecs, calls::hasRoomForStream, RaftClient.super::submitAll);
     }
 
     @Override

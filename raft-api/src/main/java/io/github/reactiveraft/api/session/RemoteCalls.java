@@ -63,9 +63,9 @@ final class RemoteCalls<C, Q, R> {
                 });
     }
 
-    /** Whether the budget that all groups share would admit a call of this size now. */
-    boolean hasRoom(int size) {
-        return budget.hasRoom(admission, size);
+    /** Whether the budget that all groups share lets a stream send another command of this size now. */
+    boolean hasRoomForStream(int size) {
+        return budget.hasRoomForStream(admission, size);
     }
 
     Mono<R> read(Q query, ReadMode mode) {

@@ -11,6 +11,7 @@ import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import java.time.Duration;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
@@ -45,6 +46,22 @@ class CrowdedClientTest {
         StepVerifier.create(client.submitAll(Flux.range(0, 50).map(number -> command(1))))
                 .then(() -> timers.advanceTimeBy(Duration.ofSeconds(1)))
                 .expectNextCount(50)
+                .expectComplete()
+                .verify(SOON);
+    }
+
+    @Test
+    void submitAllLeavesRoomForOtherCallsOfItsGroup() {
+        budget.admit(new Admission("another client", 1, 8 * MIB), 8 * MIB);
+        byte[] command = Arrays.copyOf(command(1), 20_000);
+        Flux<byte[]> stream = client.submitAll(Flux.range(0, 500).map(number -> command));
+        Flux<byte[]> single = Flux.range(0, 20)
+                .delayElements(Duration.ofMillis(1), timers)
+                .concatMap(number -> client.submit(command));
+
+        StepVerifier.create(Flux.merge(stream, stream, stream, stream, single))
+                .then(() -> timers.advanceTimeBy(Duration.ofSeconds(1)))
+                .expectNextCount(2020)
                 .expectComplete()
                 .verify(SOON);
     }
