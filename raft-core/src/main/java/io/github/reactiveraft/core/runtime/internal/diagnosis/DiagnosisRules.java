@@ -58,7 +58,8 @@ final class DiagnosisRules {
         if (!facts.quorum().membership().hasMember(rules.self)) {
             return rules.about(
                     Cause.NOT_ADDED,
-                    rules.self + " waits to be added to the cluster: name it among the members on one that runs");
+                    rules.self
+                            + " waits to be added to the cluster: add it with 'raft members --add' or changeMembers");
         }
         return facts.hasLeader() ? rules.withLeader() : rules.withoutLeader();
     }
