@@ -30,6 +30,12 @@ public interface LeaderExecution {
     boolean isNew();
 
     /**
+     * Whether this member keeps a cluster that logs commands from switching to {@link #commandVersion}, so that it can
+     * still be rolled back; from any thread. A {@link #isNew new} cluster switches all the same.
+     */
+    boolean holdsSwitch();
+
+    /**
      * The entries up to this index must leave the log, because a later release may not be able to apply them; 0 for
      * none. The node takes a snapshot for that, and offers no upgrade command until they are gone. From any thread.
      */

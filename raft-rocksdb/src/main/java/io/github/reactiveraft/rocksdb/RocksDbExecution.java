@@ -22,6 +22,11 @@ record RocksDbExecution(LeaderExecution execution, StoredState<?, ?> state, Supp
     }
 
     @Override
+    public boolean holdsSwitch() {
+        return execution.holdsSwitch();
+    }
+
+    @Override
     public boolean isNew() {
         return execution.isNew();
     }

@@ -234,7 +234,8 @@ public final class ServiceBuilder {
 
     /**
      * While any member holds the upgrade, the cluster keeps its schema in force: it takes no new commands, turns on no
-     * features, and neither migrates nor retires anything. A cluster that still logs commands goes on doing so.
+     * features, and neither migrates nor retires anything. A cluster that still logs commands goes on doing so, but a
+     * new one logs writes.
      */
     public ServiceBuilder holdUpgrade(boolean isHeld) {
         declarations.holdUpgrade(isHeld);

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.github.reactiveraft.api.ForwardingStateMachine;
+import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.tables.HandlerException;
 import io.github.reactiveraft.tables.Range;
 import io.github.reactiveraft.tables.Service;
@@ -71,14 +73,23 @@ class MixedReleasesTest {
 
     @Test
     void changedHandlerIsFoundWhileTheClusterLogsCommands() {
-        var cluster = RaftCluster.simulated(Shop.first(1).holdUpgrade(true).build()::machine);
-        ServiceClusters.deploy(cluster.node(2), Shop.first(2).holdUpgrade(true).build());
+        var cluster = RaftCluster.simulated(() -> loggingCommands(Shop.first(1).build()));
+        ServiceClusters.deploy(cluster.node(2), Shop.first(2).build());
 
         assertThatThrownBy(() -> ServiceClusters.client(cluster, "c1")
                         .submit(new Stock("pen", 10))
                         .then(cluster.awaitConverged())
                         .block())
                 .hasMessageContainingAll("Replicas differ", "Stock", "on n2", "still logs commands");
+    }
+
+    private static StateMachine<ServiceMessage, ServiceMessage, ServiceMessage> loggingCommands(Service service) {
+        return new ForwardingStateMachine<>(service.machine()) {
+            @Override
+            public int commandVersionAt(int featureLevel) {
+                return 1;
+            }
+        };
     }
 
     @Test

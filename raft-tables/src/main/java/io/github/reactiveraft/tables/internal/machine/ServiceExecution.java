@@ -23,6 +23,7 @@ final class ServiceExecution implements LeaderExecution {
     private final Function<ServiceState, QueryRunner> queries;
     private final HandlerWatch commandWatch;
     private final HandlerWatch queryWatch;
+    private final boolean holdsSwitch;
     private @Nullable HandlerInspector inspector;
     private volatile boolean isSwitchedOn;
     private volatile boolean isNew = true;
@@ -40,6 +41,7 @@ final class ServiceExecution implements LeaderExecution {
         this.queries = queries;
         this.commandWatch = new HandlerWatch(definition);
         this.queryWatch = new HandlerWatch(definition);
+        this.holdsSwitch = definition.isHeld();
     }
 
     void inspectWith(HandlerInspector next) {
@@ -68,6 +70,11 @@ final class ServiceExecution implements LeaderExecution {
     @Override
     public void switchedOn() {
         isSwitchedOn = true;
+    }
+
+    @Override
+    public boolean holdsSwitch() {
+        return holdsSwitch;
     }
 
     @Override

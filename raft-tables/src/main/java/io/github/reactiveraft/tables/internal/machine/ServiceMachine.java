@@ -191,7 +191,7 @@ public final class ServiceMachine
 
     @Override
     public int commandVersionAt(int featureLevel) {
-        return featureLevel >= ServiceExecution.VERSION && !definition.isHeld() ? ServiceExecution.VERSION : 1;
+        return featureLevel >= ServiceExecution.VERSION ? ServiceExecution.VERSION : 1;
     }
 
     @Override

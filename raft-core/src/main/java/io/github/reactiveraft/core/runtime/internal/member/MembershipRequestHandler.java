@@ -49,8 +49,8 @@ public final class MembershipRequestHandler {
     }
 
     /** The newest command version that this node understands. */
-    public Mono<Bytes> understoodVersion() {
-        return Mono.fromSupplier(versions::understood);
+    public Mono<Bytes> understoodVersion(Bytes question) {
+        return Mono.fromSupplier(() -> versions.understood(question));
     }
 
     /** The command versions, after this node has switched if it can. */

@@ -34,6 +34,9 @@ final class VersionSwitch {
 
     private static final Logger LOG = LoggerFactory.getLogger(VersionSwitch.class);
 
+    /** With this payload, the question for a version takes {@link LeaderExecution#holdsSwitch} into account. */
+    private static final Bytes UNLESS_HELD = Bytes.of(new byte[] {1});
+
     private final GroupContext group;
     private final RaftLoop loop;
     private final PeerClients peers;
@@ -78,13 +81,18 @@ final class VersionSwitch {
     }
 
     /** The answer to {@link MessageType#UNDERSTOOD_VERSION}; from any thread. */
-    Bytes understood() {
-        return Bytes.of(ByteBuffer.allocate(Integer.BYTES).putInt(told()).array());
+    Bytes understood(Bytes question) {
+        return Bytes.of(
+                ByteBuffer.allocate(Integer.BYTES).putInt(told(question)).array());
     }
 
     /** A member that is held at a feature level tells less than it understands, but cannot undo a switch. */
-    private int told() {
-        return Math.max(allowed, replica.commandVersion());
+    private int told(Bytes question) {
+        int offered = replica.execution()
+                .filter(execution -> question.equals(UNLESS_HELD) && execution.holdsSwitch())
+                .map(execution -> Math.min(allowed, execution.commandVersion() - 1))
+                .orElse(allowed);
+        return Math.max(offered, replica.commandVersion());
     }
 
     /**
@@ -92,9 +100,10 @@ final class VersionSwitch {
      * committed.
      */
     Mono<CommandVersions> raise() {
+        Bytes question = replica.execution().isPresent() ? UNLESS_HELD : Bytes.empty();
         return loop.call(proposer::leading)
                 .delayUntil(view -> frontend.reads().caughtUpOnce())
-                .flatMap(view -> raise(view, this::understoodBy));
+                .flatMap(view -> raise(view, node -> understoodBy(node, question)));
     }
 
     /**
@@ -102,7 +111,8 @@ final class VersionSwitch {
      * cluster may start with a majority, so a member that does not answer is taken to have this release.
      */
     Mono<?> first() {
-        Function<NodeId, Mono<Integer>> hopefully = node -> understoodBy(node).map(told -> told == 0 ? allowed : told);
+        Function<NodeId, Mono<Integer>> hopefully =
+                node -> understoodBy(node, Bytes.empty()).map(told -> told == 0 ? allowed : told);
         return Mono.defer(() ->
                 isAhead() && replica.execution().filter(LeaderExecution::isNew).isPresent()
                         ? loop.call(proposer::leading).flatMap(view -> raise(view, hopefully))
@@ -151,12 +161,14 @@ final class VersionSwitch {
     }
 
     /** 0 if it does not answer. A node that does not know the question understands only version 1. */
-    private Mono<Integer> understoodBy(NodeId node) {
+    private Mono<Integer> understoodBy(NodeId node, Bytes question) {
         if (node.equals(group.self())) {
-            return Mono.just(told());
+            return Mono.just(told(question));
         }
         return peers.client(node)
-                .ask(MessageType.UNDERSTOOD_VERSION.message(), group.timing().electionTimeoutMax())
+                .ask(
+                        MessageType.UNDERSTOOD_VERSION.message(question),
+                        group.timing().electionTimeoutMax())
                 .map(reply -> {
                     if (reply.response() instanceof Forwarded answer
                             && answer.payload().length() == Integer.BYTES) {
@@ -173,7 +185,7 @@ final class VersionSwitch {
     Mono<Integer> ofNewcomer(NodeId node) {
         return replica.understoodVersion() == 1
                 ? Mono.just(1)
-                : frontend.reads().caughtUpOnce().then(understoodBy(node));
+                : frontend.reads().caughtUpOnce().then(understoodBy(node, Bytes.empty()));
     }
 
     /** Throws if a node that is about to be added would stop at the switch. */

@@ -75,7 +75,7 @@ record RequestRouter(
         return switch (type) {
             case MEMBERS_REPORT -> memberships.report();
             case COMMITTED_MEMBERS -> Mono.just(MissedReadmissionCheck.answer(loop.view()));
-            case UNDERSTOOD_VERSION -> memberships.understoodVersion();
+            case UNDERSTOOD_VERSION -> memberships.understoodVersion(message.payload());
             case VERSIONS_IN_FORCE -> memberships.versionsInForce();
             case UPGRADE_COMMAND -> Mono.fromSupplier(upgrades::offer);
             case CHECK_CHANGE -> memberships.check(message.payload());
