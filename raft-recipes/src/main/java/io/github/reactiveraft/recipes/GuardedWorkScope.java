@@ -7,7 +7,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import reactor.core.CoreSubscriber;
 import reactor.core.Exceptions;
+import reactor.core.Scannable;
 import reactor.core.scheduler.Schedulers;
 import reactor.util.context.ContextView;
 
@@ -97,8 +99,23 @@ final class GuardedWorkScope {
         return lease == null && parent != null ? parent.failure() : failure;
     }
 
+    /**
+     * The thread of another library, such as an HTTP client, can go on with work that it knows nothing of. The task of
+     * an operator still has a subscriber, whose context names the work.
+     */
+    private static @Nullable GuardedWorkScope ofTask(Runnable task) {
+        if (task instanceof Scannable operator
+                && operator.scanUnsafe(Scannable.Attr.ACTUAL) instanceof CoreSubscriber<?> subscriber) {
+            GuardedWorkScope named = subscriber.currentContext().getOrDefault(GuardedWorkScope.class, null);
+            if (named != null && named.failure() != null) {
+                return named;
+            }
+        }
+        return CURRENT.get();
+    }
+
     private static Runnable carriedInto(Runnable task) {
-        GuardedWorkScope scope = CURRENT.get();
+        GuardedWorkScope scope = ofTask(task);
         if (scope == null || scope.failure() == null) {
             return task;
         }

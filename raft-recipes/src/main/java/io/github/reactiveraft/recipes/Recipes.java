@@ -198,6 +198,9 @@ public final class Recipes {
     /**
      * Cancels guarded work, and then gives all leases back and removes all ephemeral keys. Who waits for a lease, now
      * or later, gets {@link RaftException.Closed}. The node or client stays open: close it afterwards.
+     *
+     * <p>It waits up to 3 s for blocking calls of the cancelled work. If one still runs then, the leases and keys stay
+     * until the session expires.
      */
     public Mono<Void> close() {
         return leases.close();

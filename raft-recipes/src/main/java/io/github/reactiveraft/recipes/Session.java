@@ -30,6 +30,7 @@ final class Session {
 
     private static final Logger LOG = LoggerFactory.getLogger(Session.class);
     private static final int RENEWALS_PER_TIMEOUT = 6;
+    private static final Duration LONGEST_WAIT_AT_CLOSE = Duration.ofSeconds(3);
 
     /** One may hang without holding up the next. More would only add to the load of a slow cluster. */
     private static final int MOST_RENEWALS_UNDER_WAY = 2;
@@ -248,10 +249,24 @@ final class Session {
                 .retryWhen(client.throughOutages());
     }
 
-    /** Ends the leases here first, then in the cluster. */
+    /** Ends the leases here first, and in the cluster when their cancelled blocking calls have returned. */
     Mono<Void> close() {
+        List<Lease> all = leases.all();
         end();
-        return orByExpiry(client.submitUrgent(new SessionRules.Close(id)));
+        List<Mono<Void>> calls = all.stream()
+                .flatMap(lease -> lease.tasks().unfinished(true, client.timers()).stream())
+                .toList();
+        Mono<Void> closed = orByExpiry(client.submitUrgent(new SessionRules.Close(id)));
+        if (calls.isEmpty()) {
+            return closed;
+        }
+        Mono<Boolean> leftToExpiry = Mono.fromRunnable(() -> LOG.warn(
+                "session={} keeps its leases until it expires: a cancelled blocking call has not returned",
+                id.index()));
+        return Mono.when(calls)
+                .thenReturn(true)
+                .timeout(LONGEST_WAIT_AT_CLOSE, leftToExpiry, client.timers())
+                .flatMap(returned -> closed);
     }
 
     Mono<Void> orByExpiry(Mono<?> release) {

@@ -1,5 +1,7 @@
 package io.github.reactiveraft.recipes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftSettings;
@@ -8,6 +10,7 @@ import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +29,7 @@ class BlockingWorkTest {
     private static final Duration WAIT = Duration.ofSeconds(30);
 
     @ParameterizedTest
-    @ValueSource(strings = {"cancelled", "failed", "replaced", "detached"})
+    @ValueSource(strings = {"cancelled", "failed", "replaced", "detached", "after a future"})
     void lockOutlastsABlockingCallThatWasGivenUp(String how, @TempDir Path directory) {
         var node = start(directory);
         FencedLock lock = Recipes.over(node).lock("invoice");
@@ -38,7 +41,13 @@ class BlockingWorkTest {
                     mayReturn.acquireUninterruptibly();
                 })
                 .subscribeOn(Schedulers.boundedElastic());
+        CompletableFuture<String> response = new CompletableFuture<>();
         Mono<Void> work = switch (how) {
+            // The future has its subscriber before it is completed, by a thread that knows of no lock.
+            case "after a future" ->
+                Mono.when(
+                        Mono.fromFuture(response).then(call),
+                        Mono.fromRunnable(() -> new Thread(() -> response.complete("ok")).start()));
             case "failed" -> call.timeout(timeout.asMono());
             case "replaced" -> call.timeout(timeout.asMono(), Mono.empty());
             case "detached" -> Mono.fromRunnable(call::subscribe).then(Mono.never());
@@ -57,6 +66,37 @@ class BlockingWorkTest {
             }
             StepVerifier.create(lock.guard(Mono.just("next")))
                     .expectNext("next")
+                    .expectComplete()
+                    .verify(WAIT);
+        } finally {
+            mayReturn.release();
+            node.close().block(WAIT);
+        }
+    }
+
+    @Test
+    void closeKeepsALockUntilItsBlockingCallHasReturned(@TempDir Path directory) {
+        var node = start(directory);
+        Recipes closing = Recipes.over(node);
+        FencedLock other = Recipes.over(node).lock("invoice");
+        Semaphore begun = new Semaphore(0);
+        Semaphore mayReturn = new Semaphore(0);
+        Mono<Void> call = Mono.<Void>fromRunnable(() -> {
+                    begun.release();
+                    mayReturn.acquireUninterruptibly();
+                })
+                .subscribeOn(Schedulers.boundedElastic());
+        closing.lock("invoice").guard(call).onErrorComplete().subscribe();
+        begun.acquireUninterruptibly();
+
+        CompletableFuture<Void> closed = closing.close().toFuture();
+
+        try {
+            StepVerifier.create(other.tryAcquire()).expectComplete().verify(WAIT);
+            mayReturn.release();
+            assertThat(closed).succeedsWithin(WAIT);
+            StepVerifier.create(other.tryAcquire())
+                    .expectNextCount(1)
                     .expectComplete()
                     .verify(WAIT);
         } finally {
