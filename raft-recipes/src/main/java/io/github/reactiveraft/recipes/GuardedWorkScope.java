@@ -25,7 +25,7 @@ final class GuardedWorkScope {
             Set.of("block", "blockOptional", "blockFirst", "blockLast", "toFuture");
 
     static {
-        Schedulers.onScheduleHook(GuardedWorkScope.class.getName(), GuardedWorkScope::carriedInto);
+        Schedulers.onScheduleHook(GuardedWorkScope.class.getName(), GuardedWorkScope::onSchedule);
     }
 
     private final @Nullable GuardedWorkScope parent;
@@ -99,29 +99,44 @@ final class GuardedWorkScope {
         return lease == null && parent != null ? parent.failure() : failure;
     }
 
-    /**
-     * The thread of another library, such as an HTTP client, can go on with work that it knows nothing of. The task of
-     * an operator still has a subscriber, whose context names the work.
-     */
-    private static @Nullable GuardedWorkScope ofTask(Runnable task) {
-        if (task instanceof Scannable operator
-                && operator.scanUnsafe(Scannable.Attr.ACTUAL) instanceof CoreSubscriber<?> subscriber) {
-            GuardedWorkScope named = subscriber.currentContext().getOrDefault(GuardedWorkScope.class, null);
-            if (named != null && named.failure() != null) {
-                return named;
-            }
-        }
-        return CURRENT.get();
-    }
-
-    private static Runnable carriedInto(Runnable task) {
-        GuardedWorkScope scope = ofTask(task);
-        if (scope == null || scope.failure() == null) {
+    private static Runnable onSchedule(Runnable task) {
+        GuardedWorkScope current = ifUnderWay(CURRENT.get());
+        GuardedWorkScope named = ifUnderWay(ofSubscriber(task));
+        GuardedWorkScope waiting = named == null ? current : named;
+        if (waiting == null) {
             return task;
         }
+        Runnable carried = current == null ? task : carriedInto(task, current);
         return () -> {
-            List<Lease> leases = scope.leases();
+            List<Lease> leases = waiting.leases();
             leases.forEach(held -> held.tasks().enter(task));
+            try {
+                carried.run();
+            } finally {
+                leases.forEach(held -> held.tasks().leave());
+            }
+        };
+    }
+
+    private static @Nullable GuardedWorkScope ifUnderWay(@Nullable GuardedWorkScope scope) {
+        return scope == null || scope.failure() == null ? null : scope;
+    }
+
+    /**
+     * The thread of another library, such as an HTTP client, can go on with work that it knows nothing of. The context
+     * of an operator's subscriber still names that work. This only makes leases outlast the task, because a shared
+     * stream serves others under the context of its first subscriber.
+     */
+    private static @Nullable GuardedWorkScope ofSubscriber(Runnable task) {
+        ContextView context = task instanceof Scannable operator
+                        && operator.scanUnsafe(Scannable.Attr.ACTUAL) instanceof CoreSubscriber<?> subscriber
+                ? subscriber.currentContext()
+                : null;
+        return context == null ? null : context.getOrDefault(GuardedWorkScope.class, null);
+    }
+
+    private static Runnable carriedInto(Runnable task, GuardedWorkScope scope) {
+        return () -> {
             try {
                 run(scope, task);
             } catch (Error | RuntimeException thrown) {
@@ -131,8 +146,6 @@ final class GuardedWorkScope {
                 }
                 // The scheduler still ends the task, and reports it.
                 throw thrown;
-            } finally {
-                leases.forEach(held -> held.tasks().leave());
             }
         };
     }

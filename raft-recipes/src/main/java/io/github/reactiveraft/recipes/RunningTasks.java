@@ -14,13 +14,23 @@ import reactor.core.scheduler.Scheduler;
  */
 final class RunningTasks {
 
-    /** Another scheduler hook can hide whether a task is cancelled. Such a task may also be one that never ends. */
+    /** A task that hides whether it is cancelled may also be one that never ends. */
     private static final Duration LONGEST_UNSURE_WAIT = Duration.ofSeconds(30);
 
     private final List<Task> running = new ArrayList<>(0);
 
     /** Identified by its thread. */
-    private record Task(Thread thread, Scannable state, Sinks.Empty<Void> end) {}
+    private record Task(Thread thread, Scannable state, Sinks.Empty<Void> end) {
+
+        boolean is(Scannable.Attr<Boolean> attribute) {
+            return Boolean.TRUE.equals(state.scan(attribute));
+        }
+
+        /** Another scheduler hook may have wrapped it, and a delay ignores a cancellation once it emits. */
+        boolean mayHideCancellation() {
+            return !state.isScanAvailable() || is(Scannable.Attr.TERMINATED);
+        }
+    }
 
     synchronized void enter(Runnable task) {
         running.add(new Task(Thread.currentThread(), Scannable.from(task), Sinks.empty()));
@@ -52,10 +62,13 @@ final class RunningTasks {
     synchronized List<Mono<Void>> unfinished(boolean isAborted, Scheduler timers) {
         List<Mono<Void>> ends = new ArrayList<>(0);
         for (Task task : running) {
-            boolean isKnown = task.state().isScanAvailable();
-            if (task.thread() != Thread.currentThread()
-                    && (isKnown ? Boolean.TRUE.equals(task.state().scan(Scannable.Attr.CANCELLED)) : isAborted)) {
-                ends.add(isKnown ? task.end().asMono() : task.end().asMono().take(LONGEST_UNSURE_WAIT, timers));
+            if (task.thread() == Thread.currentThread()) {
+                continue;
+            }
+            if (task.is(Scannable.Attr.CANCELLED)) {
+                ends.add(task.end().asMono());
+            } else if (isAborted && task.mayHideCancellation()) {
+                ends.add(task.end().asMono().take(LONGEST_UNSURE_WAIT, timers));
             }
         }
         return ends;

@@ -28,19 +28,20 @@ class BlockingWorkTest {
 
     private static final Duration WAIT = Duration.ofSeconds(30);
 
+    private final Semaphore begun = new Semaphore(0);
+    private final Semaphore mayReturn = new Semaphore(0);
+    private final Mono<Void> blocking = Mono.fromRunnable(() -> {
+        begun.release();
+        mayReturn.acquireUninterruptibly();
+    });
+    private final Mono<Void> call = blocking.subscribeOn(Schedulers.boundedElastic());
+
     @ParameterizedTest
-    @ValueSource(strings = {"cancelled", "failed", "replaced", "detached", "after a future"})
+    @ValueSource(strings = {"cancelled", "failed", "replaced", "detached", "after a future", "after a delay"})
     void lockOutlastsABlockingCallThatWasGivenUp(String how, @TempDir Path directory) {
         var node = start(directory);
         FencedLock lock = Recipes.over(node).lock("invoice");
-        Semaphore begun = new Semaphore(0);
-        Semaphore mayReturn = new Semaphore(0);
         Sinks.One<String> timeout = Sinks.one();
-        Mono<Void> call = Mono.<Void>fromRunnable(() -> {
-                    begun.release();
-                    mayReturn.acquireUninterruptibly();
-                })
-                .subscribeOn(Schedulers.boundedElastic());
         CompletableFuture<String> response = new CompletableFuture<>();
         Mono<Void> work = switch (how) {
             // The future has its subscriber before it is completed, by a thread that knows of no lock.
@@ -48,6 +49,8 @@ class BlockingWorkTest {
                 Mono.when(
                         Mono.fromFuture(response).then(call),
                         Mono.fromRunnable(() -> new Thread(() -> response.complete("ok")).start()));
+            case "after a delay" ->
+                Mono.delay(Duration.ofMillis(1), Schedulers.boundedElastic()).then(blocking);
             case "failed" -> call.timeout(timeout.asMono());
             case "replaced" -> call.timeout(timeout.asMono(), Mono.empty());
             case "detached" -> Mono.fromRunnable(call::subscribe).then(Mono.never());
@@ -79,13 +82,6 @@ class BlockingWorkTest {
         var node = start(directory);
         Recipes closing = Recipes.over(node);
         FencedLock other = Recipes.over(node).lock("invoice");
-        Semaphore begun = new Semaphore(0);
-        Semaphore mayReturn = new Semaphore(0);
-        Mono<Void> call = Mono.<Void>fromRunnable(() -> {
-                    begun.release();
-                    mayReturn.acquireUninterruptibly();
-                })
-                .subscribeOn(Schedulers.boundedElastic());
         closing.lock("invoice").guard(call).onErrorComplete().subscribe();
         begun.acquireUninterruptibly();
 
@@ -109,9 +105,8 @@ class BlockingWorkTest {
     void itemIsNotHandledAgainWhileItsTimedOutCallRuns(@TempDir Path directory) {
         var node = start(directory);
         DelayedQueue<String> queue = Recipes.over(node).queue("mails", Codec.utf8());
-        Semaphore mayReturn = new Semaphore(0);
         Sinks.One<String> timeout = Sinks.one();
-        Mono<Void> call = Mono.<Void>fromRunnable(() -> {
+        Mono<Void> timedOut = Mono.<Void>fromRunnable(() -> {
                     // The timeout has to come from another thread, as that of a timer does.
                     Schedulers.single()
                             .schedule(() -> timeout.tryEmitValue("now").orThrow());
@@ -122,7 +117,8 @@ class BlockingWorkTest {
         queue.offer("slow").then(queue.offer("second")).block(WAIT);
 
         Flux<String> handled = queue.consume(
-                        Duration.ZERO, item -> item.value().equals("slow") && item.attempt() == 1 ? call : Mono.empty())
+                        Duration.ZERO,
+                        item -> item.value().equals("slow") && item.attempt() == 1 ? timedOut : Mono.empty())
                 .map(Delivery::value);
 
         try {

@@ -6,10 +6,13 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import reactor.core.Exceptions;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
 
 /** Guarded work whose task throws what Reactor does not signal. The test runs the task, so it never has to wait. */
@@ -42,5 +45,26 @@ class ScheduledWorkTest extends RecipesFixture {
 
         assertThat(failures).containsExactly(thrown);
         assertThat(await(second.recipes.lock("x").tryAcquire().hasElement())).isTrue();
+    }
+
+    @Test
+    void anotherSubscriberOfASharedStreamIsNoPartOfTheWork() {
+        Sinks.Many<String> events = Sinks.many().unicast().onBackpressureBuffer();
+        Flux<String> shared =
+                events.asFlux().publishOn(Schedulers.fromExecutor(tasks::add)).share();
+        List<Throwable> failures = inBackground(first.recipes
+                .lock("x")
+                .guard(shared.then(Mono.<Throwable>empty()))
+                .onErrorResume(Mono::just));
+        shared.subscribe(event -> {
+            throw new NoClassDefFoundError("As planned");
+        });
+        tasks.remove().run();
+
+        events.tryEmitNext("event").orThrow();
+        inBackground(Mono.fromRunnable(tasks.remove()));
+
+        assertThat(failures).isEmpty();
+        assertThat(await(second.recipes.lock("x").tryAcquire().hasElement())).isFalse();
     }
 }
