@@ -9,9 +9,11 @@ import io.github.reactiveraft.api.Diagnosis.Cause;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftSettings;
+import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
 import io.github.reactiveraft.core.backup.BackupProgress;
+import io.github.reactiveraft.core.backup.internal.compat.LegacyRestore;
 import io.github.reactiveraft.core.backup.internal.file.BackupRestorer;
 import io.github.reactiveraft.test.disk.CrashDisk;
 import io.github.reactiveraft.test.disk.Quiet;
@@ -22,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -157,6 +160,52 @@ class OtherClusterTest {
         n2.kill().start();
         n3.kill().start();
         hosts.awaitReady("n2", "n3");
+    }
+
+    /** A restore on every member names directories that the others do not have yet. */
+    @Test
+    void loneMemberServesBesideARestoreOfItsOwnBackup(@TempDir Path directory) throws IOException {
+        hosts.bootstrap("n1");
+        n1.add(1);
+        CrashDisk restored = new CrashDisk();
+        Instant now = Instant.parse("2060-01-01T00:00:00Z");
+        LegacyRestore.onEveryMember(backup(n1, directory), n2.id, Members.of("n1", "n2", "n3"), now, now)
+                .into(restored, BackupProgress.NONE);
+
+        n2.disk(restored).initialMembers("n1", "n2", "n3").start();
+        hosts.advance(A_WHILE);
+
+        assertThat(n1.add(10)).isEqualTo(11);
+    }
+
+    /** It may have been empty, but nobody can tell that from the log of a cluster without an id. */
+    @Test
+    void memberWithAnUnreadableLogAndNoIdIsAdmittedOnlyOnceItIsEmpty() {
+        CrashDisk damaged = new CrashDisk();
+        n3.disk(damaged)
+                .initialMembers("n1", "n2", "n3")
+                .options(server -> server.maxFeatureLevel(0))
+                .start();
+        n1.initialMembers("n1", "n2", "n3").start();
+        hosts.awaitReady("n1", "n3");
+        String log = damaged.names("").stream()
+                .filter(name -> name.endsWith(".log"))
+                .findFirst()
+                .orElseThrow();
+        LongStream.range(0, damaged.size(log)).forEach(position -> damaged.flip(log, position, 1));
+        n3.kill().options(server -> server);
+        n1.wipe().start();
+        n2.initialMembers("n1", "n2", "n3").start();
+        hosts.awaitReady("n1", "n2");
+
+        n3.start();
+        hosts.advance(A_WHILE);
+
+        assertThat(n3.node().status().storage()).isEqualTo(StorageHealth.DAMAGED);
+        assertThat(hosts.leader().node().diagnosis().sentence())
+                .contains("move the directory of n3 aside and start it empty");
+        n3.wipe().start();
+        hosts.awaitReady("n3");
     }
 
     private Backup backup(Host host, Path directory) throws IOException {

@@ -85,7 +85,8 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
     /**
      * A node whose settings list only itself bootstraps again after it has lost its disk, although the cluster may have
      * grown since. It learns that when a former peer asks for it. After a snapshot, such a node cannot be told from one
-     * whose cluster has shrunk to it, so that stops too.
+     * whose cluster has shrunk to it, so that stops too. A cluster that was restored from this one cannot be its former
+     * one.
      */
     private static @Nullable IdentityProblem ofFormerCluster(RaftView view, ClusterIdentity cluster) {
         if (view.membership().members().size() != 1 || !view.membership().hasVoter(view.self())) {
@@ -96,6 +97,7 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
             long known = told.receiver().directory();
             if (told.isBound()
                     && !told.isBoundTo(cluster)
+                    && !isRestoredFrom(told.cluster(), cluster)
                     && known != 0
                     && known != view.binding().directory()) {
                 return problem(
@@ -112,6 +114,10 @@ record IdentityProblem(Diagnosis diagnosis, boolean isLasting) {
             }
         }
         return null;
+    }
+
+    private static boolean isRestoredFrom(@Nullable ClusterIdentity other, ClusterIdentity own) {
+        return other != null && other.parent().equals(Optional.of(own.id()));
     }
 
     /** Whether the node is the only voter of a restored cluster. */
