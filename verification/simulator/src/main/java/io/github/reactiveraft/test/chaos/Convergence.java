@@ -1,6 +1,8 @@
 package io.github.reactiveraft.test.chaos;
 
+import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.Members;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.api.spi.StorageException.Reason;
@@ -43,6 +45,7 @@ final class Convergence {
         machines.trusted().forEach(this::mistake);
         machines.wake();
         await(LEADER_LIMIT, "a leader, all sound members being up", () -> allUp() && leaderCount() == 1);
+        machines.members().forEach(this::giveUpIfKeptOut);
         if (machines.isChanging()) {
             changeMembers();
         }
@@ -58,6 +61,37 @@ final class Convergence {
                 highestTerm() == term && leaderCount() == 1,
                 () -> "A healed cluster holds elections: from term " + term + " it went to " + highestTerm()
                         + states());
+    }
+
+    /**
+     * A log that was damaged before its member was first admitted cannot be told from that of a cluster without an id.
+     * The leader may keep such a member out, but has to report it.
+     */
+    private void giveUpIfKeptOut(int node) {
+        NodeId id = cluster.id(node);
+        BooleanSupplier isDamagedOutsider = () -> cluster.checks().membership().dataOf(id) == 0
+                && cluster.status(node)
+                        .filter(status -> status.storage() == StorageHealth.DAMAGED)
+                        .isPresent();
+        if (!isDamagedOutsider.getAsBoolean()) {
+            return;
+        }
+        await(
+                AGREEMENT_LIMIT,
+                "admitting or reporting " + id,
+                () -> !isDamagedOutsider.getAsBoolean() || isReportedAsStranger(id));
+        if (isDamagedOutsider.getAsBoolean()) {
+            machines.kill(node, false);
+            machines.giveUp(node);
+        }
+    }
+
+    private boolean isReportedAsStranger(NodeId id) {
+        return machines.trusted().stream()
+                .filter(cluster::isLeader)
+                .map(leader -> cluster.node(leader).orElseThrow().diagnosis())
+                .anyMatch(found -> found.cause() == Diagnosis.Cause.OTHER_CLUSTER
+                        && found.members().contains(id));
     }
 
     /** What was under way comes to its end unless somebody has to help. Then any members can be named. */
