@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscription;
 import reactor.core.CoreSubscriber;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
@@ -31,7 +33,11 @@ final class UserCodeBoundary<T> implements CoreSubscriber<T>, Subscription {
 
     private final Consumer<? super T> untaken;
     private final Context context;
-    private final Operators.DeferredSubscription source = new Operators.DeferredSubscription();
+    private final Operators.DeferredSubscription demand = new Operators.DeferredSubscription();
+
+    /** Apart from the demand, which would put a cancellation off until the first request has returned. */
+    private final Disposable.Swap cancellation = Disposables.swap();
+
     private final AtomicBoolean isOver = new AtomicBoolean();
 
     private UserCodeBoundary(CoreSubscriber<? super T> subscriber, @Nullable Lease lease, Consumer<? super T> untaken) {
@@ -123,7 +129,11 @@ final class UserCodeBoundary<T> implements CoreSubscriber<T>, Subscription {
 
     @Override
     public void onSubscribe(Subscription subscription) {
-        call(ofSource, () -> source.set(subscription));
+        call(ofSource, () -> {
+            if (cancellation.replace(subscription::cancel)) {
+                demand.set(subscription);
+            }
+        });
     }
 
     @Override
@@ -153,13 +163,13 @@ final class UserCodeBoundary<T> implements CoreSubscriber<T>, Subscription {
 
     @Override
     public void request(long count) {
-        call(ofSource, () -> source.request(count));
+        call(ofSource, () -> demand.request(count));
     }
 
     @Override
     public void cancel() {
         end();
-        call(ofSource, source::cancel);
+        call(ofSource, cancellation::dispose);
     }
 
     private boolean end() {
@@ -182,7 +192,7 @@ final class UserCodeBoundary<T> implements CoreSubscriber<T>, Subscription {
 
     private void fail(Throwable thrown) {
         if (end()) {
-            call(ofSource, source::cancel);
+            call(ofSource, cancellation::dispose);
             tell(thrown);
         } else {
             Operators.onErrorDropped(thrown, context);

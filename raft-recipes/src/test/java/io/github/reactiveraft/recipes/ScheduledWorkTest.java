@@ -3,6 +3,7 @@ package io.github.reactiveraft.recipes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.stream.Stream;
@@ -45,6 +46,21 @@ class ScheduledWorkTest extends RecipesFixture {
 
         assertThat(failures).containsExactly(thrown);
         assertThat(await(second.recipes.lock("x").tryAcquire().hasElement())).isTrue();
+    }
+
+    /** The release waits only for tasks that are cancelled by then. */
+    @Test
+    void cancellationReachesWorkThatIsStillStarting() {
+        List<String> steps = new ArrayList<>();
+        Sinks.Empty<Void> cancel = Sinks.empty();
+        Mono<Void> work = Mono.when(Mono.never().doOnCancel(() -> steps.add("cancelled")), Mono.fromRunnable(() -> {
+            cancel.tryEmitEmpty().orThrow();
+            steps.add("started");
+        }));
+
+        inBackground(first.recipes.lock("x").guard(work).takeUntilOther(cancel.asMono()));
+
+        assertThat(steps).containsExactly("cancelled", "started");
     }
 
     @Test
