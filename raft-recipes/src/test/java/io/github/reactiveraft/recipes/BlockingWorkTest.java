@@ -102,6 +102,24 @@ class BlockingWorkTest {
     }
 
     @Test
+    void closeEndsButKeepsTheLockIfItsBlockingCallDoesNotReturn(@TempDir Path directory) {
+        var node = start(directory);
+        Recipes closing = Recipes.over(node, WAIT.multipliedBy(2));
+        closing.lock("invoice").guard(call).onErrorComplete().subscribe();
+        begun.acquireUninterruptibly();
+
+        try {
+            StepVerifier.create(closing.close()).expectComplete().verify(WAIT);
+            StepVerifier.create(Recipes.over(node).lock("invoice").tryAcquire())
+                    .expectComplete()
+                    .verify(WAIT);
+        } finally {
+            mayReturn.release();
+            node.close().block(WAIT);
+        }
+    }
+
+    @Test
     void itemIsNotHandledAgainWhileItsTimedOutCallRuns(@TempDir Path directory) {
         var node = start(directory);
         DelayedQueue<String> queue = Recipes.over(node).queue("mails", Codec.utf8());
