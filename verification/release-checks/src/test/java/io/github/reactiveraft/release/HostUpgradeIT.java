@@ -19,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +26,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** Real hosts of release 0.3, with a {@link Bank} in each of several groups, are replaced by the present code. */
+/** Real hosts of a release, with a {@link Bank} in each of several groups, are replaced by the present code. */
 @Tag("sweep")
 class HostUpgradeIT {
 
@@ -49,10 +48,9 @@ class HostUpgradeIT {
     @SuppressWarnings("NullAway.Init")
     private HostClient client;
 
-    @BeforeEach
-    void start(@TempDir Path directory) throws IOException {
+    private void start(Release release, Path directory) throws IOException {
         hosts = new NodeProcesses(directory, BankNode.class.getName());
-        released = Release.classPathWith(Release.V0_3.build(directory));
+        released = Release.classPathWith(release.build(directory));
         hosts.startAll(released, HOSTING);
         IntStream.range(0, COUNT).forEach(hosts::awaitReady);
         client = value(RSocketRaftClient.ofHosts("bank")
@@ -76,13 +74,25 @@ class HostUpgradeIT {
     }
 
     @Test
-    void everyCommandCountsOnceThroughUpgradeKillRollbackAndSwitch() {
-        CompletableFuture<Void> load = Flux.fromIterable(groups)
-                .flatMap(group -> group.payment()
-                        .delayElement(Duration.ofMillis(100), Schedulers.single())
-                        .repeat(() -> !isOver.get()))
-                .then()
-                .toFuture();
+    void hostsOfTheLastReleaseAreUpgradedAndRolledBack(@TempDir Path directory) throws IOException {
+        start(Release.V0_4, directory);
+        CompletableFuture<Void> load = startLoad();
+
+        replace(0, PRESENT, HOSTING);
+        kill(1);
+        replace(1, PRESENT, HOSTING);
+        takeSnapshots(1);
+        replace(1, released, HOSTING);
+        hosts.roll(PRESENT, HOSTING);
+        assertEveryHostLeadsEveryGroup();
+
+        finish(load);
+    }
+
+    @Test
+    void everyCommandCountsOnceThroughUpgradeKillRollbackAndSwitch(@TempDir Path directory) throws IOException {
+        start(Release.V0_3, directory);
+        CompletableFuture<Void> load = startLoad();
         assertEveryHostLeadsEveryGroup();
 
         replace(0, PRESENT, HELD);
@@ -102,6 +112,19 @@ class HostUpgradeIT {
         groups.forEach(BankClients::awaitSwitch);
         assertEveryHostLeadsEveryGroup();
 
+        finish(load);
+    }
+
+    private CompletableFuture<Void> startLoad() {
+        return Flux.fromIterable(groups)
+                .flatMap(group -> group.payment()
+                        .delayElement(Duration.ofMillis(100), Schedulers.single())
+                        .repeat(() -> !isOver.get()))
+                .then()
+                .toFuture();
+    }
+
+    private void finish(CompletableFuture<Void> load) {
         isOver.set(true);
         Mono.fromFuture(load).block(SOON);
         groups.forEach(BankClients::assertNothingIsLostDoubledOrChanged);

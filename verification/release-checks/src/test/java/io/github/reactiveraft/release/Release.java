@@ -52,6 +52,8 @@ record Release(String commit, List<String> modules) {
                     "raft-spring-boot-starter",
                     "raft-tables"));
 
+    static final Release V0_4 = new Release("efe0bc39", V0_3.modules());
+
     /** That of the present code. */
     static final String CLASS_PATH = System.getProperty("java.class.path");
 

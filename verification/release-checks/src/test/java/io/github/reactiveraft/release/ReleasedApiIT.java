@@ -27,8 +27,8 @@ class ReleasedApiIT {
     private static final Pattern EXEMPT_IN_0_2 = Pattern.compile(
             "(core\\.(protocol|replicated|rehearsal)|core\\.(runtime|storage|backup)\\.[a-z]+|recipes\\.internal|test\\.(chaos|lab|cli|wire))\\..*");
 
-    /** The packages that release 0.3 calls API, and the enum whose constants are the names of its settings. */
-    private static final Pattern API_OF_0_3 = Pattern.compile("(api(\\.(host|model|spi))?"
+    /** The packages that are API since release 0.3, and the enum whose constants are the names of the settings. */
+    private static final Pattern API = Pattern.compile("(api(\\.(host|model|spi))?"
             + "|core(\\.(storage|backup|runtime))?|transport\\.rsocket|config|tables|rocksdb|micrometer|spring"
             + "|recipes(\\.(bucket4j|shedlock|spring))?|test(\\.(contract|history|sim|disk))?)\\.[A-Z].*"
             + "|config\\.internal\\.Setting(#[A-Z_]+ FIELD| CLASS)_REMOVED");
@@ -38,12 +38,22 @@ class ReleasedApiIT {
 
     @Test
     void apiOfTheLastReleaseHasNoChanges() throws IOException, NotFoundException {
-        List<Path> released = List.of(Release.V0_3.build(directory));
+        assertNoChangesSince(Release.V0_4);
+    }
+
+    @Test
+    @Tag("sweep")
+    void apiOfRelease03HasNoChanges() throws IOException, NotFoundException {
+        assertNoChangesSince(Release.V0_3);
+    }
+
+    private void assertNoChangesSince(Release release) throws IOException, NotFoundException {
+        List<Path> released = List.of(release.build(directory));
 
         assertThat(propertiesIn(Release.presentJars())).containsAll(propertiesIn(released));
         assertThat(ApiChanges.between(released, Release.presentJars()))
                 .as("Add, never remove or change")
-                .filteredOn(API_OF_0_3.asMatchPredicate())
+                .filteredOn(API.asMatchPredicate())
                 .isEmpty();
     }
 

@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -51,6 +52,7 @@ class UpgradeIT {
     private static String first = "";
     private static String second = "";
     private static String third = "";
+    private static String fourth = "";
 
     @TempDir
     Path directory;
@@ -60,6 +62,7 @@ class UpgradeIT {
         first = Release.classPathWith(Release.V0_1.build(releases));
         second = Release.classPathWith(Release.V0_2.build(releases));
         third = Release.classPathWith(Release.V0_3.build(releases));
+        fourth = Release.classPathWith(Release.V0_4.build(releases));
     }
 
     @Test
@@ -114,18 +117,19 @@ class UpgradeIT {
         }
     }
 
-    @Test
-    void membersOfRelease03AreUpgradedAndRolledBackUnderLoad() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"0.3", "0.4"})
+    void membersAreUpgradedAndRolledBackUnderLoad(String release) throws IOException {
         try (NodeProcesses nodes = new NodeProcesses(directory)) {
-            nodes.startAll(third, "--strict-bootstrap");
-            ChildProcess released = load("0.3", third, nodes);
+            nodes.startAll(classPathOf(release), "--strict-bootstrap");
+            ChildProcess released = load(release, classPathOf(release), nodes);
             ChildProcess present = load("now", PRESENT, nodes);
             released.awaitLine("running");
             present.awaitLine("running");
             ClusterId id = ask(nodes, client -> client.clusterIds().next());
 
             nodes.roll(PRESENT, "--strict-bootstrap");
-            nodes.roll(third, "--strict-bootstrap");
+            nodes.roll(classPathOf(release), "--strict-bootstrap");
 
             assertThat(finish(released) + finish(present)).isEqualTo(value(nodes));
             assertThat(UpgradeIT.<ClusterId>ask(
@@ -151,10 +155,10 @@ class UpgradeIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.2", "0.3"})
+    @ValueSource(strings = {"0.2", "0.3", "0.4"})
     void backupOfAReleaseIsRestoredOnOneNodeAndTheOthersJoinEmpty(String release) throws IOException {
         try (NodeProcesses nodes = new NodeProcesses(directory)) {
-            nodes.startAll(release.equals("0.2") ? second : third);
+            nodes.startAll(classPathOf(release));
             ask(nodes, client -> client.submit(42L));
             Backup backup = ask(
                     nodes,
@@ -210,6 +214,11 @@ class UpgradeIT {
         } finally {
             host.close().block(SOON);
         }
+    }
+
+    private static String classPathOf(String release) {
+        return Objects.requireNonNull(
+                Map.of("0.2", second, "0.3", third, "0.4", fourth).get(release));
     }
 
     private ChildProcess load(String name, String classPath, NodeProcesses nodes) {
