@@ -148,7 +148,8 @@ public final class LeaderForwarding {
             case NOT_LEADER -> throw new RaftException.NotLeader(leader, answer.leader());
             case UNAVAILABLE, CLOSED -> throw new RaftException.Unavailable(message);
             case OVERLOADED -> throw new RaftException.Overloaded(message);
-            case REJECTED -> throw new RaftException.Rejected(message, null);
+            // It is about the request, and applications show it to their users, so it names no member.
+            case REJECTED -> throw new RaftException.Rejected(answer.message(), null);
             case UNKNOWN -> throw new RaftException.OutcomeUnknown(message, null);
             case SESSION_EXPIRED -> throw new RaftException.SessionExpired(message);
             case RESULT_LOST -> throw new RaftException.ResultLost(message, null);

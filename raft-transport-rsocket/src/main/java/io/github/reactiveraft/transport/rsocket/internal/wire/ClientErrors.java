@@ -22,6 +22,7 @@ public final class ClientErrors {
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
 
+    private static final String ROUTE_LIST = "; there are raft/v1/";
     private static final Pattern KNOWN_ROUTES = Pattern.compile("Unknown route; there are raft/v1/([^/]+)/([^/]+)/\\[");
 
     /** Follows {@code REJECTED}, so that clients which do not know it still see that nothing was done. */
@@ -132,7 +133,8 @@ public final class ClientErrors {
                 return new Denied(reason, node + ": " + text.substring(start.length()));
             }
         }
-        return new RaftException.Rejected(node + ": " + text, error);
+        // Applications show a rejection to their users. Only an unknown route is about the member, not the request.
+        return new RaftException.Rejected(text.contains(ROUTE_LIST) ? node + ": " + text : text, error);
     }
 
     public static RaftException decode(String node, String text, @Nullable Throwable error) {

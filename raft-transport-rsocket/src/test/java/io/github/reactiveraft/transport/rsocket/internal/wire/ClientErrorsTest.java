@@ -52,4 +52,11 @@ class ClientErrorsTest {
                 .isInstanceOf(RaftException.OutcomeUnknown.class)
                 .hasMessageStartingWith("n1 gave no answer: the connection was closed");
     }
+
+    @Test
+    void rejectedRequestKeepsItsMessageWithoutTheAddressOfTheMember() {
+        assertThat(ClientErrors.decode("host-1:7000", ClientErrors.encode(new Rejected("No such seat", null))))
+                .isInstanceOf(Rejected.class)
+                .hasMessage("No such seat");
+    }
 }
