@@ -75,6 +75,23 @@ final class Browser implements AutoCloseable {
                 .strip();
     }
 
+    /** Shows the page as a phone with a screen of this size does. */
+    void emulatePhone(int width, int height) {
+        var screen = Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", true);
+        call(
+                "POST",
+                session + "/goog/cdp/execute",
+                Map.of("cmd", "Emulation.setDeviceMetricsOverride", "params", screen));
+    }
+
+    /** The texts of the matching elements that are too narrow to show them whole. */
+    String clippedTexts(String selector) {
+        String script = "return [...document.querySelectorAll(arguments[0])]"
+                + ".filter(each => each.scrollWidth > each.clientWidth).map(each => each.innerText).join()";
+        return call("POST", session + "/execute/sync", Map.of("script", script, "args", List.of(selector)))
+                .asString();
+    }
+
     void click(String selector) {
         call("POST", element(selector) + "/click", Map.of());
     }

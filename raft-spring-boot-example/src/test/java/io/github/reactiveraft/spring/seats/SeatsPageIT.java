@@ -55,6 +55,10 @@ class SeatsPageIT {
             IntStream.rangeClosed(1, 3).forEach(member -> members.add(start(directory, member)));
             IntStream.rangeClosed(1, 3).forEach(this::awaitReady);
             int leader = await().atMost(LIMIT).until(this::leader, found -> found > 0);
+            assertThat(requireNonNull(post(leader % 3 + 1, "hold", 99, "ann").block(LIMIT))
+                            .body())
+                    .as("a rejection through a follower")
+                    .contains("\"detail\":\"Seats are numbered from 1 to 60\"");
             browser.open(url(leader));
             awaitText(browser, "#connection", "Live from n" + leader);
             awaitText(browser, "#members .leader", "n" + leader + " leader");
@@ -77,6 +81,11 @@ class SeatsPageIT {
             browser.click("#seat-" + FIRST_CONTESTED);
             awaitText(browser, "#message", "Seat 21: somebody else has taken it");
             browser.screenshot(Path.of("target", "screenshots", "seats.png"));
+
+            browser.emulatePhone(375, 667);
+            browser.screenshot(Path.of("target", "screenshots", "seats-phone.png"));
+            assertThat(browser.clippedTexts("html, #seats b, #seats small:last-child, #seat-14 small"))
+                    .isEmpty();
         }
     }
 
