@@ -18,7 +18,7 @@ class OperatorMistakesTest {
     }
 
     static LongStream manySeeds() {
-        return LongStream.rangeClosed(5, 500);
+        return LongStream.rangeClosed(5, 500).map(seed -> seed + Long.getLong("raft.seed-offset", 0));
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -147,9 +147,19 @@ public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoClo
      * The current leader of the majority. A node that is paused or cut off does not count, even if it still believes
      * that it leads.
      *
-     * @throws AssertionError if there is none at this moment; {@link #awaitLeader} waits for one
+     * <p>In a cluster that has never had a leader, this lets virtual time pass until the first election is over.
+     *
+     * @throws AssertionError if there is none, as just after a crash of the leader; {@link #awaitLeader} waits for the
+     *     next one
      */
     public ClusterNode<C, Q, R> leader() {
+        if (!cluster.checks().hasHadLeader() && !run.simulation().isRunning()) {
+            run.requireOwner();
+            driver.moveFor(
+                    driver.currentWait(),
+                    driver.limit(),
+                    () -> leadership.current().isPresent());
+        }
         return leadership.current().orElseThrow(() -> run.failure("nobody leads now: awaitLeader() first"));
     }
 

@@ -36,6 +36,7 @@ public final class RaftClusterExtension
 
     private static final Namespace NAMESPACE = Namespace.create(RaftClusterExtension.class);
     private static final String SEED = "raft.seed";
+    private static final String SEED_OFFSET = "raft.seed-offset";
     private static final long DEFAULT_SEED = 1;
 
     /** Called by JUnit. */
@@ -80,9 +81,11 @@ public final class RaftClusterExtension
         if (count < 1) {
             throw new ExtensionConfigurationException("@Seeds takes at least 1, but is " + count);
         }
+        long offset =
+                context.getConfigurationParameter(SEED_OFFSET, Long::valueOf).orElse(0L);
         return chosenSeed(context)
                 .map(LongStream::of)
-                .orElseGet(() -> LongStream.rangeClosed(1, count))
+                .orElseGet(() -> LongStream.rangeClosed(1, count).map(seed -> seed + offset))
                 .mapToObj(Invocation::new);
     }
 

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * Replaces {@code @Test}: runs the test with every seed from 1 to this number. The seeds are always the same, so a test
  * that passes keeps passing. To run a single seed, set the JUnit configuration parameter {@code raft.seed}, in Maven
- * {@code -Draft.seed=N}. Includes {@link RaftClusterExtension}.
+ * {@code -Draft.seed=N}. To try other seeds, set {@code raft.seed-offset}, which is added to each. Includes
+ * {@link RaftClusterExtension}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

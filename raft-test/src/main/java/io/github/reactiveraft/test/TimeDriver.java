@@ -112,7 +112,7 @@ final class TimeDriver {
     }
 
     /** Moves time for the test's thread, which waits, also inside of a driven subscription. */
-    void moveFor(Wait wait, Duration duration, BooleanSupplier isOver) {
+    void moveFor(@Nullable Wait wait, Duration duration, BooleanSupplier isOver) {
         if (run.simulation().isRunning()) {
             throw new IllegalStateException("This call blocks inside a callback of the cluster, where it would block a"
                     + " node's thread in production: compose it with flatMap instead");
@@ -122,7 +122,7 @@ final class TimeDriver {
         try {
             undriven.leaveOut(() -> onBehalfOf(wait, () -> run.runUntil(isOver, duration)));
         } catch (AssertionError failedRun) {
-            if (!hasDemandOf(wait)) {
+            if (wait == null || !hasDemandOf(wait)) {
                 throw failedRun;
             }
             stop(demandOf(wait), failedRun);

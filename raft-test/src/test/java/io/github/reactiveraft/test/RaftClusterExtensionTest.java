@@ -62,6 +62,17 @@ class RaftClusterExtensionTest {
     }
 
     @Test
+    void offsetIsAddedToEverySeed() {
+        LauncherDiscoveryRequest request = LauncherDiscoveryRequestBuilder.request()
+                .enableImplicitConfigurationParameters(false)
+                .selectors(selectMethod(UserScenarios.class, "passing", RaftClusters.class.getName()))
+                .configurationParameter("raft.seed-offset", "1000")
+                .build();
+
+        assertThat(run(request)).hasToString("{seed 1001=passed, seed 1002=passed, seed 1003=passed}");
+    }
+
+    @Test
     void chosenSeedIsTheOnlyOne() {
         assertThat(run("passing", "4711")).hasToString("{seed 4711=passed}");
     }

@@ -101,12 +101,35 @@ class RaftClusterTest {
     }
 
     @Test
-    void nobodyLeadsAtFirstAndThenSomebodyDoes() {
+    void leaderAsTheFirstCallWaitsForTheElection() {
+        assertThat(cluster(4).leader().isLeader()).isTrue();
+        assertThat(cluster(5).followers()).hasSize(2);
+    }
+
+    @Test
+    void leaderAsTheFirstStepOfAVerifierWaitsForTheElection() {
         RaftCluster<Long, String, Long> cluster = cluster(4);
+
+        StepVerifier.create(cluster.client("c1").submit(1L))
+                .then(() -> cluster.crash(cluster.leader()))
+                .expectNext(1L)
+                .verifyComplete();
+    }
+
+    @Test
+    void leaderFailsIfTheFirstElectionCannotSucceed() {
+        RaftCluster<Long, String, Long> cluster = cluster(4);
+        cluster.nodes().forEach(cluster::isolate);
 
         assertThatExceptionOfType(AssertionError.class)
                 .isThrownBy(cluster::leader)
-                .withMessageContaining("Seed 4 at PT0S: nobody leads now");
+                .withMessageContaining("Seed 4 at PT1M: nobody leads now");
+    }
+
+    @Test
+    void awaitLeaderGivesTheLeader() {
+        RaftCluster<Long, String, Long> cluster = cluster(4);
+
         StepVerifier.create(cluster.awaitLeader())
                 .assertNext(leader -> assertThat(leader).isSameAs(cluster.leader()))
                 .verifyComplete();

@@ -23,7 +23,7 @@ class SafetyTest {
     @ParameterizedTest
     @ValueSource(ints = {3, 4, 5})
     void noRunOfManySeedsBreaksThem(int voterCount) {
-        runSeeds(voterCount, 1_000, 20_000);
+        runSeeds(voterCount, 1_000 + Long.getLong("raft.seed-offset", 0), 20_000);
     }
 
     /** Five nodes, of which three are members at first; every leader proposes right and wrong changes at random. */

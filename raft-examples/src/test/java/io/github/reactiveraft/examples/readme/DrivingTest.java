@@ -51,7 +51,6 @@ class DrivingTest {
         RaftCluster<Long, String, Long> cluster = clusters.simulated(Tally::new);
 
         // snippet: no-majority
-        StepVerifier.create(cluster.awaitLeader()).expectNextCount(1).verifyComplete();
         ClusterNode<Long, String, Long> leader = cluster.leader();
         StepVerifier.create(leader.submit(1L)).expectNext(1L).verifyComplete();
         cluster.isolate(leader);

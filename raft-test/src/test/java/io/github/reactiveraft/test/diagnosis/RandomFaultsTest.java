@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -45,17 +45,19 @@ class RandomFaultsTest {
     @Test
     @Tag("sweep")
     void nobodyIsBlamedWithoutReasonInTwoThousandRuns() {
-        assertThat(wrong(1, 2_000)).isEmpty();
+        long offset = Long.getLong("raft.seed-offset", 0);
+
+        assertThat(wrong(offset + 1, offset + 2_000)).isEmpty();
     }
 
-    private static List<String> wrong(int firstSeed, int lastSeed) {
-        return IntStream.rangeClosed(firstSeed, lastSeed)
+    private static List<String> wrong(long firstSeed, long lastSeed) {
+        return LongStream.rangeClosed(firstSeed, lastSeed)
                 .mapToObj(RandomFaultsTest::run)
                 .flatMap(List::stream)
                 .toList();
     }
 
-    private static List<String> run(int seed) {
+    private static List<String> run(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         int count = random.nextBoolean() ? 3 : 5;
         List<String> names = NAMES.subList(0, count);

@@ -33,7 +33,8 @@ class PowerCutTest {
     @Test
     @Tag("sweep")
     void everyOperationOfManyScriptsMayBeTheLast() {
-        for (long script = 100; script < 600; script++) {
+        long offset = Long.getLong("raft.seed-offset", 0);
+        for (long script = offset + 100; script < offset + 600; script++) {
             cutEverywhere(script % 4 == 0 ? -script : script, 6);
         }
     }

@@ -181,7 +181,8 @@ class SnapshotPowerCutTest {
     @Test
     @Tag("sweep")
     void everyOperationOfManyScriptsMayBeTheLast() {
-        for (long script = 100; script < 500; script++) {
+        long offset = Long.getLong("raft.seed-offset", 0);
+        for (long script = offset + 100; script < offset + 500; script++) {
             cutEverywhere(script, 5);
         }
     }

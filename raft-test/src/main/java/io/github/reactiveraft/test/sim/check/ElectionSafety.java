@@ -17,4 +17,8 @@ public final class ElectionSafety {
         Violation.unless(
                 known == null || known.equals(node), RULE, () -> known + " and " + node + " both lead term " + term);
     }
+
+    boolean hasHadLeader() {
+        return !leaders.isEmpty();
+    }
 }

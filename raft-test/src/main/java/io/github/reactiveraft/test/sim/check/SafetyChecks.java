@@ -79,6 +79,11 @@ public final class SafetyChecks {
         return membership;
     }
 
+    /** Whether any node has won an election yet. */
+    public boolean hasHadLeader() {
+        return electionSafety.hasHadLeader();
+    }
+
     /** Whether a node is no member, as far as is known. */
     public boolean isOutside(NodeId node) {
         return !membership.equals(Membership.NONE) && !membership.hasMember(node);

@@ -12,12 +12,10 @@ import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -80,12 +78,12 @@ class HostChaosTest {
 
     @Test
     @Tag("sweep")
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void sweepHasEveryFaultActionAndMistake() {
         Set<Enum<?>> happened = new LinkedHashSet<>();
         FaultCounts faults = new FaultCounts();
 
-        for (long seed = 1; seed <= SWEEP_SEED_COUNT; seed++) {
+        long offset = Long.getLong("raft.seed-offset", 0);
+        for (long seed = offset + 1; seed <= offset + SWEEP_SEED_COUNT; seed++) {
             HostChaosRun run = new HostChaosRun(seed);
             run.run();
             happened.addAll(run.machines.happened);

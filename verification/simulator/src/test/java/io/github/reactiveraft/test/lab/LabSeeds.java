@@ -12,6 +12,7 @@ final class LabSeeds {
     private LabSeeds() {}
 
     static LongStream all() {
-        return LongStream.range(0, Long.getLong("lab.seeds", 4)).map(seed -> seed + Long.getLong("lab.from", 21));
+        return LongStream.range(0, Long.getLong("lab.seeds", 4))
+                .map(seed -> seed + Long.getLong("lab.from", 21 + Long.getLong("raft.seed-offset", 0)));
     }
 }

@@ -90,7 +90,10 @@ class LabSweepTest {
     @Test
     @Tag("sweep")
     void everyScenarioHoldsOverManySeeds() {
-        LabSweep sweep = LabSweep.ofAll().withSeeds(Long.getLong("lab.from", 1), Integer.getInteger("lab.seeds", 100));
+        LabSweep sweep = LabSweep.ofAll()
+                .withSeeds(
+                        Long.getLong("lab.from", 1 + Long.getLong("raft.seed-offset", 0)),
+                        Integer.getInteger("lab.seeds", 100));
 
         List<LabTally> tallies = sweep.run(2, outcome -> {});
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ServiceMistakesTest {
 
     static LongStream manySeeds() {
-        return LongStream.rangeClosed(2, 300);
+        return LongStream.rangeClosed(2, 300).map(seed -> seed + Long.getLong("raft.seed-offset", 0));
     }
 
     @ParameterizedTest(name = "seed {0}")
