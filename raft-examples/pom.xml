@@ -127,6 +127,7 @@
                                 <exclude>io/github/reactiveraft/examples/**/*App$*.class</exclude>
                                 <exclude>io/github/reactiveraft/examples/**/*Command.class</exclude>
                                 <exclude>io/github/reactiveraft/examples/**/*Command$*.class</exclude>
+                                <exclude>io/github/reactiveraft/examples/readme/TallyNode.class</exclude>
                             </excludes>
                         </configuration>
                     </execution>

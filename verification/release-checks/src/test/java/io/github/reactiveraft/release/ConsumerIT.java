@@ -2,11 +2,14 @@ package io.github.reactiveraft.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.reactiveraft.examples.readme.TallyNode;
 import io.github.reactiveraft.processes.ChildProcess;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -44,8 +47,20 @@ class ConsumerIT {
                 .map(Path::toString)
                 .anyMatch(jar -> jar.matches(".*native-epoll.*linux-x86_64.jar"))
                 .anyMatch(jar -> jar.matches(".*native-epoll.*linux-aarch_64.jar"));
+        nodeAddsUpTo(5, consumer);
+        nodeAddsUpTo(10, consumer);
         runsOnTheModulePath(consumer);
         testKitReachesTheModulesFromTheClassPath(consumer);
+    }
+
+    /** Runs the node in the project's directory, and kills it. */
+    private void nodeAddsUpTo(int total, ConsumerProject consumer) throws IOException {
+        List<String> command = new ArrayList<>(List.of("sh", "-c", "cd \"$0\" && exec \"$@\"", project.toString()));
+        command.addAll(
+                ChildProcess.java("256m", List.of("-cp", consumer.path(consumer.jars()), TallyNode.class.getName())));
+        try (ChildProcess node = ChildProcess.start(project.resolve("total-" + total), command)) {
+            assertThat(node.awaitLine("Added")).isEqualTo("Added 5. The total is " + total);
+        }
     }
 
     /** Maven runs the tests of a module like this. */
