@@ -24,8 +24,9 @@ public interface ApplyContext<R> {
      *
      * <p>It starts with the wall clock of the first leader and then runs at the speed of a monotonic clock, also when
      * the leader changes. If it differs from the leader's wall clock, it approaches that by at most 5 ms a second, so a
-     * lease of a minute keeps its length even if wall clocks jump. After a stop of all members, the first leader adds
-     * the time of the stop by its wall clock.
+     * lease of a minute keeps its length even if wall clocks jump. After a stop of all members, it continues from their
+     * wall clocks, if those are later than the last entry. If the clocks differ by more than a minute, it takes the
+     * latest time that a majority has reached.
      */
     Instant timestamp();
 

@@ -31,7 +31,8 @@ import io.github.reactiveraft.core.protocol.Event.VoteReceived;
 import java.util.List;
 
 /**
- * The Raft protocol for one node of a consensus group, and the only mutable object of this package. Not thread-safe.
+ * The Raft protocol for one node of a consensus group. It owns the mutable state of this package, which only a step
+ * changes. Not thread-safe.
  *
  * <p>It starts as a follower in epoch 1, without an {@link Effect.EnterRole}.
  */

@@ -1,7 +1,7 @@
 /**
  * The pure protocol: every decision that could lose or fork committed data if it were wrong. It takes events and
  * returns effects, without threads, clocks, I/O or randomness. {@link io.github.reactiveraft.core.protocol.RaftCore} is
- * the only mutable object. Public for this module and the test kit; not an API.
+ * the entry point. Public for this module and the test kit; not an API.
  */
 @NullMarked
 package io.github.reactiveraft.core.protocol;
