@@ -103,17 +103,6 @@ record Mutant(String name, SortedMap<String, String> labels, List<SourceChange> 
         return classes.isEmpty() ? List.of() : List.of(classes.split("[,\\s]+", -1));
     }
 
-    /** The simulations run little of these state machines, so they search only if no test is named. */
-    boolean isOfLibraryMachine() {
-        return !killedBy().isEmpty()
-                && changes.stream().allMatch(change -> change.path().matches("raft-(recipes|tables)/.*"));
-    }
-
-    /** The simulations of a single group would search for these in vain. */
-    boolean isOfHosts() {
-        return killedBy().stream().anyMatch(test -> test.contains(".Host") || test.contains(".host."));
-    }
-
     /** The changed files as they would be, by their path in the project. */
     SortedMap<String, String> mutated() {
         SortedMap<String, String> sources = new TreeMap<>();

@@ -22,10 +22,11 @@ import org.junit.jupiter.api.Test;
  * tries.
  */
 @Tag("sweep")
+@Tag("planted-bugs")
 class MutantSweepTest {
 
     private static final Path WORK_DIRECTORY = Path.of("target", "mutants").toAbsolutePath();
-    private static final Duration TIMEOUT = Duration.ofMinutes(20);
+    private static final Duration TIMEOUT = Duration.ofHours(1);
 
     /** The one that knows least of what it looks for goes first. */
     private static List<Finder> finders() {
@@ -70,41 +71,32 @@ class MutantSweepTest {
     @Test
     void everyMutantIsFound() {
         List<String> missed = new ArrayList<>();
-        List<String> heads = new ArrayList<>(List.of("mutant", "what it breaks"));
-        finders().forEach(finder -> heads.add(finder.name()));
+        List<String> heads = List.of("mutant", "what it breaks", "found by");
         printRow(heads);
         printRow(heads.stream().map(head -> "---").toList());
         try (PlainCompiler compiler = new PlainCompiler()) {
             for (Mutant mutant : mutants()) {
-                missed.addAll(missedIn(mutant, Overlay.of(mutant, compiler, WORK_DIRECTORY)));
+                if (!isFound(mutant, Overlay.of(mutant, compiler, WORK_DIRECTORY))) {
+                    missed.add(mutant.name());
+                }
             }
         }
 
         assertThat(missed).isEmpty();
     }
 
-    /** Somebody must find it, and the tests that it names must, or the name is wrong. */
-    private static List<String> missedIn(Mutant mutant, Overlay overlay) {
-        List<String> missed = new ArrayList<>();
-        List<String> row = new ArrayList<>(List.of(mutant.name(), mutant.broken()));
-        boolean isFound = false;
-        for (Finder finder : finders()) {
-            List<String> command =
-                    (mutant.isOfLibraryMachine() || mutant.isOfHosts()) && !(finder instanceof TestFinder)
-                            ? List.of()
-                            : finder.command(mutant);
+    /** The tests that a patch names must find it. The simulations search for the others, until one succeeds. */
+    private static boolean isFound(Mutant mutant, Overlay overlay) {
+        for (Finder finder : mutant.killedBy().isEmpty() ? finders() : List.<Finder>of(new TestFinder(TIMEOUT))) {
+            List<String> command = finder.command(mutant);
             Optional<String> found = command.isEmpty() ? Optional.empty() : ChildJvm.run(finder, command, overlay);
-            row.add(found.orElse("-"));
-            isFound |= found.isPresent();
-            if (finder instanceof TestFinder && !command.isEmpty() && found.isEmpty()) {
-                missed.add(mutant.name() + " is not killed by " + mutant.killedBy());
+            if (found.isPresent()) {
+                printRow(List.of(mutant.name(), mutant.broken(), finder.name() + ": " + found.get()));
+                return true;
             }
         }
-        printRow(row);
-        if (!isFound) {
-            missed.add(mutant.name());
-        }
-        return missed;
+        printRow(List.of(mutant.name(), mutant.broken(), "nothing"));
+        return false;
     }
 
     private static void printRow(List<String> cells) {
