@@ -4,6 +4,9 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -11,6 +14,7 @@ permissions:
 jobs:
   verify:
     name: JDK ${{ matrix.java }}
+    if: github.event_name != 'schedule'
     runs-on: ubuntu-latest
     # scripts/ci-machine installs the browser and the other programs of the tests from Debian's packages.
     container:
@@ -40,3 +44,34 @@ jobs:
       # The cache is in $HOME, which in a container is not the directory that Java takes for the user's home.
       - run: mkdir -p "$HOME/.m2" && ln -s "$HOME/.m2" /root/.m2
       - run: .ci/run
+
+  sweep:
+    name: Nightly ${{ matrix.job }}
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    container:
+      image: debian:12
+      options: --init --shm-size=1g
+    timeout-minutes: 300
+    strategy:
+      fail-fast: false
+      matrix:
+        job: [simulations, processes, planted-bugs, simulator]
+    steps:
+      - name: Install Git
+        run: |
+          apt-get update -qq
+          apt-get install -y -qq --no-install-recommends ca-certificates git
+          git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: mkdir -p "$HOME/.m2" && ln -s "$HOME/.m2" /root/.m2
+      - run: scripts/ci-machine
+      - run: .ci/nightly ${{ matrix.job }}
