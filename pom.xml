@@ -48,6 +48,7 @@
 
     <properties>
         <maven.compiler.release>17</maven.compiler.release>
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
@@ -88,6 +89,7 @@
         <lint>all,-processing,-classfile,-serial${lint.jdk}${lint.module}</lint>
         <lint.jdk/>
         <lint.module/>
+        <doclint.checks>all,-missing</doclint.checks>
 
         <!-- Options of Error Prone that only some modules need. -->
         <errorprone.options/>
@@ -96,6 +98,11 @@
         <!-- The excluded and the included tags of a test run; the sweep profile swaps them. -->
         <test.excluded.groups>sweep</test.excluded.groups>
         <test.groups/>
+        <!-- The same for Surefire alone. The profiles fast and slow divide its tests between them. -->
+        <unit.excluded.groups>${test.excluded.groups}</unit.excluded.groups>
+        <unit.groups>${test.groups}</unit.groups>
+        <!-- The tests that scripts/test leaves out. In the modules that it does not build, this matches all. -->
+        <slow.groups>slow</slow.groups>
         <test.timeout>3 m</test.timeout>
         <!-- The number of JVMs that run a module's tests. With several, Maven's own JVM finds the tests, so .mvn/jvm.config keeps BlockHound out of it. -->
         <test.forks>1</test.forks>
@@ -523,7 +530,6 @@
                 <version>3.16.0</version>
                 <configuration>
                     <parameters>true</parameters>
-                    <failOnWarning>true</failOnWarning>
                     <showWarnings>true</showWarnings>
                     <annotationProcessorPaths>
                         <path>
@@ -539,7 +545,7 @@
                     </annotationProcessorPaths>
                     <compilerArgs>
                         <arg>-Xlint:${lint}</arg>
-                        <arg>-Xdoclint:all,-missing</arg>
+                        <arg>-Xdoclint:${doclint.checks}</arg>
                         <!-- Otherwise each "+" generates code at its first use, which may be during a fail-over. -->
                         <arg>-XDstringConcat=inline</arg>
                         <arg>-XDcompilePolicy=simple</arg>
@@ -564,8 +570,8 @@
                 <configuration>
                     <argLine>-Xms768m -Xmx768m -XX:+UseSerialGC ${test.jvm.arguments}</argLine>
                     <forkCount>${test.forks}</forkCount>
-                    <groups>${test.groups}</groups>
-                    <excludedGroups>${test.excluded.groups}</excludedGroups>
+                    <groups>${unit.groups}</groups>
+                    <excludedGroups>${unit.excluded.groups}</excludedGroups>
                     <systemPropertyVariables>
                         <logback.configurationFile>${maven.multiModuleProjectDirectory}/config/logback-test.xml</logback.configurationFile>
                     </systemPropertyVariables>
@@ -726,6 +732,7 @@
                 </property>
             </activation>
             <properties>
+                <doclint.checks>none</doclint.checks>
                 <errorprone>-Xdoclint:none</errorprone>
                 <release.phase>none</release.phase>
                 <forbiddenapis.skip>true</forbiddenapis.skip>
@@ -787,16 +794,36 @@
                 </plugins>
             </build>
         </profile>
-        <!-- Unit tests without the formatter and Error Prone, in a separate directory for the same reason: mvnw -Pno-lint test. -->
+        <!-- Unit tests without any linter, in a separate directory for the same reason: mvnw -Pno-lint test. -->
         <profile>
             <id>no-lint</id>
             <properties>
+                <doclint.checks>none</doclint.checks>
                 <errorprone>-Xdoclint:none</errorprone>
+                <lint>none</lint>
+                <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+                <enforcer.skip>true</enforcer.skip>
+                <forbiddenapis.skip>true</forbiddenapis.skip>
                 <spotless.check.skip>true</spotless.check.skip>
             </properties>
             <build>
                 <directory>${project.basedir}/target/no-lint</directory>
             </build>
+        </profile>
+        <!-- The tests of scripts/test. They cause warnings on purpose, so their output goes to the reports. -->
+        <profile>
+            <id>fast</id>
+            <properties>
+                <unit.excluded.groups>sweep | ${slow.groups}</unit.excluded.groups>
+                <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+            </properties>
+        </profile>
+        <!-- All checks and tests but those: mvnw -Pslow verify. -->
+        <profile>
+            <id>slow</id>
+            <properties>
+                <unit.groups>${slow.groups}</unit.groups>
+            </properties>
         </profile>
 
         <!-- Failsafe does not read skipTests. -->

@@ -15,6 +15,7 @@
 
     <properties>
         <module.name>io.github.reactiveraft.release</module.name>
+        <slow.groups>any() | none()</slow.groups>
     </properties>
 
     <dependencies>

@@ -16,6 +16,7 @@
     <properties>
         <module.name>io.github.reactiveraft.system</module.name>
         <test.forks>2</test.forks>
+        <slow.groups>any() | none()</slow.groups>
     </properties>
 
     <dependencies>

@@ -15,6 +15,7 @@
 
     <properties>
         <module.name>io.github.reactiveraft.benchmarks.probe</module.name>
+        <slow.groups>any() | none()</slow.groups>
     </properties>
 
     <dependencies>

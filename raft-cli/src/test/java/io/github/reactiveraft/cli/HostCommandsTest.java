@@ -23,6 +23,7 @@ import reactor.core.scheduler.Schedulers;
 
 /** The procedures of docs/operate/hosts.md, with hosts on real sockets. */
 @Timeout(120)
+@Tag("slow")
 class HostCommandsTest extends HostFixture {
 
     @Test

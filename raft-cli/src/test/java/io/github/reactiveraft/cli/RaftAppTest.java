@@ -22,11 +22,13 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Flux;
 
 /** n1 has founded a cluster, on a real socket and disk. */
+@Tag("slow")
 class RaftAppTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

@@ -18,6 +18,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import reactor.core.Disposable;
@@ -25,6 +26,7 @@ import reactor.core.publisher.Mono;
 
 /** The command line and a service in shards. */
 @Timeout(120)
+@Tag("slow")
 class ShardCommandsTest extends HostFixture {
 
     record Add(String account, long amount) implements Command<Long> {}

@@ -19,12 +19,14 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Where a host keeps the rows of its groups. */
+@Tag("slow")
 class HostStoreTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

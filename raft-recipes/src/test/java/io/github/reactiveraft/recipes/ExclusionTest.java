@@ -30,6 +30,7 @@ import reactor.test.StepVerifier;
  * Applications compete while members crash, pause and are cut off, messages get lost, and the applications themselves
  * pause or are cut off for longer than their sessions last.
  */
+@Tag("slow")
 class ExclusionTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);

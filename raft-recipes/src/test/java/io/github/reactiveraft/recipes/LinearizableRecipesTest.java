@@ -30,6 +30,7 @@ import reactor.test.StepVerifier;
  * Each recipe beside a sequential model of it, over crashes, partitions and pauses. {@link ExclusionTest} covers
  * expiry.
  */
+@Tag("slow")
 class LinearizableRecipesTest {
 
     private static final String NOTHING = RecipeHistory.NOTHING;

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The simulator's runs with operators' mistakes, with applications that compete for a lock and set expiring keys. */
+@Tag("slow")
 class OperatorMistakesTest {
 
     static LongStream fewSeeds() {

@@ -26,6 +26,7 @@ import reactor.test.StepVerifier;
 
 /** Clients of a cluster that takes commands one after the other, and too slowly. */
 @ExtendWith(RaftClusterExtension.class)
+@Tag("slow")
 class OverloadTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Flux;
@@ -29,6 +30,7 @@ import reactor.test.StepVerifier;
  * Members and clients of release 0.2 beside today's. The simulation compares the results and digests of all members.
  */
 @SuppressWarnings("NullAway.Init") // Each test sets the fields first.
+@Tag("slow")
 class UpgradeTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

@@ -7,8 +7,10 @@ import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.micrometer.RaftObservations;
 import io.github.reactiveraft.recipes.Recipes;
 import io.micrometer.core.instrument.MeterRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ActuatorTest extends ApplicationFixture {
 
     private static final String READINESS = "/actuator/health/readiness";

@@ -18,15 +18,18 @@ import io.github.reactiveraft.recipes.Recipes;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+@Tag("slow")
 class BeansTest extends ApplicationFixture {
 
     record NodeUser(RaftNode<Long, String, Long> node) {}
@@ -157,9 +160,14 @@ class BeansTest extends ApplicationFixture {
     }
 
     @Test
-    void everyPropertyIsInTheMetadataAndTheManual() throws IOException {
+    void everyPropertyIsInTheMetadataAndTheManual() throws IOException, URISyntaxException {
+        Path classes = Path.of(RaftProperties.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
         JsonNode metadata =
-                JsonMapper.shared().readTree(Path.of("target/classes/META-INF/spring-configuration-metadata.json"));
+                JsonMapper.shared().readTree(classes.resolve("META-INF/spring-configuration-metadata.json"));
         String settings = Files.readString(Path.of("../docs/reference/settings.md"));
         // The rows of the settings of a node have their names without the prefix.
         String manual = Files.readString(Path.of("../docs/develop/spring.md"))

@@ -21,6 +21,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 /** An application keeps its data while it grows from one process to hosts. */
+@Tag("slow")
 class GrowthTest extends ApplicationFixture {
 
     /** Keeps an application away from the default port, which something else on this machine may have. */

@@ -20,6 +20,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import reactor.test.StepVerifier;
 
+@Tag("slow")
 class HostingTest extends ApplicationFixture {
 
     static final String HOSTING = " raft.hosting.enabled=true raft.warm-up=false";

@@ -17,6 +17,7 @@ import java.security.Principal;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -37,6 +38,7 @@ import reactor.core.publisher.Mono;
 /** Each route adds to the count of an item, and answers with that count. */
 @Timeout(300)
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class IdempotencyKeyTest extends ApplicationFixture {
 
     private static final String RANDOM = "8e03978e-40d5-43e8-bc93-6894a57f9324";

@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 
 /** In a process of its own, as only that shows what a missing jar or the end of {@code main} does. */
+@Tag("slow")
 class PlainProcessTest extends ApplicationFixture {
 
     private static final String OPTIONAL =

@@ -8,6 +8,7 @@ import io.github.reactiveraft.recipes.Recipes;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.Table;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -16,6 +17,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class ServiceBeansTest extends ApplicationFixture {
 
     record ServiceUser(ServiceClient client) {}

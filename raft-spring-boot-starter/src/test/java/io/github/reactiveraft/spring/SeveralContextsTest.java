@@ -8,11 +8,13 @@ import io.github.reactiveraft.recipes.Lease;
 import io.github.reactiveraft.recipes.RecipeMessage;
 import io.github.reactiveraft.recipes.Recipes;
 import jakarta.annotation.PreDestroy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 /** Parents, children and successors in one JVM. */
+@Tag("slow")
 class SeveralContextsTest extends ApplicationFixture {
 
     /** The management port has a context of its own, a child of the application's. */

@@ -15,12 +15,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.test.StepVerifier;
 
 /** What operators do to hosts, one thing at a time. */
+@Tag("slow")
 class HostOperationsTest {
     private static final GroupSpec A = GroupSpec.of("a", "sum");
     private static final NodeId H3 = NodeId.of("h3");

@@ -18,11 +18,13 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 
 /** Learners, preferred leaders, and groups that grow with their cluster. */
+@Tag("slow")
 class HostRolesTest {
 
     private static final GroupSpec A = GroupSpec.of("a", "sum");

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import reactor.test.StepVerifier;
 
 /** What the loss and the return of a host cost its idle groups. */
+@Tag("slow")
 class IdleGroupsTest {
 
     private static final GroupSpec A = GroupSpec.of("a", "sum");

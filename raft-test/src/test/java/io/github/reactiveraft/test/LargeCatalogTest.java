@@ -32,6 +32,7 @@ import reactor.test.StepVerifier;
  * With 900 groups in the catalog, an idle and healthy host reports only every four seconds. The tests of reports run
  * twice, two seconds apart, so that such a regular report cannot be in time for both.
  */
+@Tag("slow")
 class LargeCatalogTest {
     private static final RaftTiming TIMING = RaftTiming.defaults();
 

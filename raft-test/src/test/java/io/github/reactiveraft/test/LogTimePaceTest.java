@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.within;
 import io.github.reactiveraft.api.ApplyContext;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.test.StepVerifier;
 
 /** What {@link ApplyContext#timestamp} does where the wall clocks of all members differ, by up to an hour. */
+@Tag("slow")
 class LogTimePaceTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -20,6 +21,7 @@ import reactor.core.scheduler.Schedulers;
 
 /** Real processes, in a session of their own. Each script prints the ids of those that the test looks at. */
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 class ChildCommandTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

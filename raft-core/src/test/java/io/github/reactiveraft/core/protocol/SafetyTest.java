@@ -9,6 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("Figure 3: the properties that hold whatever messages, disks and timers do")
+@Tag("slow")
 class SafetyTest {
 
     private static final int TICK_COUNT = 8_000;

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Flux;
@@ -27,6 +28,7 @@ import reactor.core.scheduler.Schedulers;
 import reactor.util.retry.Retry;
 
 /** Three nodes in one virtual machine, each on two threads and in a directory of its own, with different batchBytes. */
+@Tag("slow")
 class ThreeNodesSnapshotTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

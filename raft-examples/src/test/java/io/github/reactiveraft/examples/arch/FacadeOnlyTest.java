@@ -8,6 +8,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.github.reactiveraft.api.StateMachine;
@@ -17,6 +18,7 @@ import io.github.reactiveraft.api.StateMachine;
  * behind it: they do for operators what no application has to.
  */
 @AnalyzeClasses(packages = FacadeOnlyTest.EXAMPLES, importOptions = DoNotIncludeTests.class)
+@ArchTag("slow")
 class FacadeOnlyTest {
 
     static final String EXAMPLES = "io.github.reactiveraft.examples";

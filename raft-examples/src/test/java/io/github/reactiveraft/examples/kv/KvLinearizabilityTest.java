@@ -14,10 +14,12 @@ import io.github.reactiveraft.test.history.Operation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import reactor.core.publisher.Flux;
 import reactor.test.StepVerifier;
 
 /** Whatever happens to the nodes, the answers are those of one store. */
+@Tag("slow")
 class KvLinearizabilityTest {
 
     private static final int CLIENT_COUNT = 4;

@@ -101,7 +101,7 @@ class ReadmeTest {
 
     @Test
     void continuousIntegrationRunsTheReadmesTestCommand() throws IOException {
-        String command = "./mvnw -B -ntp verify";
+        String command = "scripts/test";
 
         assertThat(Files.readString(README)).contains("\n" + command + "\n");
         assertThat(Files.readAllLines(Path.of("..", ".ci", "run"))).anyMatch(line -> line.endsWith(command));

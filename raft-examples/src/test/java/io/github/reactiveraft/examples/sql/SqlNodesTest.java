@@ -26,6 +26,7 @@ import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
 /** Real nodes, with files and TCP. */
+@Tag("slow")
 class SqlNodesTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,7 @@ import reactor.core.scheduler.Schedulers;
 
 /** Nodes in this process, with real sockets and files. Old and new clusters have the same names and addresses. */
 @ExtendWith(Quiet.class)
+@Tag("slow")
 class RestoredClusterTest {
 
     private static final String[] THREE = {"n1", "n2", "n3"};

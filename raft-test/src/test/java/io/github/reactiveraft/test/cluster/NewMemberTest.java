@@ -11,11 +11,13 @@ import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftTransport;
 import java.util.Objects;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
 @DisplayName("thesis §4: a node that nobody knew becomes a member, and moves")
+@Tag("slow")
 class NewMemberTest {
 
     private static String address(RaftNode<?, ?, ?> node) {

@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.Role;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -13,6 +14,7 @@ import reactor.test.StepVerifier;
 import reactor.util.retry.Retry;
 
 /** A member that lost its disk and keeps its name has forgotten votes and entries that others count on. */
+@Tag("slow")
 class WipedMemberTest {
 
     @Test

@@ -13,11 +13,13 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 
 /** The contract holds for a good machine, and every rule of it was seen to catch a bad one. */
+@Tag("slow")
 class StateMachineContractTest {
 
     /** As a user does it; JUnit runs it. */

@@ -23,11 +23,13 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** An inspection says what a start would do, whatever was done to the disk, and does nothing to it. */
 @ExtendWith(Quiet.class)
+@Tag("slow")
 class InspectionTest {
 
     /** With {@code -Ddamage.step=1} three times as many bytes are damaged. */

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * returned for is there afterwards; of the call that was cut short, a prefix of its writes.
  */
 @ExtendWith(Quiet.class)
+@Tag("slow")
 class PowerCutTest {
 
     private static final int CALL_COUNT = 14;

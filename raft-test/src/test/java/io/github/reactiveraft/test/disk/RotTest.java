@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * that took the proof behind it: rot there leaves the same bytes as a write that was cut off, and that must be dropped.
  */
 @ExtendWith(Quiet.class)
+@Tag("slow")
 class RotTest {
 
     private static final int STEP = Integer.getInteger("damage.step", 3);

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * force with all that belongs to it, or not at all; and nothing superfluous is left.
  */
 @ExtendWith(Quiet.class)
+@Tag("slow")
 class SnapshotPowerCutTest {
 
     private static final EntryId BEYOND = new EntryId(5, 60);

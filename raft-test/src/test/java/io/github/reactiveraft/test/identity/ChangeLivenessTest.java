@@ -8,6 +8,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.test.disk.Quiet;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import reactor.core.publisher.Flux;
 
 /** Changes of the members end, and leave a cluster that serves. */
 @ExtendWith(Quiet.class)
+@Tag("slow")
 class ChangeLivenessTest {
     private final Hosts hosts = new Hosts(1);
     private final Host n1 = hosts.host("n1");

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The hard state has room for about 40 of these names. */
 @ExtendWith(Quiet.class)
+@Tag("slow")
 class ManyMembersTest {
     private static final String[] VOTERS = {"n1", "n2", "n3"};
     private static final List<String> OTHERS =

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import reactor.core.publisher.Mono;
 
 /** The leader knows the others by host names, while they advertise the addresses that they listen on. */
 @ExtendWith(Quiet.class)
+@Tag("slow")
 class MovedMemberTest {
     private final Hosts hosts = new Hosts(1);
     private final Host n1 = hosts.host("n1");

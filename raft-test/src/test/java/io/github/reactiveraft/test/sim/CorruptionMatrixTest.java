@@ -26,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * is ever lost in silence, nor brought back: the checks of every simulated cluster see to that.
  */
 @ExtendWith(Quiet.class)
+@Tag("slow")
 class CorruptionMatrixTest {
 
     private static final int MEMBERS = 3;

@@ -10,10 +10,12 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Production nodes under everything that the network can do to them: they stay right, and recover when it ends. */
+@Tag("slow")
 class DisturbedClusterTest {
 
     private static final Duration SECOND = Duration.ofSeconds(1);

@@ -35,6 +35,7 @@ import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
 /** Transfers between shards arrive exactly once, and a backup has each of them exactly once. */
+@Tag("slow")
 class MoneyBetweenShardsTest {
 
     private static final Duration SECOND = Duration.ofSeconds(1);

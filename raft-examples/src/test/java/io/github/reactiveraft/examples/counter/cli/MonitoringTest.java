@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Flux;
@@ -39,6 +40,7 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The counter's probes and meters, and the files in deploy/monitoring. */
+@Tag("slow")
 class MonitoringTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

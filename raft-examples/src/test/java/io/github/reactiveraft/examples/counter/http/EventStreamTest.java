@@ -10,9 +10,11 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
 
+@Tag("slow")
 class EventStreamTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);

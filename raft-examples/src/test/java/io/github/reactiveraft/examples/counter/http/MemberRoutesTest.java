@@ -12,6 +12,7 @@ import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.Role;
 import java.net.http.HttpResponse;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
+@Tag("slow")
 class MemberRoutesTest extends RoutesFixture {
 
     private static final NodeId N4 = NodeId.of("n4");

@@ -14,6 +14,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
@@ -26,6 +27,7 @@ import reactor.util.retry.RetryBackoffSpec;
 
 /** How code behaves inside its package: no hidden state, no lost subscription, no time of its own. */
 @AnalyzeClasses(packages = PackagesTest.PROJECT, importOptions = DoNotIncludeTests.class)
+@ArchTag("slow")
 class HabitsTest {
 
     /** Those that own their subscriptions and end them; a subscription made elsewhere outlives its role. */

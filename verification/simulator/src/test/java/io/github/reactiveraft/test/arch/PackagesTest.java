@@ -11,6 +11,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
@@ -19,6 +20,7 @@ import com.tngtech.archunit.lang.ArchRule;
  * transport have never heard of each other.
  */
 @AnalyzeClasses(packages = PackagesTest.PROJECT, importOptions = DoNotIncludeTests.class)
+@ArchTag("slow")
 class PackagesTest {
 
     static final String PROJECT = "io.github.reactiveraft";

@@ -23,9 +23,11 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The sizes and habits that no other tool of the gate holds. */
+@Tag("slow")
 class TidyTest {
 
     private static final int FILE_LINES = 400;

@@ -10,12 +10,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One seed, one run: to the last message, in this virtual machine and in any other. */
 @ExtendWith(Quiet.class)
+@Tag("slow")
 class ChaosDeterminismTest {
 
     private static final long FIRST = 1;

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A slice of the chaos sweep, so that a build notices at once what the sweep would find first. */
 @ExtendWith(Quiet.class)
+@Tag("slow")
 class ChaosSliceTest {
 
     private static final Duration DURATION = Duration.ofSeconds(30);

@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Many runs are the same runs, however many there are at a time, and none of them goes missing. */
 @ExtendWith(Quiet.class)
+@Tag("slow")
 class ChaosSweepTest {
 
     private static final List<CrashPoints.Point> POINTS = List.of(

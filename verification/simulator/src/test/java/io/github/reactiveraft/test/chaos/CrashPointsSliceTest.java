@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.test.disk.Quiet;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A slice of all crash points, so that a build notices at once what the sweep of all of them would find first. */
 @ExtendWith(Quiet.class)
+@Tag("slow")
 class CrashPointsSliceTest {
 
     private static final int STRIDE = 24;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.test.disk.Quiet;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Some of the sweep's seeds with deploys, for a shorter time. */
 @ExtendWith(Quiet.class)
+@Tag("slow")
 class DeployRunTest {
 
     private static ChaosReport run(long seed) {

@@ -26,6 +26,7 @@ import reactor.test.StepVerifier;
  * events.
  */
 @ExtendWith(Quiet.class)
+@Tag("slow")
 class HostChaosTest {
     private static final int SWEEP_SEED_COUNT = 100;
 

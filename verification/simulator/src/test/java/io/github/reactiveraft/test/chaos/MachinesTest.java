@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Whoever operates the members knows why one of them is down, and never spoils more data than can be spared. */
 @ExtendWith(Quiet.class)
+@Tag("slow")
 class MachinesTest {
 
     private static final int THREE_SEED = 2;

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** When the nemesis is done, nothing of what it did is left. */
 @ExtendWith(Quiet.class)
+@Tag("slow")
 class NemesisTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

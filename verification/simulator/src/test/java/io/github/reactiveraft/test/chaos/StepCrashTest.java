@@ -10,11 +10,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** One step of a script is its last for the member that takes it; all steps before it are as they were. */
 @ExtendWith(Quiet.class)
+@Tag("slow")
 class StepCrashTest {
 
     private static final CrashScript SCRIPT = CrashScript.all().stream()

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.reactivestreams.Publisher;
@@ -23,6 +24,7 @@ import reactor.core.publisher.Mono;
 
 /** A watcher sees what is committed, one command after the other, whoever tells it, and notices everything else. */
 @ExtendWith(Quiet.class)
+@Tag("slow")
 class WatcherTest {
 
     private static final String DOES_NOT_FOLLOW = "which does not follow command";

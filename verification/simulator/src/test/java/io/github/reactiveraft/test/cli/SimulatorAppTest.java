@@ -2,11 +2,13 @@ package io.github.reactiveraft.test.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The simulator's command line, from its words to what the simulator itself answers. */
+@Tag("slow")
 class SimulatorAppTest {
 
     private static CommandLineRun execute(String... arguments) {

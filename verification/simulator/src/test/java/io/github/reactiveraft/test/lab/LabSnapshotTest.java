@@ -1,10 +1,12 @@
 package io.github.reactiveraft.test.lab;
 
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The lab's group D: snapshots. Each seed is a run of its own. */
+@Tag("slow")
 class LabSnapshotTest {
 
     static LongStream seeds() {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many runs at once: nothing gets lost, and nothing depends on how many threads they share. */
+@Tag("slow")
 class LabSweepTest {
 
     private static final LabScenario BROKEN = new LabScenario("broken", 1, true, lab -> {

@@ -7,10 +7,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every planted bug is still one, and what looks for bugs still finds the one that cannot be missed. */
+@Tag("slow")
 class MutantPatchesTest {
 
     private static final Pattern NAME = Pattern.compile("\\d{2,3}-[a-z0-9-]+");

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -36,6 +37,7 @@ import reactor.netty.tcp.TcpClient;
 import reactor.test.StepVerifier;
 
 /** Clients whose start is held up by something other than load. */
+@Tag("slow")
 class StartingClientsTest {
 
     private final ScriptedGateway gateway = new ScriptedGateway(7);

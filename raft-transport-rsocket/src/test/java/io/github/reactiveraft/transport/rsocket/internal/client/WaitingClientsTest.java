@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** When a client lets a busy node keep it waiting. The busy node is a socket that never answers. */
+@Tag("slow")
 class WaitingClientsTest {
 
     private final ScriptedGateway gateway = new ScriptedGateway(7);

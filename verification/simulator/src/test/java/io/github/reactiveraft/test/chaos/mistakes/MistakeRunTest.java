@@ -6,6 +6,7 @@ import io.github.reactiveraft.test.chaos.SweepSeeds;
 import io.github.reactiveraft.test.disk.Quiet;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A slice of the seeds in which an operator makes mistakes. */
 @ExtendWith(Quiet.class)
+@Tag("slow")
 class MistakeRunTest {
 
     private static final long FIRST_SEED = 29;

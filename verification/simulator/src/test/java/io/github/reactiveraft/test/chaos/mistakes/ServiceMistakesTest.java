@@ -9,6 +9,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The runs with operators' mistakes, with a service of typed commands as the application. */
+@Tag("slow")
 class ServiceMistakesTest {
 
     static LongStream manySeeds() {
