@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ import reactor.core.scheduler.Scheduler;
 public final class CommandSession {
 
     private final Mono<OpenSession> opened;
-    private final Supplier<Pauses> pauses;
+    private final Retries retries;
     private final Duration timeout;
     private final Scheduler timers;
     /** Ends the commands that are sent again, in their order; each leaves when it has its answer. */
@@ -44,7 +45,7 @@ public final class CommandSession {
      * @param timers measures the timeout
      */
     public CommandSession(Mono<Long> opening, Supplier<Pauses> pauses, Duration timeout, Scheduler timers) {
-        this.pauses = pauses;
+        this.retries = new Retries(pauses, timeout, () -> timers.now(TimeUnit.NANOSECONDS), CommandSession::mayPass);
         this.timeout = timeout;
         this.timers = timers;
         this.opened = opening.map(OpenSession::new)
@@ -148,17 +149,7 @@ public final class CommandSession {
         if (left.isZero()) {
             return Mono.error(first);
         }
-        Mono<R> asked = Mono.defer(() -> {
-                    // Longer and longer: whoever is slow because there is too much to do is not given more of it.
-                    Pauses own = pauses.get();
-                    return own.next()
-                            .then(sent.onErrorResume(CommandSession::mayPass, passing -> Mono.empty())
-                                    .repeatWhenEmpty(
-                                            Integer.MAX_VALUE,
-                                            rounds -> rounds.concatMap(
-                                                    round -> own.next().thenReturn(round))));
-                })
-                .timeout(left, timers);
+        Mono<R> asked = retries.after(first, sent, () -> left, Mono.never()).timeout(left, timers);
         return untilClosed(asked).onErrorMap(cause -> lost(first, cause));
     }
 

@@ -120,7 +120,7 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
         }
         ClientGateway gateway = gateways.apply(pin);
         CommandSession session =
-                new CommandSession(Mono.defer(gateway::openSession), () -> pauses(electionPause()), timeout, timers);
+                new CommandSession(Mono.defer(gateway::openSession), () -> pauses(ELECTION_PAUSE), timeout, timers);
         Attachment<C> next =
                 new Attachment<>(pin, gateway, session, new VersionGate<>(codecs, Mono.defer(admin::commandVersions)));
         latest = next;
@@ -137,13 +137,13 @@ public final class GatewayClient<C, Q, R> implements RaftClient<C, Q, R> {
     }
 
     /** Shorter for a client with a short timeout, which could not ask again otherwise. */
-    private Duration electionPause() {
+    private Duration limited(Duration pause) {
         Duration share = timeout.dividedBy(4);
-        return share.compareTo(ELECTION_PAUSE) < 0 ? share : ELECTION_PAUSE;
+        return share.isZero() || pause.compareTo(share) <= 0 ? pause : share;
     }
 
     private Pauses pauses(Duration first) {
-        return new Pauses(first, LAST_PAUSE, leadersOfAllClusters(), false, timers);
+        return new Pauses(limited(first), limited(LAST_PAUSE), leadersOfAllClusters(), false, timers);
     }
 
     private Flux<LeaderChange> leadersOfAllClusters() {

@@ -8,8 +8,8 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
 /**
- * The pauses between the attempts of one request: each is twice as long as the one before. News of a leader ends a
- * pause early, and the next one is short again. Used by one thread at a time.
+ * The pauses between attempts: each is twice as long as the one before. News of a leader ends a pause early, and the
+ * next one is short again. Used by one thread at a time.
  */
 public final class Pauses {
 
@@ -19,7 +19,6 @@ public final class Pauses {
     private final boolean isKnownLeaderNew;
     private final Scheduler timers;
     private Duration length;
-    private Duration waited = Duration.ZERO;
     private @Nullable LeaderChange latest;
     private boolean isNewLeader;
 
@@ -39,11 +38,6 @@ public final class Pauses {
         this.length = first;
     }
 
-    /** Whether all full pauses, with the next one, exceed this timeout. Pauses that ended early do not count. */
-    boolean exceed(Duration timeout) {
-        return waited.plus(length).compareTo(timeout) > 0;
-    }
-
     /** Whether the next pause may exceed the time left. */
     boolean isLongerThan(Duration left) {
         return length.compareTo(left) > 0;
@@ -52,12 +46,15 @@ public final class Pauses {
     /** Starts again with the first length. */
     void restart() {
         length = first;
-        waited = Duration.ZERO;
     }
 
-    /** The next pause. */
-    Mono<Void> next() {
-        return Mono.firstWithSignal(newLeader(), nextFull());
+    Scheduler timers() {
+        return timers;
+    }
+
+    /** The next pause. Emits whether news of a leader has ended it. */
+    Mono<Boolean> next() {
+        return Mono.firstWithSignal(newLeader().thenReturn(true), nextFull().thenReturn(false));
     }
 
     /** The next pause in full length, even if a leader is known. */
@@ -66,7 +63,6 @@ public final class Pauses {
             Duration pause = length;
             return Mono.delay(pause, timers)
                     .doOnNext(over -> {
-                        waited = waited.plus(pause);
                         Duration twice = pause.multipliedBy(2);
                         length = twice.compareTo(longest) < 0 ? twice : longest;
                     })

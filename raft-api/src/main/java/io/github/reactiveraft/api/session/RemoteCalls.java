@@ -146,7 +146,7 @@ final class RemoteCalls<C, Q, R> {
 
         @Override
         Mono<Bytes> resume(Throwable failure) {
-            return retries.after(failure, Mono.defer(this::firstAttempt), this::left, () -> {});
+            return retries.after(failure, Mono.defer(this::firstAttempt), this::left, Mono.never());
         }
 
         @Override
@@ -216,7 +216,7 @@ final class RemoteCalls<C, Q, R> {
                     : first.session()
                             .after(failure, sent.session(), sent.ticket(), ticket -> send(first, ticket), this::left);
             return outcome.onErrorResume(
-                    known -> retries.after(known, Mono.defer(this::inSession), this::left, submission::refused));
+                    known -> retries.after(known, Mono.defer(this::inSession), this::left, submission.withdrawal()));
         }
 
         @Override

@@ -2,7 +2,6 @@ package io.github.reactiveraft.api.session;
 
 import io.github.reactiveraft.api.RaftException;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -14,12 +13,14 @@ import reactor.core.publisher.Sinks.EmitFailureHandler;
 import reactor.util.retry.Retry;
 
 /**
- * Repeats requests that were definitely not executed and may succeed later, after longer and longer pauses, until
- * timeout ends. Used by nodes and by clients in other processes. For any thread.
+ * Repeats requests that were definitely not executed and may succeed later, until their timeout ends. In between, they
+ * wait in {@link ParkedCalls}. Used by nodes and by clients in other processes. For any thread.
  */
 public final class Retries {
 
     private final Supplier<Pauses> pauses;
+    private final ParkedCalls calls;
+    private final ParkedCalls streams;
     private final Duration timeout;
     private final LongSupplier nanos;
     private final Predicate<Throwable> mayPass;
@@ -27,13 +28,15 @@ public final class Retries {
     private final Sinks.One<Supplier<RaftException>> closing = Sinks.one();
 
     /**
-     * @param pauses creates the pauses of one request
+     * @param pauses creates the pauses of one outage
      * @param timeout for one request, attempts and pauses together
      * @param nanos a monotonic clock
      * @param mayPass whether a request may succeed after this failure, which says that nothing was done
      */
     public Retries(Supplier<Pauses> pauses, Duration timeout, LongSupplier nanos, Predicate<Throwable> mayPass) {
         this.pauses = pauses;
+        this.calls = new ParkedCalls(pauses, false);
+        this.streams = new ParkedCalls(pauses, true);
         this.timeout = timeout;
         this.nanos = nanos;
         this.mayPass = mayPass;
@@ -47,15 +50,42 @@ public final class Retries {
      * @param end called once, at the end
      */
     public <T> Mono<T> work(Function<Supplier<Duration>, Mono<T>> work, Runnable pausing, Runnable end) {
+        return workUnless(work, Mono.<Void>never().doFirst(pausing), end);
+    }
+
+    /**
+     * Like {@link #work}, for a request that can be withdrawn.
+     *
+     * @param withdrawn subscribed to during each pause; if it completes, the request ends with its last failure
+     */
+    public <T> Mono<T> workUnless(Function<Supplier<Duration>, Mono<T>> work, Mono<Void> withdrawn, Runnable end) {
         long begunAt = now();
         Supplier<Duration> left = () -> left(begunAt);
         Mono<T> attempt = work.apply(left);
-        return new ResumeOnceMono<>(attempt, failure -> after(failure, attempt, left, pausing), end);
+        return new ResumeOnceMono<>(attempt, failure -> after(failure, attempt, left, withdrawn), end);
     }
 
     /** Continues a request whose first attempt has failed. */
-    <T> Mono<T> after(Throwable failure, Mono<T> attempt, Supplier<Duration> left, Runnable pausing) {
-        return mayPass.test(failure) ? again(attempt, failure, left, pausing) : Mono.error(failure);
+    public <T> Mono<T> after(Throwable first, Mono<T> attempt) {
+        long begunAt = now();
+        return after(first, attempt, () -> left(begunAt), Mono.never());
+    }
+
+    <T> Mono<T> after(Throwable first, Mono<T> attempt, Supplier<Duration> left, Mono<Void> withdrawn) {
+        if (!mayPass.test(first)) {
+            return Mono.error(first);
+        }
+        return Mono.defer(() -> {
+            Wait wait = new Wait(calls);
+            Retry again = Retry.from(
+                    failures -> failures.concatMap(last -> wait.pause(last.failure(), left.get(), withdrawn)));
+            return wait.pause(first, left.get(), withdrawn)
+                    .flatMap(over -> attempt.retryWhen(again))
+                    .doOnSuccess(result -> wait.end(result != null))
+                    .doOnError(failure ->
+                            wait.end(!mayPass.test(failure) && !(failure instanceof RaftException.OutcomeUnknown)))
+                    .doOnCancel(() -> wait.end(false));
+        });
     }
 
     /** The time at which a request begins, for {@link #left}. */
@@ -69,43 +99,73 @@ public final class Retries {
         return left.isNegative() ? Duration.ZERO : left;
     }
 
-    /** Continues after the first failure, which counts as the first of these attempts. */
-    private <T> Mono<T> again(Mono<T> attempt, Throwable first, Supplier<Duration> left, Runnable pausing) {
-        AtomicBoolean isBegun = new AtomicBoolean();
-        return Mono.defer(() -> isBegun.getAndSet(true) ? attempt : Mono.error(first))
-                .retryWhen(whileItMayPass(left, pausing));
-    }
-
     /** For a stream without an end: only the time waited since its last signal counts. */
     Retry whileItMayPass() {
-        return whileItMayPass(() -> timeout, () -> {});
-    }
-
-    /** Retries until the timeout; a signal from the source resets the pauses. */
-    private Retry whileItMayPass(Supplier<Duration> left, Runnable pausing) {
         return Retry.from(failures -> Flux.defer(() -> {
-            Pauses own = pauses.get();
+            Wait wait = new Wait(streams);
             return failures.concatMap(last -> {
-                if (last.totalRetriesInARow() == 0) {
-                    own.restart();
-                }
-                return pause(own, left, last.failure(), pausing).thenReturn(last);
-            });
+                        if (last.totalRetriesInARow() == 0) {
+                            wait.end(false);
+                        }
+                        return wait.pause(last.failure(), timeout.minusNanos(wait.waitedNanos), Mono.never());
+                    })
+                    .doFinally(signal -> wait.end(false));
         }));
-    }
-
-    private Mono<Void> pause(Pauses own, Supplier<Duration> left, Throwable failure, Runnable pausing) {
-        if (!mayPass.test(failure) || own.exceed(timeout) || own.isLongerThan(left.get())) {
-            return Mono.error(failure);
-        }
-        pausing.run();
-        // An overloaded node gets the full pause.
-        Mono<Void> pause = failure instanceof RaftException.Overloaded ? own.nextFull() : own.next();
-        return Mono.firstWithSignal(closing.asMono().flatMap(cause -> Mono.error(cause.get())), pause);
     }
 
     /** Fails all requests that wait for another attempt, now or later. Attempts under way are not affected. */
     public void close(Supplier<RaftException> cause) {
         closing.emitValue(cause, EmitFailureHandler.FAIL_FAST);
+        calls.close(cause);
+        streams.close(cause);
+    }
+
+    /** The pauses of one request, one after the other. */
+    private final class Wait {
+
+        private final ParkedCalls queue;
+        private final Pauses own = pauses.get();
+
+        /** Its place in the queue; 0 if it has none. */
+        private volatile long place;
+
+        private long waitedNanos;
+
+        Wait(ParkedCalls queue) {
+            this.queue = queue;
+        }
+
+        /** Emits when the next attempt is due. Fails with the given failure if there is to be none. */
+        Mono<Boolean> pause(Throwable failure, Duration left, Mono<Void> withdrawn) {
+            if (!mayPass.test(failure) || own.isLongerThan(left)) {
+                return Mono.error(failure);
+            }
+            long begunAt = now();
+            Mono<Void> givenUp = Mono.firstWithSignal(withdrawn, Mono.delay(left, own.timers()))
+                    .then(Mono.error(failure));
+            return Mono.firstWithSignal(givenUp, failure instanceof RaftException.Overloaded ? backOff() : park())
+                    .doOnSuccess(over -> waitedNanos += now() - begunAt)
+                    .thenReturn(true);
+        }
+
+        /** An overloaded group serves, so a probe would soon succeed, and bring all calls back at once. */
+        private Mono<Void> backOff() {
+            return Mono.firstWithSignal(closing.asMono().flatMap(cause -> Mono.error(cause.get())), own.nextFull());
+        }
+
+        private Mono<Void> park() {
+            if (place == 0) {
+                place = queue.enter();
+            }
+            return queue.park(place);
+        }
+
+        /** A later pause begins a new wait. */
+        void end(boolean isAnswered) {
+            queue.leave(place, isAnswered);
+            place = 0;
+            waitedNanos = 0;
+            own.restart();
+        }
     }
 }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscription;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.MonoSink;
 import reactor.core.publisher.Operators;
 import reactor.util.context.Context;
 
@@ -36,6 +37,7 @@ public final class Submission<R> {
 
     private Stage stage = Stage.WAITING;
     private boolean isOver;
+    private @Nullable MonoSink<Void> withdrawal;
     private @Nullable R result;
     private @Nullable Throwable failure;
 
@@ -70,6 +72,27 @@ public final class Submission<R> {
     public synchronized void refused() {
         if (stage == Stage.TAKEN) {
             stage = waiters.isEmpty() ? Stage.VOID : Stage.WAITING;
+        }
+    }
+
+    /** Calls {@link #refused} when it is subscribed to, and completes if the command is then withdrawn. */
+    public Mono<Void> withdrawal() {
+        return Mono.create(sink -> {
+            synchronized (this) {
+                refused();
+                withdrawal = sink;
+            }
+            tellWithdrawal();
+        });
+    }
+
+    private void tellWithdrawal() {
+        MonoSink<Void> sink;
+        synchronized (this) {
+            sink = stage == Stage.VOID ? withdrawal : null;
+        }
+        if (sink != null) {
+            sink.success();
         }
     }
 
@@ -221,6 +244,7 @@ public final class Submission<R> {
                 isTold = true;
             }
             submission.remove(this);
+            submission.tellWithdrawal();
         }
 
         /** Signals the outcome once, if it is known and was requested. */

@@ -52,7 +52,7 @@ class PausesTest {
         leaders.tryEmitNext(NOBODY);
         assertTakes(pauses.next(), 10);
 
-        StepVerifier.create(pauses.next())
+        StepVerifier.create(pauses.next().then())
                 .expectSubscription()
                 .then(() -> leaders.tryEmitNext(SOMEBODY))
                 .verifyComplete();
@@ -93,7 +93,7 @@ class PausesTest {
         leaders.tryEmitNext(SOMEBODY);
         assertTakes(pauses.next(), 10);
 
-        StepVerifier.create(pauses.next())
+        StepVerifier.create(pauses.next().then())
                 .expectSubscription()
                 .then(() -> leaders.tryEmitNext(SOMEBODY))
                 .verifyComplete();
@@ -112,22 +112,7 @@ class PausesTest {
         assertTakes(pauses(Flux.error(new IllegalStateException("gone"))).next(), 10);
     }
 
-    @Test
-    void onlyFullPausesCountAgainstTimeout() {
-        leaders.tryEmitNext(NOBODY);
-        Duration timeout = FIRST.multipliedBy(3);
-
-        assertTakes(pauses.next(), 10);
-        leaders.tryEmitNext(SOMEBODY);
-        assertTakes(pauses.next(), 0);
-        assertTakes(pauses.next(), 10);
-        assertThat(pauses.exceed(timeout))
-                .as("20 of 30 ms are gone, and 20 are next")
-                .isTrue();
-        assertThat(pauses.exceed(timeout.plus(FIRST))).isFalse();
-    }
-
-    private void assertTakes(Mono<Void> pause, long millis) {
+    private void assertTakes(Mono<?> pause, long millis) {
         AtomicBoolean isOver = new AtomicBoolean();
         pause.subscribe(null, null, () -> isOver.set(true));
         for (long at = 0; at < millis; at++) {

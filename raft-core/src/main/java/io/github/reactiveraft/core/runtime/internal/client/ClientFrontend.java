@@ -162,11 +162,11 @@ public final class ClientFrontend<C, Q, R> {
         return Submission.once(submission -> {
             Bytes payload = payloads.encodeRequest(commandCodec, command.get());
             Runnable release = admit(payload);
-            return retries.work(
+            return retries.workUnless(
                     left -> settings.sessions().isExactlyOnce()
                             ? session.send(ticket -> send(ticket, payload, submission::taken), left)
                             : Mono.defer(() -> send(null, payload, submission::taken)),
-                    submission::refused,
+                    submission.withdrawal(),
                     release);
         });
     }

@@ -1,0 +1,219 @@
+package io.github.reactiveraft.api.session;
+
+import io.github.reactiveraft.api.RaftException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.MonoSink;
+
+/**
+ * The calls that wait for a group that does not serve. After each pause, only one of them is sent again, as a probe.
+ * All others follow when that gets an answer, or when there is a new leader. So an outage costs the same for one call
+ * as for thousands. The queue is bounded by the admission of the calls. For any thread.
+ */
+final class ParkedCalls {
+
+    /** So many calls go on in one task, because other groups share the thread. */
+    private static final int SLICE = 256;
+
+    private static final Duration SLICE_PAUSE = Duration.ofMillis(1);
+
+    /** For so many probes the oldest call is taken, so that calls keep their order through an election. */
+    private static final int ORDERED_PROBES = 6;
+
+    private final Supplier<Pauses> newPauses;
+    private final boolean areStreams;
+
+    // All guarded by this.
+    private final NavigableMap<Long, MonoSink<Void>> parked = new TreeMap<>();
+    private final Deque<MonoSink<Void>> released = new ArrayDeque<>();
+    private @Nullable Pauses pauses;
+    private Disposable.@Nullable Swap pause;
+    private @Nullable Supplier<RaftException> closed;
+    private long lastNumber;
+    private long probeCount;
+    private long turn;
+
+    /** The probes that have not failed yet. */
+    private final SortedSet<Long> probes = new TreeSet<>();
+
+    /** @param areStreams whether a probe may stay silent, so that it has succeeded if it lasts until the next one */
+    ParkedCalls(Supplier<Pauses> newPauses, boolean areStreams) {
+        this.newPauses = newPauses;
+        this.areStreams = areStreams;
+    }
+
+    /** The place of a call that has failed for the first time, which it keeps until it {@link #leave leaves}. */
+    synchronized long enter() {
+        if (parked.isEmpty()) {
+            pauses = null;
+            probeCount = 0;
+        }
+        return ++lastNumber;
+    }
+
+    /** Completes when the call is to be sent again. */
+    Mono<Void> park(long call) {
+        return Mono.create(sink -> {
+            Supplier<RaftException> cause;
+            synchronized (this) {
+                cause = closed;
+                probes.remove(call);
+                if (cause == null) {
+                    parked.put(call, sink);
+                }
+            }
+            if (cause != null) {
+                sink.error(cause.get());
+                return;
+            }
+            sink.onCancel(() -> remove(call));
+            updatePause();
+        });
+    }
+
+    private void remove(long call) {
+        synchronized (this) {
+            parked.remove(call);
+        }
+        updatePause();
+    }
+
+    /** A call has ended. If it was a probe and the group has answered it, all others go on. */
+    void leave(long call, boolean isAnswered) {
+        boolean wasProbe;
+        synchronized (this) {
+            wasProbe = probes.remove(call);
+        }
+        if (wasProbe && isAnswered) {
+            releaseAll();
+        }
+    }
+
+    /** A pause runs exactly while calls are parked. */
+    private void updatePause() {
+        Disposable.Swap ended;
+        Disposable.Swap begun;
+        Pauses current;
+        synchronized (this) {
+            if (parked.isEmpty() == (pause == null)) {
+                return;
+            }
+            ended = pause;
+            begun = ended == null ? Disposables.swap() : null;
+            pause = begun;
+            current = pauses();
+        }
+        if (begun != null) {
+            begun.update(
+                    current.next().subscribe(isNews -> onPauseEnded(begun, isNews), failure -> failAll(() -> failure)));
+        } else if (ended != null) {
+            ended.dispose();
+        }
+    }
+
+    private synchronized Pauses pauses() {
+        if (pauses == null) {
+            pauses = newPauses.get();
+        }
+        return pauses;
+    }
+
+    private void onPauseEnded(Disposable ended, boolean hasNewLeader) {
+        MonoSink<Void> probe = null;
+        synchronized (this) {
+            if (!ended.equals(pause)) {
+                return;
+            }
+            pause = null;
+            boolean isServing = hasNewLeader || (areStreams && !probes.isEmpty());
+            if (!isServing && !parked.isEmpty()) {
+                long chosen = nextProbe();
+                probes.add(chosen);
+                probe = parked.remove(chosen);
+            }
+        }
+        if (probe == null) {
+            releaseAll();
+        } else {
+            probe.success();
+            updatePause();
+        }
+    }
+
+    /**
+     * A call may fail for a reason of its own. It must hold up no other, so later the calls take turns with the newest.
+     */
+    private long nextProbe() {
+        if (++probeCount <= ORDERED_PROBES) {
+            return parked.firstKey();
+        }
+        if (probeCount % 2 == 1) {
+            return parked.lastKey();
+        }
+        turn = Objects.requireNonNullElse(parked.higherKey(turn), parked.firstKey());
+        return turn;
+    }
+
+    private void releaseAll() {
+        boolean isReleasing;
+        synchronized (this) {
+            isReleasing = !released.isEmpty();
+            released.addAll(parked.values());
+            parked.clear();
+            probes.clear();
+        }
+        updatePause();
+        if (!isReleasing) {
+            releaseSlice();
+        }
+    }
+
+    private void releaseSlice() {
+        List<MonoSink<Void>> slice = new ArrayList<>();
+        boolean hasMore;
+        synchronized (this) {
+            while (slice.size() < SLICE && !released.isEmpty()) {
+                slice.add(released.remove());
+            }
+            hasMore = !released.isEmpty();
+        }
+        slice.forEach(MonoSink::success);
+        if (hasMore) {
+            Mono.delay(SLICE_PAUSE, pauses().timers())
+                    .subscribe(due -> releaseSlice(), failure -> failAll(() -> failure));
+        }
+    }
+
+    /** Fails all calls that are parked, now or later. */
+    void close(Supplier<RaftException> cause) {
+        synchronized (this) {
+            closed = cause;
+        }
+        failAll(cause);
+    }
+
+    private void failAll(Supplier<? extends Throwable> cause) {
+        List<MonoSink<Void>> all;
+        synchronized (this) {
+            all = Stream.concat(released.stream(), parked.values().stream()).toList();
+            released.clear();
+            parked.clear();
+        }
+        updatePause();
+        all.forEach(call -> call.error(cause.get()));
+    }
+}
