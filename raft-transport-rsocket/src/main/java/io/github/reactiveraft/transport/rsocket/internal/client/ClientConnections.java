@@ -119,12 +119,14 @@ public final class ClientConnections {
         return link != null && link.failures() > 0;
     }
 
+    boolean isWorking(Endpoint node) {
+        PeerLink link = links.get(node);
+        return link != null && link.failures() < 0;
+    }
+
     /** The nodes to which a connection works. */
     List<Endpoint> working() {
-        return links.entrySet().stream()
-                .filter(link -> link.getValue().failures() < 0)
-                .map(Map.Entry::getKey)
-                .toList();
+        return links.keySet().stream().filter(this::isWorking).toList();
     }
 
     /** A host that is down is noticed as soon as without TLS. */

@@ -37,8 +37,12 @@ final class LeaderTracker implements CallRouter {
     /** How long a secondary may know no leader. */
     private static final Duration SECONDARY_TIMEOUT = Duration.ofSeconds(3);
 
+    /** How long requests wait for a new leader to answer at all, while another member could forward them. */
+    private static final Duration FIRST_ANSWER_TIMEOUT = Duration.ofSeconds(2);
+
     private final KnownMembers members;
     private final Function<Endpoint, Flux<LeaderReport>> reports;
+    private final Predicate<Endpoint> isConnected;
     private final Scheduler timers;
     private final Sinks.Many<LeaderChange> leaders = Sinks.many().replay().latest();
     /** The member that gets the requests has changed: true if it failed, false if there is another leader. */
@@ -78,6 +82,8 @@ final class LeaderTracker implements CallRouter {
         private final Sinks.Empty<Void> replaced = Sinks.empty();
         private final AtomicBoolean hasFailed = new AtomicBoolean();
 
+        private volatile boolean hasEverFailed;
+
         private Leader(NodeId node, Endpoint endpoint) {
             this.node = node;
             this.endpoint = endpoint;
@@ -91,9 +97,15 @@ final class LeaderTracker implements CallRouter {
     /**
      * @param seeds members to begin with, one or more
      * @param reports what a member reports, now and at every change; an error if it fails
+     * @param isConnected whether a connection to a member is open, and has brought an answer
      * @param timers of one thread
      */
-    LeaderTracker(List<Endpoint> seeds, Function<Endpoint, Flux<LeaderReport>> reports, Scheduler timers) {
+    LeaderTracker(
+            List<Endpoint> seeds,
+            Function<Endpoint, Flux<LeaderReport>> reports,
+            Predicate<Endpoint> isConnected,
+            Scheduler timers) {
+        this.isConnected = isConnected;
         this.members = new KnownMembers(seeds);
         this.reports = reports;
         this.timers = timers;
@@ -118,7 +130,22 @@ final class LeaderTracker implements CallRouter {
         if (known == null) {
             return Target.of(seed(seedIndex.get()));
         }
+        if (known.hasEverFailed && !isConnected.test(known.endpoint)) {
+            return new Target(detour(known, seedIndex.get()), known.replaced.asMono());
+        }
         return new Target(known.isUsable() ? known.endpoint : seed(seedIndex.get()), known.replaced.asMono());
+    }
+
+    /**
+     * The member that forwards requests while the connection to the leader stays broken. Others may name a leader that
+     * this client can never reach, so only the listener waits for that connection.
+     */
+    private Endpoint detour(Leader known, int from) {
+        return IntStream.range(from, from + members.candidates().size())
+                .mapToObj(this::seed)
+                .filter(one -> !one.equals(known.endpoint))
+                .findFirst()
+                .orElse(known.endpoint);
     }
 
     private Endpoint seed(int number) {
@@ -130,11 +157,13 @@ final class LeaderTracker implements CallRouter {
     @Override
     public void reportFailure(Endpoint target) {
         int now = seedIndex.get();
-        if (target.equals(seed(now))) {
-            seedIndex.compareAndSet(now, now + 1);
-        }
         Leader known = leader;
-        if (known != null && target.equals(known.endpoint) && known.hasFailed.compareAndSet(false, true)) {
+        boolean isLeader = known != null && target.equals(known.endpoint);
+        if (target.equals(seed(now)) || (!isLeader && target.equals(target().endpoint()))) {
+            seedIndex.compareAndSet(now, members.candidates().indexOf(target) + 1);
+        }
+        if (known != null && isLeader && known.hasFailed.compareAndSet(false, true)) {
+            known.hasEverFailed = true;
             // The members that are listened to report nothing more until there is another leader.
             signalChange(true);
         }
@@ -178,11 +207,30 @@ final class LeaderTracker implements CallRouter {
             boolean canWait = known == null && leader != null && isSecondaryHeard;
             Flux<LeaderReport> told = canWait ? afterPause(member) : reportsOf(member);
             return listenUntil(
-                    told.takeUntil(LeaderTracker::hasNoLeader).doOnComplete(() -> {
-                        primaryIndex++;
-                        reportFailure(member);
-                    }),
+                    told.takeUntilOther(leaveIfSilent(member).then(Mono.never()))
+                            .takeUntil(LeaderTracker::hasNoLeader)
+                            .doOnComplete(() -> {
+                                primaryIndex++;
+                                reportFailure(member);
+                            }),
                     hasFailed -> hasFailed || (usableLeader() != null && !member.equals(usableLeader())));
+        });
+    }
+
+    /** A proxy may accept a connection and carry nothing, and a new connection gets much time for its first answer. */
+    private Mono<?> leaveIfSilent(Endpoint member) {
+        return Mono.delay(FIRST_ANSWER_TIMEOUT, timers).doOnNext(waited -> {
+            Leader known = leader;
+            boolean isSilent = known != null && member.equals(known.endpoint) && !isConnected.test(member);
+            if (known != null
+                    && isSilent
+                    && !known.hasEverFailed
+                    && members.candidates().stream().anyMatch(isConnected)) {
+                Leader avoided = new Leader(known.node, member);
+                avoided.hasEverFailed = true;
+                leader = avoided;
+                known.replaced.tryEmitEmpty();
+            }
         });
     }
 

@@ -38,7 +38,8 @@ class LeaderTrackerTest {
     private final Map<String, Sinks.Many<LeaderReport>> members = new TreeMap<>();
     private final List<String> heardFrom = new ArrayList<>();
     private final List<LeaderChange> changes = new ArrayList<>();
-    private final LeaderTracker tracker = new LeaderTracker(List.of(ONE, TWO, THREE), this::listenTo, timers);
+    private final LeaderTracker tracker =
+            new LeaderTracker(List.of(ONE, TWO, THREE), this::listenTo, any -> true, timers);
     private Disposable listening = () -> {};
 
     private Flux<LeaderReport> listenTo(Endpoint member) {
@@ -109,6 +110,7 @@ class LeaderTrackerTest {
                             assertThat(requestCount.incrementAndGet()).isLessThan(100);
                             return listenTo(member);
                         },
+                        any -> true,
                         timers)
                 .listen()
                 .subscribe();
@@ -255,6 +257,7 @@ class LeaderTrackerTest {
                             : Flux.just(new LeaderReport(new LeaderChange(1, Optional.of(NodeId.of("one"))), ONE, null))
                                     .concatWith(Flux.never());
                 },
+                any -> true,
                 timers);
         Disposable subscription = other.listen().subscribe();
         advanceMillis(1_000);
@@ -333,6 +336,7 @@ class LeaderTrackerTest {
                     listenedTo.add(member);
                     return Flux.never();
                 },
+                any -> true,
                 timers);
         Disposable subscription = other.listen().subscribe();
 
@@ -375,6 +379,7 @@ class LeaderTrackerTest {
                     return Flux.just(new LeaderReport(new LeaderChange(1, Optional.of(NodeId.of("one"))), ONE, null))
                             .concatWith(Flux.never());
                 },
+                any -> true,
                 timers);
         Disposable subscription = other.listen().subscribe();
         other.reportFailure(ONE);
