@@ -229,7 +229,7 @@ public final class RaftServer<C, Q, R> {
         NodeParts parts = new NodeParts(
                 settings, transport, storage, schedulers.loop(), schedulers.io(), setup.time, random, setup.observer);
         Scheduler handlers =
-                setup.time instanceof SystemNodeTime ? HandlerThreads.shared() : HandlerThreads.within(parts.io());
+                setup.time instanceof SystemNodeTime ? HandlerThreads.shared() : HandlerThreads.within(parts);
         if (!(machine instanceof BlockingStateMachine)) {
             return start(
                     parts,

@@ -18,6 +18,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupHost;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.group.MachineThreads;
 import io.github.reactiveraft.core.runtime.internal.group.MachineUse;
+import io.github.reactiveraft.core.runtime.internal.group.OneWayPeers;
 import io.github.reactiveraft.core.runtime.internal.log.LogCache;
 import io.github.reactiveraft.core.runtime.internal.loop.Throttle;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
@@ -86,7 +87,8 @@ public final class Bench {
                 GroupHost.ALONE,
                 new MachineUse(),
                 Schedulers.immediate(),
-                new FailingTasks("n1", time));
+                new FailingTasks("n1", time),
+                new OneWayPeers());
     }
 
     public GroupStorage groupStorage() {

@@ -11,6 +11,7 @@ import io.github.reactiveraft.core.RaftServer;
 import io.github.reactiveraft.test.disk.Quiet;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +55,10 @@ class BootstrapTest {
 
         assertStayEmpty(n2, n3);
         assertThat(n1.isLeader()).isFalse();
-        assertThat(n2.node().diagnosis().cause()).isEqualTo(Cause.DATA_LOST);
+        assertThat(n1.node().diagnosis().sentence()).contains("recover by force");
+        // Before it loses its leadership, n1 may begin to re-add one of them.
+        assertThat(Stream.of(n2, n3).map(host -> host.node().diagnosis().cause()))
+                .contains(Cause.DATA_LOST);
         assertThatThrownBy(() -> n2.add(10)).isInstanceOf(RaftException.Unavailable.class);
     }
 

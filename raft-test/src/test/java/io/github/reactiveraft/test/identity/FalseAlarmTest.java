@@ -3,6 +3,7 @@ package io.github.reactiveraft.test.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.Diagnosis.Cause;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftSettings;
 import io.github.reactiveraft.test.disk.Quiet;
 import java.time.Duration;
@@ -77,7 +78,8 @@ class FalseAlarmTest {
                 n1.node().admin().changeMembers(n1.members().with("n3")).then().toFuture();
 
         n3.start();
-        hosts.await(() -> isEmpty || n3.membership().target() != null);
+        hosts.await(() -> isEmpty
+                || (n3.membership().target() != null && n3.membership().end().hasMember(NodeId.of("n3"))));
         hosts.forbid(Cause.REMOVED, Cause.DATA_OUTDATED);
         hosts.complete(Mono.fromFuture(change).then());
 

@@ -70,6 +70,8 @@ class CostBudgetTest {
             }
             assertThat(cluster.runUntil(() -> doneCount == commands, TIMEOUT)).isTrue();
         }
+        // The last sync of the slowest member belongs to these rounds.
+        cluster.advance(Duration.ofMillis(5));
     }
 
     private long[] counts() throws JMException {

@@ -14,6 +14,7 @@ import io.github.reactiveraft.core.host.internal.replica.HostedReplica;
 import io.github.reactiveraft.core.host.internal.replica.IdleBeat;
 import io.github.reactiveraft.core.host.internal.replica.IdleTracker;
 import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.internal.group.OneWayPeers;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -38,6 +39,7 @@ final class HostHeartbeats {
     private final HostParts parts;
     private final HostLoop loop;
     private final RunningReplicas replicas;
+    private final HostConnections connections;
     private final SortedMap<NodeId, Heard> heard = new TreeMap<>();
     private final List<LeaderPlanner.Transfer> transfers = new ArrayList<>();
     private final OutgoingBeats outgoing = new OutgoingBeats();
@@ -47,7 +49,8 @@ final class HostHeartbeats {
     private record Heard(long sentAt, long receivedAt, long reportNumber, HostReport report, IdleAnswers answers) {}
 
     /** @param firstNumber differs between two starts, so that no host takes an earlier report for the present one */
-    HostHeartbeats(HostParts parts, HostLoop loop, RunningReplicas replicas, long firstNumber) {
+    HostHeartbeats(HostParts parts, HostLoop loop, RunningReplicas replicas, OneWayPeers oneWay, long firstNumber) {
+        this.connections = new HostConnections(oneWay, parts.ticks(DOWN_TIMEOUTS));
         this.parts = parts;
         this.loop = loop;
         this.replicas = replicas;
@@ -141,11 +144,16 @@ final class HostHeartbeats {
                     IdleAnswers answers = heard.getOrDefault(host, known).answers();
                     HostReport report = Objects.requireNonNullElse(reply.report(), known.report());
                     heard.put(host, new Heard(sentAt, loop.tick(), reply.reportNumber(), report, answers));
+                    if (connections.onAnswer(host, loop.tick())) {
+                        // The idle leaders decide again when they are told an answer.
+                        answers.expire();
+                    }
                     answers.update(beats, reply.answers());
                 });
     }
 
     RaftResponse answer(NodeId host, HeartbeatCodec.Request request) {
+        connections.onRequest(host, loop.tick());
         List<IdleBeat.Answer> answers = new ArrayList<>(request.beats().size());
         for (IdleBeat beat : request.beats()) {
             IdleTracker idle = replicas.tracker(beat.group());
@@ -165,7 +173,12 @@ final class HostHeartbeats {
         if (replica != null
                 && replica.view().role() == Role.LEADER
                 && replica.view().term() == transfer.term()) {
-            loop.attempt("transfer " + replica.group(), replica.node().admin().transferLeadership(transfer.to()));
+            loop.attempt(
+                    "transfer " + replica.group(),
+                    Mono.just(transfer.to())
+                            .filterWhen(replica.node().control().roles().connections()::mayTakeOver)
+                            .filter(to -> replica.view().term() == transfer.term())
+                            .flatMap(replica.node().admin()::transferLeadership));
         }
     }
 }

@@ -33,6 +33,7 @@ import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.IoLane;
 import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.group.OneWayPeers;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -74,9 +75,10 @@ public final class HostRuntime implements RaftHost {
         catalogLoop = node.control().loop();
         loop = new HostLoop(parts, context.loop());
         budgets = new HostBudgets(parts.memoryBytes(), context.loop());
-        replicas = new Replicas(parts, loop, budgets, found.groups());
+        OneWayPeers oneWay = new OneWayPeers();
+        replicas = new Replicas(parts, loop, budgets, oneWay, found.groups());
         heartbeats = new HostHeartbeats(
-                parts, loop, replicas.running(), context.random().nextLong(1, Long.MAX_VALUE / 2));
+                parts, loop, replicas.running(), oneWay, context.random().nextLong(1, Long.MAX_VALUE / 2));
         sync = new CatalogSync(parts, loop, node, machine::catalog, found.recovered());
         adoption = new Adoption(parts, loop, replicas);
         readiness = new HostReadiness(parts, loop, node, sync, replicas);

@@ -10,6 +10,7 @@ import io.github.reactiveraft.core.host.internal.plan.HostReport;
 import io.github.reactiveraft.core.host.internal.replica.HostBudgets;
 import io.github.reactiveraft.core.host.internal.replica.HostedReplica;
 import io.github.reactiveraft.core.host.internal.replica.SerialScheduler;
+import io.github.reactiveraft.core.runtime.internal.group.OneWayPeers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -45,6 +46,7 @@ final class Replicas {
     private final HostParts parts;
     private final HostLoop loop;
     private final HostBudgets budgets;
+    private final OneWayPeers oneWay;
     private final SortedMap<String, ReplicaSlot> slots = new TreeMap<>();
     private final RunningReplicas running = new RunningReplicas();
 
@@ -61,10 +63,11 @@ final class Replicas {
     private boolean isRemoved;
     private int busyCount;
 
-    Replicas(HostParts parts, HostLoop loop, HostBudgets budgets, List<GroupId> onDisk) {
+    Replicas(HostParts parts, HostLoop loop, HostBudgets budgets, OneWayPeers oneWay, List<GroupId> onDisk) {
         this.parts = parts;
         this.loop = loop;
         this.budgets = budgets;
+        this.oneWay = oneWay;
         onDisk.forEach(this::found);
     }
 
@@ -203,6 +206,7 @@ final class Replicas {
                 SerialScheduler.loop(parts.loops(), parts.time()),
                 parts.transport(),
                 budgets,
+                oneWay,
                 parts.timing(),
                 parts.observers().apply(slot.id));
         boolean bootstraps = group.isBootstrapping() && group.target().contains(parts.self());

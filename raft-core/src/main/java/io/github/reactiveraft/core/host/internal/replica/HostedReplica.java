@@ -20,6 +20,7 @@ import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.runtime.StepObserver;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupHost;
+import io.github.reactiveraft.core.runtime.internal.group.OneWayPeers;
 import io.github.reactiveraft.core.runtime.internal.node.GroupControl;
 import java.time.Duration;
 import java.util.Optional;
@@ -43,6 +44,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
     private final IdleTracker idle;
     private final GroupTransport transport;
     private final HostBudgets budgets;
+    private final OneWayPeers oneWay;
     private final AtomicInteger backgroundTicks = new AtomicInteger();
 
     private volatile boolean isApplying;
@@ -57,12 +59,14 @@ public final class HostedReplica implements LocalReplica, GroupHost {
             SerialScheduler loop,
             HostTransport host,
             HostBudgets budgets,
+            OneWayPeers oneWay,
             RaftTiming timing,
             StepObserver observer) {
         this.group = entry.id();
         this.kind = entry.spec().kind();
         this.loop = loop;
         this.budgets = budgets;
+        this.oneWay = oneWay;
         this.pause = new ReplicaPause(loop, observer);
         this.idle = new IdleTracker(group.number(), loop, pause, timing);
         this.transport = new GroupTransport(host, group, loop);
@@ -135,6 +139,9 @@ public final class HostedReplica implements LocalReplica, GroupHost {
                     "its tasks do not run, because a state machine blocks or the host is overloaded: look at the threads raft-groups in a thread dump";
         } else if (!status.storage().isWritable()) {
             problem = "its disk is " + status.storage() + ": check the device and its free space";
+        } else if (status.leader().filter(oneWay::cannotCall).isPresent()) {
+            problem = "it cannot connect to its leader " + status.leader().orElseThrow()
+                    + ": check the firewall and that host's address";
         } else if (control()
                         .context()
                         .threads()
@@ -228,6 +235,11 @@ public final class HostedReplica implements LocalReplica, GroupHost {
     @Override
     public Duration silence(NodeId follower) {
         return idle.silence(follower);
+    }
+
+    @Override
+    public OneWayPeers oneWayPeers() {
+        return oneWay;
     }
 
     @Override

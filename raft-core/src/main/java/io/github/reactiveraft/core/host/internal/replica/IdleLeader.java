@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.host.internal.replica;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.internal.group.OneWayPeers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -71,8 +72,11 @@ final class IdleLeader {
         List<NodeId> followers = hostsThatSay(IdleBeat.Answer.SAME);
         boolean isAnyBehind = !hostsThatSay(IdleBeat.Answer.DIFFERENT).isEmpty();
         probeCount = isAnyBehind ? probeCount : 0;
+        // A leader that too few can call needs its timers to give way.
+        OneWayPeers oneWay = pause.node().control().context().oneWay();
         boolean hasQuorum = new Quorum(view.membership())
-                .isReached(voter -> voter.equals(view.self()) || followers.contains(voter));
+                .isReached(voter ->
+                        voter.equals(view.self()) || (followers.contains(voter) && !oneWay.cannotBeCalledBy(voter)));
         // The handover to a preferred leader needs the timers.
         boolean mayPause = hasQuorum
                 && (view.membership().isPreferred(view.self())

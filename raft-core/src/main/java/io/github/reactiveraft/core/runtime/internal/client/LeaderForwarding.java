@@ -11,6 +11,7 @@ import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded.Outcome;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.PeerException;
+import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.api.spi.RaftTransport;
 import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
@@ -20,11 +21,12 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Forwards requests to the leader. Waits for its answer as long as this node believes in that leader: the election
- * timer notices a leader that dies silently.
+ * Forwards requests to the leader. Waits for its answer as long as this node believes in that leader, and can call it:
+ * the election timer notices a leader that dies silently.
  */
 public final class LeaderForwarding {
 
@@ -113,14 +115,18 @@ public final class LeaderForwarding {
      * bring the handshake, and a refused request has changed nothing, so it is sent again.
      */
     private Mono<RaftResponse> send(NodeId leader, Forward request, long repeatsLeft) {
-        return Mono.defer(() -> transport.peer(leader).call(request))
+        return Mono.defer(() -> group.oneWay().cannotCall(leader)
+                        ? Mono.<PeerReply>error(noConnection(false))
+                        : transport.peer(leader).call(request))
                 .flatMap(reply -> repeatsLeft > 0 && ClusterBindingState.asksForHandshake(reply.response())
                         ? Mono.delay(group.timing().heartbeat(), group.loop())
                                 .then(send(leader, request, repeatsLeft - 1))
                         : Mono.just(reply.response()));
     }
 
-    /** Fails when this node no longer believes in the leader, or stops. In both cases the leader may go on. */
+    /**
+     * Fails when this node no longer believes in the leader, cannot call it any more, or stops. The leader may go on.
+     */
     private Mono<Bytes> abandoned(NodeId leader) {
         return publisher
                 .leaders()
@@ -128,9 +134,15 @@ public final class LeaderForwarding {
                 // The change may be older than this request, so look at the present status.
                 .filter(change -> !publisher.status().leader().equals(Optional.of(leader)))
                 .next()
-                .then(Mono.error(() -> new RaftException.OutcomeUnknown(
-                        leader + " no longer leads, as far as " + group.self() + " knows, and has not answered",
-                        null)));
+                .<Bytes>then(Mono.error(() -> new RaftException.OutcomeUnknown(
+                        leader + " no longer leads, as far as " + group.self() + " knows, and has not answered", null)))
+                .or(Flux.interval(group.timing().electionTimeoutMin(), group.loop())
+                        .any(tick -> group.oneWay().cannotCall(leader))
+                        .then(Mono.error(() -> noConnection(true))));
+    }
+
+    private PeerException noConnection(boolean isMaybeDelivered) {
+        return new PeerException(group.self() + " hears it, but cannot connect to it", isMaybeDelivered, null);
     }
 
     private static boolean isNoAnswer(Throwable failure) {

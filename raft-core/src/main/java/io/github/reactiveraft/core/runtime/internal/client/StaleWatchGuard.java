@@ -3,16 +3,19 @@ package io.github.reactiveraft.core.runtime.internal.client;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.RaftTiming;
+import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.session.TakeUntil;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Ends watches when this member no longer gets the log, because it has no leader or cannot write. A watcher cannot tell
- * that from a quiet cluster, and another member may have the changes. From any thread.
+ * Ends watches when this member no longer gets the log, because it has no leader or cannot write, or is stuck behind
+ * its leader. A watcher cannot tell that from a quiet cluster, and another member may have the changes. From any
+ * thread.
  */
 public final class StaleWatchGuard {
 
@@ -27,7 +30,8 @@ public final class StaleWatchGuard {
 
     private final StatusPublisher publisher;
 
-    public StaleWatchGuard(GroupContext group, StatusPublisher publisher) {
+    /** @param applyLag supplies how many entries the leader has committed that this member has not applied */
+    public StaleWatchGuard(GroupContext group, StatusPublisher publisher, LongSupplier applyLag) {
         this.publisher = publisher;
         this.isStale = publisher
                 .statuses()
@@ -35,11 +39,32 @@ public final class StaleWatchGuard {
                 .onErrorComplete()
                 .distinctUntilChanged(StaleWatchGuard::getsTheLog)
                 .switchMap(status -> getsTheLog(status)
-                        ? Mono.just(false)
+                        ? stuck(group, applyLag).startWith(false).distinctUntilChanged()
                         : Mono.delay(timeout(group.timing(), publisher.hasHadLeader()), group.loop())
                                 .thenReturn(true))
                 .concatWith(Mono.never())
                 .cache(1);
+    }
+
+    /**
+     * A follower stays behind if its state machine hangs, or if it needs a snapshot and cannot call the leader for it.
+     */
+    private Flux<Boolean> stuck(GroupContext group, LongSupplier applyLag) {
+        return Mono.delay(group.timing().electionTimeoutMax(), group.pausable().loop())
+                .map(due -> publisher.status())
+                .repeat()
+                .takeWhile(status -> !status.hasEnded())
+                .map(status -> applyLag.getAsLong() > 0 && hasObstacle(group, status) ? status.lastApplied() : -1)
+                .buffer(2, 1)
+                .map(indexes -> indexes.size() == 2
+                        && indexes.get(0) >= 0
+                        && indexes.get(0).equals(indexes.get(1)));
+    }
+
+    private static boolean hasObstacle(GroupContext group, RaftStatus status) {
+        return status.role() != Role.LEADER
+                && (group.isMachineStalled()
+                        || status.leader().filter(group.oneWay()::cannotCall).isPresent());
     }
 
     private static boolean getsTheLog(RaftStatus status) {
@@ -58,7 +83,8 @@ public final class StaleWatchGuard {
     }
 
     private static String reason(RaftStatus status) {
-        return status.node() + (status.storage().isWritable() ? " has no leader" : " cannot write its log")
+        String leader = status.leader().isPresent() ? " cannot catch up with its leader" : " has no leader";
+        return status.node() + (status.storage().isWritable() ? leader : " cannot write its log")
                 + ", so it gets no more changes: watch another member";
     }
 

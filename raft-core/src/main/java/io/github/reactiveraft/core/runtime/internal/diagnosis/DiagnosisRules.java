@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -42,7 +43,10 @@ final class DiagnosisRules {
         this.others = facts.members().stream()
                 .map(member -> PeerProblems.of(member, facts))
                 .filter(Objects::nonNull)
-                .sorted(Comparator.comparing(MemberProblem::cause))
+                // A problem with the leader comes first, because it keeps this node from serving.
+                .sorted(Comparator.comparing(
+                                (MemberProblem problem) -> !status.leader().equals(Optional.of(problem.member())))
+                        .thenComparing(MemberProblem::cause))
                 .toList();
         this.all = Stream.concat(own.stream(), others.stream()).toList();
     }
@@ -158,7 +162,9 @@ final class DiagnosisRules {
         }
         for (MemberFacts member : facts.members()) {
             Status known = member.contact().status();
-            if (known != null && known.role() == Role.LEADER && member.contact().isDenying()) {
+            if (known != null
+                    && known.role() == Role.LEADER
+                    && (member.contact().isDenying() || facts.isElectionOverdue())) {
                 return new Diagnosis(
                         Cause.ONE_WAY,
                         List.of(member.id()),

@@ -15,4 +15,19 @@ import org.jspecify.annotations.Nullable;
  * @param contact what the latest requests have shown
  */
 record MemberFacts(
-        NodeId id, String address, boolean wasMet, @Nullable Refused objection, PeerFacts contact) {}
+        NodeId id,
+        String address,
+        boolean wasMet,
+        @Nullable Refused objection,
+        PeerFacts contact,
+        Connection connection) {
+
+    /** What is known about the two connections between a leader and its follower. */
+    enum Connection {
+        NOT_BROKEN,
+        /** The member leads, and this node cannot call it. */
+        OUTGOING_BROKEN,
+        /** This node leads, and the member cannot call it. */
+        INCOMING_BROKEN
+    }
+}

@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.RaftRequest.GetStatus;
 import io.github.reactiveraft.api.model.RaftResponse.Refused;
 import io.github.reactiveraft.api.model.Sender;
@@ -169,7 +170,16 @@ public final class NodeDiagnosis {
         Refused objection = isAboutData && !peer.contact().wasUnrecognised() ? null : found;
         boolean wasMet =
                 view.incarnations().containsKey(peer.id()) || view.membership().dataOf(peer.id()) != 0;
-        return new MemberFacts(peer.id(), peer.address(), wasMet, objection, contact);
+        return new MemberFacts(peer.id(), peer.address(), wasMet, objection, contact, connection(peer.id(), view));
+    }
+
+    private MemberFacts.Connection connection(NodeId peer, RaftView view) {
+        if (view.role() == Role.LEADER && group.oneWay().cannotBeCalledBy(peer)) {
+            return MemberFacts.Connection.INCOMING_BROKEN;
+        }
+        return peer.equals(view.leader()) && group.oneWay().cannotCall(peer)
+                ? MemberFacts.Connection.OUTGOING_BROKEN
+                : MemberFacts.Connection.NOT_BROKEN;
     }
 
     /** Emits what was logged. Also asks members without a leader what keeps them from voting. */
@@ -178,11 +188,22 @@ public final class NodeDiagnosis {
                 .filter(beat -> !contacts.hasLeader(views.get()))
                 .doOnNext(beat -> noteDenials())
                 .flatMap(beat -> Flux.fromIterable(peers.get())
-                        .filter(peer -> peer.contact().isStatusNeeded())
+                        .filter(peer -> peer.contact().isStatusNeeded(waitsWithoutElection()))
                         .flatMap(
                                 peer -> peer.ask(new GetStatus(), group.timing().electionTimeoutMax()))
                         .then(Mono.<Diagnosis>empty())
                         .mergeWith(Mono.fromSupplier(this::report)));
+    }
+
+    /** A learner, or a voter that lets others go first, asks for no votes. So nothing else shows it who leads. */
+    private boolean waitsWithoutElection() {
+        RaftView view = views.get();
+        return view.role() == Role.FOLLOWER
+                && !view.isEmpty()
+                && view.membership().hasMember(group.self())
+                && contacts.leaderSilence()
+                                .compareTo(group.timing().electionTimeoutMax().multipliedBy(2))
+                        > 0;
     }
 
     /** An empty node starts no election in a cluster that exists, but still has to learn why no leader reaches it. */

@@ -43,7 +43,30 @@ final class PeerProblems {
     static @Nullable MemberProblem of(MemberFacts member, NodeFacts facts) {
         PeerProblems problems = new PeerProblems(member, facts.hasLeader());
         MemberProblem found = problems.find();
-        return found == null && !facts.hasLeader() ? problems.withoutVote(facts.isElectionOverdue()) : found;
+        if (found != null) {
+            return found;
+        }
+        return facts.hasLeader() ? problems.oneWay(facts) : problems.withoutVote(facts.isElectionOverdue());
+    }
+
+    private @Nullable MemberProblem oneWay(NodeFacts facts) {
+        return switch (member.connection()) {
+            case NOT_BROKEN -> null;
+            case OUTGOING_BROKEN -> notCallable("no answer");
+            case INCOMING_BROKEN ->
+                problem(
+                        Cause.ONE_WAY,
+                        "cannot connect to " + facts.status().node() + " at " + facts.address(),
+                        "open the way from %s to that port, or correct the address");
+        };
+    }
+
+    private MemberProblem notCallable(String why) {
+        return problem(
+                Cause.ONE_WAY,
+                why,
+                "sends requests, but cannot be reached there",
+                CORRECT_ADDRESS + ", or open the way to it");
     }
 
     private @Nullable MemberProblem find() {
@@ -142,12 +165,8 @@ final class PeerProblems {
             }
         }
         String why = failure == null ? "no answer" : DiagnosisPhrases.message(failure);
-        if (contact.isHeard()) {
-            return problem(
-                    Cause.ONE_WAY,
-                    why,
-                    "sends requests, but cannot be reached there",
-                    CORRECT_ADDRESS + ", or open the way to it");
+        if (contact.isHeard() || member.connection() == MemberFacts.Connection.OUTGOING_BROKEN) {
+            return notCallable(why);
         }
         return contact.isKnown() || member.wasMet()
                 ? problem(

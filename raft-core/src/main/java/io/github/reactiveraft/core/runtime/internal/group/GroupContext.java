@@ -25,6 +25,7 @@ import reactor.core.scheduler.Scheduler;
  * @param use keeps other nodes from the state machine
  * @param handlers where a leader executes commands; a task that is disposed may be interrupted, and may never end
  * @param failing what keeps failing in the background
+ * @param oneWay the peers with a connection in one direction only
  */
 public record GroupContext(
         RaftSettings settings,
@@ -37,10 +38,11 @@ public record GroupContext(
         GroupHost host,
         MachineUse use,
         Scheduler handlers,
-        FailingTasks failing) {
+        FailingTasks failing,
+        OneWayPeers oneWay) {
 
     public static GroupContext of(NodeParts parts, MachineThreads threads) {
-        return of(parts, threads, GroupHost.ALONE, new MachineUse(), HandlerThreads.within(parts.io()));
+        return of(parts, threads, GroupHost.ALONE, new MachineUse(), HandlerThreads.within(parts));
     }
 
     public static GroupContext of(
@@ -56,7 +58,8 @@ public record GroupContext(
                 host,
                 use,
                 handlers,
-                new FailingTasks(logName(parts.settings(), host), parts.time()));
+                new FailingTasks(logName(parts.settings(), host), parts.time()),
+                host.oneWayPeers());
     }
 
     /**
@@ -78,7 +81,7 @@ public record GroupContext(
 
     public GroupContext with(Scheduler otherLoop, NodeTime otherTime) {
         return new GroupContext(
-                settings, otherLoop, otherTime, random, observer, threads, files, host, use, handlers, failing);
+                settings, otherLoop, otherTime, random, observer, threads, files, host, use, handlers, failing, oneWay);
     }
 
     /** A new limit for waiting requests. On a host, the objects around a request count as 256 bytes of its memory. */
@@ -118,5 +121,13 @@ public record GroupContext(
     /** Whether the state machine would keep clients waiting for longer than an election takes; from any thread. */
     public boolean isMachineBehind() {
         return threads.delay().compareTo(timing().electionTimeoutMax()) > 0;
+    }
+
+    /**
+     * Whether committed commands have waited for the state machine three times as long as a write may wait for the
+     * disk.
+     */
+    public boolean isMachineStalled() {
+        return threads.commandDelay().compareTo(timing().diskStall().multipliedBy(3)) > 0;
     }
 }

@@ -47,6 +47,11 @@ public interface GroupHost {
         return Duration.ZERO;
     }
 
+    /** Called once. A host keeps this up to date for all its groups, and a group that is alone does so itself. */
+    default OneWayPeers oneWayPeers() {
+        return new OneWayPeers();
+    }
+
     /** The present limit for each of: waiting commands, the cached end of the log, and entries in flight to a peer. */
     default int bufferBytes() {
         return Integer.MAX_VALUE;

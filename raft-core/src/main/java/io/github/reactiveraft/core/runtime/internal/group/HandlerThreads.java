@@ -1,6 +1,10 @@
 package io.github.reactiveraft.core.runtime.internal.group;
 
+import io.github.reactiveraft.core.runtime.NodeParts;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import reactor.core.Disposable;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
@@ -23,8 +27,27 @@ public final class HandlerThreads {
         return SHARED;
     }
 
-    /** For a node in virtual time, which real threads would escape. Its tasks are never interrupted. */
-    public static Scheduler within(Scheduler io) {
-        return Schedulers.fromExecutor(io::schedule);
+    /**
+     * For a node in virtual time, which real threads would escape. Its tasks are never interrupted. They run on
+     * {@code io}, or on the loop if that hangs: a stalled disk holds up no real handler, and shows only at the next
+     * write.
+     */
+    public static Scheduler within(NodeParts node) {
+        long longestWait = node.settings().timing().electionTimeoutMax().toNanos();
+        return Schedulers.fromExecutor(task -> {
+            AtomicBoolean isBegun = new AtomicBoolean();
+            Runnable once = () -> {
+                if (!isBegun.getAndSet(true)) {
+                    task.run();
+                }
+            };
+            Disposable onLoop = node.loop().schedule(once, longestWait, TimeUnit.NANOSECONDS);
+            node.io().schedule(() -> {
+                if (!isBegun.get()) {
+                    onLoop.dispose();
+                    once.run();
+                }
+            });
+        });
     }
 }

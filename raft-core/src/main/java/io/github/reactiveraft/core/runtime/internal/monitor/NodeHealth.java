@@ -14,6 +14,7 @@ import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.StepObserver;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.group.OneWayPeers;
 import java.time.Duration;
 import java.util.List;
 
@@ -30,6 +31,7 @@ public final class NodeHealth implements StepObserver {
 
     private final NodeId self;
 
+    private final OneWayPeers oneWay;
     private final Duration timeout;
     private final LastQuorumContact contact;
     private final CatchUpCheck catchUp;
@@ -39,6 +41,7 @@ public final class NodeHealth implements StepObserver {
     public NodeHealth(GroupContext group, StepObserver next) {
         this.self = group.self();
 
+        this.oneWay = group.oneWay();
         this.timeout = group.timing().electionTimeoutMax();
         this.contact = new LastQuorumContact(group.time());
         this.catchUp = new CatchUpCheck(group);
@@ -71,7 +74,7 @@ public final class NodeHealth implements StepObserver {
         catchUp.applied(index, view);
     }
 
-    long applyLag() {
+    public long applyLag() {
         return catchUp.lag();
     }
 
@@ -110,7 +113,9 @@ public final class NodeHealth implements StepObserver {
                             ? self + " has had no sign of a majority lately: wait a moment"
                             : diagnosis.sentence());
         }
-        return withLeader(view, diagnosis);
+        return oneWay.cannotCall(view.leader())
+                ? live(Readiness.DEGRADED, diagnosis.sentence())
+                : withLeader(view, diagnosis);
     }
 
     /** Like {@link #conclude}, without the cost of finding a reason. */

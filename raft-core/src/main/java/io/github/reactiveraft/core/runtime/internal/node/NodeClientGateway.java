@@ -37,6 +37,7 @@ import io.github.reactiveraft.core.runtime.internal.monitor.NodeMeters;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -64,12 +65,13 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
             StatusPublisher publisher,
             GroupContext group,
             NodeMeters meters,
-            AdminParts admin) {
+            AdminParts admin,
+            LongSupplier applyLag) {
         this.machine = machine;
         this.frontend = frontend;
         this.watches = watches;
         this.publisher = publisher;
-        this.staleWatches = new StaleWatchGuard(group, publisher);
+        this.staleWatches = new StaleWatchGuard(group, publisher, applyLag);
         this.payloads = new PayloadCodec(group.settings().limits().entryBytes());
         this.memberships = admin.memberships.once();
         this.admin = admin;

@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.NodeMetrics;
 import io.github.reactiveraft.api.RaftAdmin;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.api.model.Recovered;
 import io.github.reactiveraft.api.model.SnapshotMeta;
 import io.github.reactiveraft.api.spi.PeerReply;
@@ -33,6 +34,7 @@ import io.github.reactiveraft.core.runtime.internal.member.UpgradeCommandSwitch;
 import io.github.reactiveraft.core.runtime.internal.monitor.ListenerMetrics;
 import io.github.reactiveraft.core.runtime.internal.monitor.NodeHealth;
 import io.github.reactiveraft.core.runtime.internal.monitor.NodeMeters;
+import io.github.reactiveraft.core.runtime.internal.peer.ConnectionCheck;
 import io.github.reactiveraft.core.runtime.internal.peer.LogRepair;
 import io.github.reactiveraft.core.runtime.internal.peer.MissingTailProbe;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
@@ -108,6 +110,7 @@ public final class NodeRuntime<C, Q, R> {
         roles = new RoleFlows(
                 group.pausable(),
                 peers,
+                new ConnectionCheck(group, peers, loop::view, this::isSound),
                 loop::view,
                 loop.views(),
                 loop.milestones(),
@@ -125,7 +128,8 @@ public final class NodeRuntime<C, Q, R> {
                 new UpgradeCommandSwitch<>(group, loop, peers, machine, frontend.proposals(), state.compaction::isDue);
 
         admin = new AdminParts(group, storage, transport, base, publisher, identity, members, roles, frontend, state);
-        clients = new NodeClientGateway<>(machine, frontend, state.watches, publisher, group, meters, admin);
+        clients = new NodeClientGateway<>(
+                machine, frontend, state.watches, publisher, group, meters, admin, health::applyLag);
         rpcs = new InboundRpcs(
                 loop,
                 publisher,
@@ -142,6 +146,7 @@ public final class NodeRuntime<C, Q, R> {
         return new RequestRouter(
                 loop,
                 roles.electionTimer(),
+                roles.connections(),
                 members.answers(),
                 upgrades,
                 admin.operators,
@@ -155,6 +160,10 @@ public final class NodeRuntime<C, Q, R> {
 
     private Mono<CommandVersions> versions() {
         return members.versionInForce();
+    }
+
+    private boolean isSound() {
+        return publisher.status().storage() == StorageHealth.OK && !group.isMachineBehind();
     }
 
     private EffectRunner effects() {
@@ -204,6 +213,7 @@ public final class NodeRuntime<C, Q, R> {
                 new LogRepair(group, storage, peers::members, loop::view, recovered.stranded()).found(), loop::emit);
         loop.follow(new MissingTailProbe(group, storage, peers::members, loop::view).answers(), loop::emit);
         loop.follow(roles.events(), this::onRoleEvent);
+        loop.follow(roles.connections().run(loop.milestones()), checked -> {});
         loop.follow(members.run(identity::offerId).flux(), never -> {});
         loop.follow(identity.events(), loop::emit);
         loop.follow(admin.diagnosis.reports(), report -> {});

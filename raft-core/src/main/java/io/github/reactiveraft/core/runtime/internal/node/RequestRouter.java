@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.runtime.internal.node;
 
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.PeerMessage;
@@ -20,6 +21,7 @@ import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.member.MembershipRequestHandler;
 import io.github.reactiveraft.core.runtime.internal.member.UpgradeCommandSwitch;
 import io.github.reactiveraft.core.runtime.internal.monitor.NodeMeters;
+import io.github.reactiveraft.core.runtime.internal.peer.ConnectionCheck;
 import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
 import io.github.reactiveraft.core.runtime.internal.peer.RepairEntrySource;
 import io.github.reactiveraft.core.runtime.internal.role.ElectionTimer;
@@ -31,6 +33,7 @@ import reactor.core.publisher.Mono;
 record RequestRouter(
         RaftLoop loop,
         ElectionTimer electionTimer,
+        ConnectionCheck connections,
         MembershipRequestHandler memberships,
         UpgradeCommandSwitch<?> upgrades,
         OperatorRequests operators,
@@ -64,10 +67,10 @@ record RequestRouter(
 
     @Override
     public Mono<RaftResponse> receive(Sender from, PeerMessage message) {
-        return LeaderForwarding.answer(Mono.defer(() -> answer(message)));
+        return LeaderForwarding.answer(Mono.defer(() -> answer(from.node(), message)));
     }
 
-    private Mono<Bytes> answer(PeerMessage message) {
+    private Mono<Bytes> answer(NodeId from, PeerMessage message) {
         MessageType type = MessageType.of(message);
         if (type == null) {
             throw new RaftException.Rejected(loop.view().self() + " does not know this question: upgrade it", null);
@@ -79,6 +82,9 @@ record RequestRouter(
             case VERSIONS_IN_FORCE -> memberships.versionsInForce();
             case UPGRADE_COMMAND -> Mono.fromSupplier(upgrades::offer);
             case CHECK_CHANGE -> memberships.check(message.payload());
+            case PING -> Mono.just(Bytes.empty());
+            case CALL_BACK -> connections.callBack(from);
+            case CAN_LEAD -> connections.answerCanLead(from, message.payload());
             case TRANSFER -> operators.answerTransfer(message.payload());
             case HANDSHAKE -> throw new IllegalArgumentException("A handshake is answered before any check");
         };

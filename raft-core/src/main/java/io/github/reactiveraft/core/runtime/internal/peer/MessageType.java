@@ -27,6 +27,12 @@ public enum MessageType {
     /** Asks any member for the upgrade command of its state machine. */
     UPGRADE_COMMAND(6),
 
+    /** Asks any member for an empty answer. */
+    PING(7),
+    /** Asks any member to ping the sender, and to tell whether that has worked. */
+    CALL_BACK(8),
+    /** Asks a voter whether it could lead a majority of the voters. */
+    CAN_LEAD(9),
     /** Asks the leader to hand over, perhaps to a member that the payload names. */
     TRANSFER('T');
 
@@ -42,6 +48,11 @@ public enum MessageType {
                 .filter(type -> type.code == message.type())
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Whether the receiver of a message calls other members before it answers. */
+    static boolean isAboutConnections(PeerMessage message) {
+        return message.type() == CALL_BACK.code || message.type() == CAN_LEAD.code;
     }
 
     public PeerMessage message() {

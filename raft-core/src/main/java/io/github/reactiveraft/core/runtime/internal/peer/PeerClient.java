@@ -167,6 +167,11 @@ public final class PeerClient implements RaftPeer {
 
     Mono<PeerReply> sendUnchecked(PeerMessage message) {
         RaftRequest asRequest = message.toRequest();
+        if (MessageType.isAboutConnections(message)) {
+            // These may take long on purpose, so they say nothing about how the peer is.
+            return Mono.defer(
+                    () -> transport.carriesMessages() ? transport.peer(id).send(message) : Mono.empty());
+        }
         Mono<PeerReply> sent = recorded(asRequest, () -> transport.peer(id).send(message));
         return Mono.defer(() -> OlderPeers.send(latestHandshake(), sent, callUnchecked(asRequest)));
     }

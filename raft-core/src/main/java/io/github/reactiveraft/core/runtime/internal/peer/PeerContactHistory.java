@@ -143,13 +143,14 @@ public final class PeerContactHistory {
     /**
      * Whether the peer's status would say more: why it denies its vote, or whether only its disk keeps it from
      * answering. Not if it was asked for lately.
+     *
+     * @param asksForNoVotes whether this node waits for a leader without an election of its own
      */
-    public boolean isStatusNeeded() {
+    public boolean isStatusNeeded(boolean asksForNoVotes) {
         long now = now();
         long halfTimeout = timing.electionTimeoutMin().toNanos() / 2;
         boolean isVoteMissing = deniedAt > 0 || (voteAwaitedSince > 0 && now - voteAwaitedSince >= halfTimeout);
-        return isVoteMissing
-                && isFresh(voteAskedAt, now)
+        return (asksForNoVotes || (isVoteMissing && isFresh(voteAskedAt, now)))
                 && (statusAskedAt == 0
                         || now - statusAskedAt >= timing.electionTimeoutMax().toNanos());
     }

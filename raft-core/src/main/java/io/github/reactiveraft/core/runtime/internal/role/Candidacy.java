@@ -19,6 +19,9 @@ public final class Candidacy {
 
     private static final int YIELDED_TIMEOUTS = 2;
 
+    /** Enough for the others to elect a leader, even if they split their votes. */
+    private static final int ABSTAINED_TIMEOUTS = 6;
+
     private final GroupContext group;
     private final Supplier<RaftView> views;
     private final DiskHealth disk;
@@ -28,12 +31,14 @@ public final class Candidacy {
     private long followedIn;
 
     private int yieldedCount;
+    private long abstainsUntil;
 
     Candidacy(GroupContext group, Supplier<RaftView> views, DiskHealth disk, ElectionTimer timer) {
         this.group = group;
         this.views = views;
         this.disk = disk;
         this.timer = timer;
+        this.abstainsUntil = group.time().nanos();
     }
 
     /**
@@ -47,6 +52,12 @@ public final class Candidacy {
         } else if (byLog > 0 || request.candidate().compareTo(group.self()) < 0) {
             betterCandidates.emitNext(request.candidate(), FAIL_FAST);
         }
+    }
+
+    /** This node gives up its leadership. It has the longest log, so it would otherwise win the next election. */
+    void abstain() {
+        abstainsUntil = group.time().nanos()
+                + ABSTAINED_TIMEOUTS * group.timing().electionTimeoutMax().toNanos();
     }
 
     void onRole(RaftView view) {
@@ -72,13 +83,18 @@ public final class Candidacy {
                 : event);
     }
 
-    /** A node whose state machine is behind lets the others go first, but not for ever: it may be the only choice. */
-    Flux<Event> unlessMachineLags(Flux<Event> events) {
+    /**
+     * A node that has given way, or whose state machine is behind, lets the others go first, but not for ever: it may
+     * be the only choice.
+     */
+    Flux<Event> unlessOthersGoFirst(Flux<Event> events) {
         return events.handle((event, sink) -> sink.next(event instanceof ElectionTimeout due ? yieldTurn(due) : event));
     }
 
     private Event yieldTurn(ElectionTimeout timeout) {
         yieldedCount = group.isMachineBehind() && yieldedCount < YIELDED_TIMEOUTS ? yieldedCount + 1 : 0;
-        return yieldedCount > 0 ? new ElectionTimeout(timeout.epoch(), false) : timeout;
+        return yieldedCount > 0 || group.time().nanos() - abstainsUntil < 0
+                ? new ElectionTimeout(timeout.epoch(), false)
+                : timeout;
     }
 }

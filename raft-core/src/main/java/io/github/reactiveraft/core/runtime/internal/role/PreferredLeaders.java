@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.Event.HandoverAsked;
 import io.github.reactiveraft.core.protocol.RaftView;
+import io.github.reactiveraft.core.runtime.internal.peer.ConnectionCheck;
 import java.time.Duration;
 import java.util.function.Predicate;
 import reactor.core.publisher.Flux;
@@ -24,9 +25,11 @@ final class PreferredLeaders {
 
     private final LeaderContext leadership;
     private final Predicate<NodeId> isReady;
+    private final ConnectionCheck connections;
 
     /** @param isReady whether a member answers and has almost the whole log */
-    PreferredLeaders(LeaderContext leadership, Predicate<NodeId> isReady) {
+    PreferredLeaders(LeaderContext leadership, Predicate<NodeId> isReady, ConnectionCheck connections) {
+        this.connections = connections;
         this.leadership = leadership;
         this.isReady = isReady;
     }
@@ -54,6 +57,7 @@ final class PreferredLeaders {
         return Mono.delay(interval, leadership.group().loop())
                 .flatMapIterable(waited -> leadership.view().membership().voters())
                 .filter(voter -> leadership.view().membership().isPreferred(voter) && isReady.test(voter))
+                .filterWhen(connections::mayTakeOver)
                 .collectList()
                 .filter(ready -> !ready.isEmpty())
                 .repeat()

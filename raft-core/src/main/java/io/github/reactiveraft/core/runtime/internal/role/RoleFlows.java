@@ -7,6 +7,7 @@ import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.log.DiskHealth;
 import io.github.reactiveraft.core.runtime.internal.log.LogCache;
+import io.github.reactiveraft.core.runtime.internal.peer.ConnectionCheck;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
 import java.util.function.Function;
@@ -20,6 +21,8 @@ import reactor.core.publisher.Sinks;
  */
 public final class RoleFlows {
 
+    private final PeerClients peers;
+    private final ConnectionCheck connections;
     private final DiskHealth disk;
     private final ElectionTimer electionTimer;
     private final VoteRound voteRound;
@@ -33,12 +36,15 @@ public final class RoleFlows {
     public RoleFlows(
             GroupContext group,
             PeerClients peers,
+            ConnectionCheck connections,
             Supplier<RaftView> views,
             Flux<RaftView> changes,
             Flux<RaftView> milestones,
             LogCache log,
             SnapshotCatalog snapshots,
             DiskHealth disk) {
+        this.peers = peers;
+        this.connections = connections;
         this.disk = disk;
         this.electionTimer = new ElectionTimer(group, views);
         this.voteRound = new VoteRound(group, peers::voters);
@@ -75,7 +81,7 @@ public final class RoleFlows {
         return electionTimer
                 .follower(view.epoch())
                 .transform(candidacy::unlessDiskStalls)
-                .transform(candidacy::unlessMachineLags);
+                .transform(candidacy::unlessOthersGoFirst);
     }
 
     /** A candidate collects votes, while its timer runs. */
@@ -90,7 +96,8 @@ public final class RoleFlows {
         LeaderContext leadership = leaderships.apply(view);
         Flux<Event> proposals = Flux.merge(
                 new MembershipChange(leadership, followers::isReady).steps(),
-                new PreferredLeaders(leadership, followers::isReady).handovers());
+                new PreferredLeaders(leadership, followers::isReady, connections).handovers(),
+                new LeaderReplacement(leadership, peers, connections, candidacy).events());
         return Flux.merge(
                 followers.replicate(leadership),
                 handovers.watch(view, proposals),
@@ -118,5 +125,9 @@ public final class RoleFlows {
 
     public Handovers handovers() {
         return handovers;
+    }
+
+    public ConnectionCheck connections() {
+        return connections;
     }
 }

@@ -8,6 +8,7 @@ import io.github.reactiveraft.core.runtime.Bench;
 import io.github.reactiveraft.core.runtime.LabLoop;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.MachineUse;
+import io.github.reactiveraft.core.runtime.internal.group.OneWayPeers;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,7 +66,8 @@ class FrontendFixture {
                 given.host(),
                 new MachineUse(),
                 Schedulers.immediate(),
-                given.failing());
+                given.failing(),
+                new OneWayPeers());
         ClientFrontend<Long, Long, Long> frontend = new ClientFrontend<>(
                 lab.loop,
                 machine,

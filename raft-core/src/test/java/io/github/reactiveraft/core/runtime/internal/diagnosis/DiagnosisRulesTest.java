@@ -45,7 +45,8 @@ class DiagnosisRulesTest {
                 List.of("n1", "n2", "n3", "n4", "n5").stream().map(NodeId::of).toList();
         List<MemberFacts> members = new ArrayList<>();
         for (int i = 0; i < others.length; i++) {
-            members.add(new MemberFacts(names.get(i + 1), "a" + (i + 2), true, null, others[i]));
+            members.add(new MemberFacts(
+                    names.get(i + 1), "a" + (i + 2), true, null, others[i], MemberFacts.Connection.NOT_BROKEN));
         }
         Role role = isLeading ? Role.LEADER : Role.FOLLOWER;
         return new NodeFacts(

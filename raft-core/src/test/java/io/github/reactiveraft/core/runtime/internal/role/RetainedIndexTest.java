@@ -15,6 +15,7 @@ import io.github.reactiveraft.core.runtime.ScriptedPeer;
 import io.github.reactiveraft.core.runtime.Words;
 import io.github.reactiveraft.core.runtime.internal.log.DiskHealth;
 import io.github.reactiveraft.core.runtime.internal.log.LogCache;
+import io.github.reactiveraft.core.runtime.internal.peer.ConnectionCheck;
 import io.github.reactiveraft.core.runtime.internal.state.SnapshotCatalog;
 import org.junit.jupiter.api.Test;
 import reactor.core.Disposable;
@@ -77,6 +78,7 @@ class RetainedIndexTest {
         return new RoleFlows(
                 bench.group(),
                 bench.clients(() -> view),
+                new ConnectionCheck(bench.group(), bench.clients(() -> view), () -> view, () -> true),
                 () -> view,
                 changes,
                 changes,

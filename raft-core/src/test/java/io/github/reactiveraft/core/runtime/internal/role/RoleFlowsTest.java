@@ -32,6 +32,7 @@ import io.github.reactiveraft.core.runtime.ScriptedPeer;
 import io.github.reactiveraft.core.runtime.Words;
 import io.github.reactiveraft.core.runtime.internal.log.DiskHealth;
 import io.github.reactiveraft.core.runtime.internal.log.LogCache;
+import io.github.reactiveraft.core.runtime.internal.peer.ConnectionCheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -327,6 +328,7 @@ class RoleFlowsTest {
         return new RoleFlows(
                 bench.group(),
                 bench.clients(() -> view),
+                new ConnectionCheck(bench.group(), bench.clients(() -> view), () -> view, () -> true),
                 () -> view,
                 changes,
                 changes,

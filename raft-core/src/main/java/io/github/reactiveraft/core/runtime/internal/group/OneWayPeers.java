@@ -1,0 +1,46 @@
+package io.github.reactiveraft.core.runtime.internal.group;
+
+import io.github.reactiveraft.api.NodeId;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+
+/**
+ * The peers with which only one of the two connections works. Each member opens its own connection to each other one,
+ * so a firewall, a NAT or a wrong address breaks one and leaves the other. A peer that is down is not listed here. For
+ * any thread.
+ */
+public final class OneWayPeers {
+
+    private final Set<NodeId> notCallable = new ConcurrentSkipListSet<>();
+    private final Set<NodeId> notCalling = new ConcurrentSkipListSet<>();
+
+    /** Whether this node gets the peer's requests, but its own requests to that peer get no answer. */
+    public boolean cannotCall(NodeId peer) {
+        return notCallable.contains(peer);
+    }
+
+    /** Whether the peer answers this node, but its own requests do not get through. */
+    public boolean cannotBeCalledBy(NodeId peer) {
+        return notCalling.contains(peer);
+    }
+
+    /** Notes whether this node's connection to a peer is broken. */
+    public void noteOutgoing(NodeId peer, boolean isBroken) {
+        if (isBroken) {
+            notCallable.add(peer);
+        } else {
+            notCallable.remove(peer);
+        }
+    }
+
+    /** Notes whether a peer's connection to this node is broken, and returns whether that is news. */
+    public boolean noteIncoming(NodeId peer, boolean isBroken) {
+        return isBroken ? notCalling.add(peer) : notCalling.remove(peer);
+    }
+
+    /** Forgets all peers. */
+    public void clear() {
+        notCallable.clear();
+        notCalling.clear();
+    }
+}
