@@ -21,6 +21,26 @@ public abstract sealed class ClusterFaults extends SimulatedCluster permits Raft
         partition(node);
     }
 
+    /** Keeps one node from connecting to another. The other one still connects to it, and gets its answers. */
+    public void blockConnections(ClusterNode<?, ?, ?> from, ClusterNode<?, ?, ?> to) {
+        blockConnections(own(from).id().value(), to);
+    }
+
+    /** Keeps the client with this name, which must exist already, from connecting to a node. */
+    public void blockConnections(String client, ClusterNode<?, ?, ?> to) {
+        blockConnections(client, own(to).id().value());
+    }
+
+    /** Closes a node's port to all other nodes and to clients. The connections that it opens itself still work. */
+    public void blockIncoming(ClusterNode<?, ?, ?> node) {
+        blockIncoming(own(node).id().value());
+    }
+
+    /** Keeps a node from connecting to any other. The others and clients still connect to it. */
+    public void blockOutgoing(ClusterNode<?, ?, ?> node) {
+        blockOutgoing(own(node).id().value());
+    }
+
     /** Delays all messages from one node to another by this much, but not those in return; zero ends it. */
     public void slowLink(ClusterNode<?, ?, ?> from, ClusterNode<?, ?, ?> to, Duration delay) {
         machine(from).slowLinkTo(machine(to), delay);

@@ -61,6 +61,6 @@ final class LeaderFinder<C, Q, R> {
     }
 
     private boolean isReachable(ClusterNode<C, Q, R> node, ClusterNode<C, Q, R> from) {
-        return node.isRunning() && network.isLinked(node.id(), from.id());
+        return node.isRunning() && network.canCall(from.id(), node.id());
     }
 }

@@ -2,6 +2,7 @@ package io.github.reactiveraft.test;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.test.sim.Fault;
+import io.github.reactiveraft.test.sim.Firewall;
 import io.github.reactiveraft.test.sim.NetworkModel;
 import io.github.reactiveraft.test.sim.SimMachines;
 import java.time.Duration;
@@ -34,7 +35,50 @@ public abstract class SimulatedCluster {
         this.chaos = new Chaos(this, cluster.simulation().random("chaos"), spec.hasDisks());
     }
 
-    /** Ends all partitions and slow links. */
+    /**
+     * Keeps a node or a client from connecting to a node, like a firewall that drops packets. Connections in the other
+     * direction still work, with their answers. {@link #heal} ends it.
+     *
+     * @param from the name of a node, such as {@code n1}, or of a client that was created before
+     * @param to the name of a node
+     * @throws IllegalArgumentException if a name is unknown
+     */
+    public void blockConnections(String from, String to) {
+        NodeId callee = nodeNamed(to);
+        // This checks the caller's name.
+        cluster.network().link(NodeId.of(from), callee);
+        cluster.network().firewall().block(NodeId.of(from), callee, Firewall.Action.DROP);
+    }
+
+    /**
+     * Closes a node's port to all other nodes and to clients. The connections that it opens itself still work.
+     * {@link #heal} ends it.
+     *
+     * @throws IllegalArgumentException if no node has this name
+     */
+    public void blockIncoming(String node) {
+        cluster.network().firewall().blockIncoming(nodeNamed(node), Firewall.Action.DROP);
+    }
+
+    /**
+     * Keeps a node from connecting to any other. The others and clients still connect to it. {@link #heal} ends it.
+     *
+     * @throws IllegalArgumentException if no node has this name
+     */
+    public void blockOutgoing(String node) {
+        cluster.network().firewall().blockOutgoing(nodeNamed(node), Firewall.Action.DROP);
+    }
+
+    private NodeId nodeNamed(String name) {
+        run.requireOwner();
+        List<NodeId> all = machines.stream().map(MachineFaults::id).toList();
+        return all.stream()
+                .filter(id -> id.value().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("There is no node " + name + ", only " + all));
+    }
+
+    /** Ends all partitions, blocked connections and slow links. */
     public void heal() {
         run.requireOwner();
         endPartitions();
@@ -130,6 +174,7 @@ public abstract class SimulatedCluster {
     }
 
     void endPartitions() {
+        cluster.network().firewall().open();
         cluster.network().separate(machines.stream().map(MachineFaults::id).toList());
     }
 

@@ -57,7 +57,7 @@ final class OrderedStream {
         @Override
         public void arrive() {
             isArrived = true;
-            if (!isVoid()) {
+            if (!isVoid() && connection.passesFirewall()) {
                 action.run();
             }
         }

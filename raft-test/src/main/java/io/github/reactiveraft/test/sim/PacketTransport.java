@@ -16,7 +16,7 @@ final class PacketTransport implements SimCallTransport {
     @Override
     public void send(SimCall call) {
         SimLink link = call.there();
-        if (!link.isPassable() || call.server() == null) {
+        if (!link.isPassable() || call.server() == null || call.blocked() != null) {
             failUnreachable(call, false);
             return;
         }
@@ -31,7 +31,7 @@ final class PacketTransport implements SimCallTransport {
     @Override
     public void reply(SimCall call, Reply reply) {
         SimLink link = call.back();
-        if (!link.isPassable()) {
+        if (!link.isPassable() || call.blocked() != null) {
             failUnreachable(call, true);
         } else if (chance.isLostKnowingly()) {
             faults.counts().add(Fault.LOSS);
@@ -107,7 +107,7 @@ final class PacketTransport implements SimCallTransport {
     }
 
     private void failUnreachable(SimCall call, boolean isMaybeDelivered) {
-        if (call.isRefusalNoticed() && call.server() == null) {
+        if (call.blocked() == Firewall.Action.REJECT || (call.isRefusalNoticed() && call.server() == null)) {
             SimLink link = call.there();
             link.after(link.latency(), () -> call.fail(call.to() + " refused the connection", isMaybeDelivered));
         } else {

@@ -89,6 +89,11 @@ abstract class SimCall {
         return network.link(to, from);
     }
 
+    /** What the firewall does with this call at present; null if it lets it pass. */
+    final Firewall.@Nullable Action blocked() {
+        return network.firewall().actionFor(from, to);
+    }
+
     final boolean isEnded() {
         return isEnded;
     }

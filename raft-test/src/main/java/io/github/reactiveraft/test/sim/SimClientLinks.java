@@ -9,16 +9,19 @@ import io.github.reactiveraft.api.session.ClusterPin;
 import io.github.reactiveraft.api.session.NodeReport;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.test.sim.ClientCall.Question;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** The nodes that a simulated client knows, and the one that it asks next. They outlast a change of its cluster. */
 final class SimClientLinks implements ClusterBinding.Nodes {
 
     private static final int STAY_QUESTION_COUNT = 50;
+    private static final Duration KEEP_ALIVE_CHECK = Duration.ofSeconds(4);
 
     /** Starts the message of a node that refuses a request for another cluster, as a code does on the wire. */
     private static final String OTHER_CLUSTER = "Other cluster: ";
@@ -83,6 +86,21 @@ final class SimClientLinks implements ClusterBinding.Nodes {
 
     <T> Mono<T> call(NodeId node, Question<T> question) {
         return Mono.create(sink -> new ClientCall<>(network, client, node, question, sink).start());
+    }
+
+    /** Fails once a node has missed its keep-alives for a while, as a real connection does. */
+    Mono<Void> deadConnection(NodeId node) {
+        return Flux.interval(KEEP_ALIVE_CHECK, network.simulation().scheduler())
+                .map(tick -> sendsKeepAlives(node))
+                .buffer(2, 1)
+                .filter(lately -> !lately.contains(true))
+                .next()
+                .then(Mono.error(() -> new RaftException.Unavailable(node + " was silent for too long")));
+    }
+
+    private boolean sendsKeepAlives(NodeId node) {
+        SimTransport server = network.server(node);
+        return server != null && !server.isPaused() && network.canCall(client, node);
     }
 
     boolean knows(NodeId node) {

@@ -92,6 +92,18 @@ final class SimConnection implements SimCallTransport {
         });
     }
 
+    /** A segment has reached the firewall. If that stops it, the connection is lost. */
+    boolean passesFirewall() {
+        Firewall.Action action = network.firewall().actionFor(from, to);
+        if (action == Firewall.Action.REJECT) {
+            close("refused the connection");
+        } else if (action == Firewall.Action.DROP && state == State.OPEN) {
+            breakOff();
+            back.link().after(timeout, () -> close("was silent for too long"));
+        }
+        return action == null;
+    }
+
     @Override
     public void send(SimCall call) {
         if (state == State.OPENING) {
@@ -101,7 +113,7 @@ final class SimConnection implements SimCallTransport {
             considerReset();
         } else {
             sent.add(call);
-            if (there.link().isPassable() && back.link().isPassable()) {
+            if (network.canCall(from, to)) {
                 // The other side has nothing to do with this connection any more, and says so.
                 back.link().after(chance.resetDelay(), () -> close("reset the connection"));
             }
@@ -203,7 +215,9 @@ final class SimConnection implements SimCallTransport {
         if (callee != null) {
             callee.onDropped(this);
         }
-        long delay = there.link().isPassable() ? chance.resetDelay() : timeout;
+        boolean isEndHeard =
+                there.link().isPassable() && network.firewall().actionFor(from, to) != Firewall.Action.DROP;
+        long delay = isEndHeard ? chance.resetDelay() : timeout;
         there.link().after(delay, () -> {
             List<SimCall> orphans = List.copyOf(served);
             served.clear();

@@ -21,6 +21,7 @@ import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.ClientBounds;
 import io.github.reactiveraft.api.session.ClusterPin;
 import io.github.reactiveraft.api.session.GatewayClient;
+import io.github.reactiveraft.api.session.TakeUntil;
 import io.github.reactiveraft.api.spi.BatchItem;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.TopicEvent;
@@ -271,6 +272,7 @@ final class SimGateway implements ClientGateway {
                     server -> Flux.defer(() -> source.apply(links.admitted(chosen, links.gateway(server), id))));
             return links.call(chosen, new Question<>(what, false, subscription::next))
                     .repeat()
+                    .transform(elements -> TakeUntil.other(elements, links.deadConnection(chosen)))
                     .doFinally(end -> there.carry(subscription::leave, 0, there.latency()))
                     .doOnError(failure -> links.passOver(chosen, failure));
         });

@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.NodeId;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
@@ -184,9 +185,9 @@ public final class SimLink {
             isReleasing = true;
             simulation.schedule(queue, simulation.nanos(), simulation.world(), () -> {
                 isReleasing = false;
-                for (int count = held.size(); count > 0; count--) {
-                    onArrival(held.removeFirst());
-                }
+                List<Message> due = List.copyOf(held);
+                held.clear();
+                due.forEach(this::onArrival);
             });
         }
     }

@@ -32,6 +32,7 @@ public final class SimNetwork {
     private final Simulation simulation;
     private final NetworkRandomness chance;
     private final FaultLog faults;
+    private final Firewall firewall;
     private final MessageFraming framing;
     private final PacketTransport packets;
     private final Traffic traffic = new Traffic();
@@ -58,6 +59,7 @@ public final class SimNetwork {
         this.nodes = List.copyOf(nodes);
         this.chance = new NetworkRandomness(simulation.random("network"));
         this.faults = new FaultLog(simulation);
+        this.firewall = new Firewall(faults);
         this.framing = new MessageFraming(chance, faults);
         this.packets = new PacketTransport(chance, faults);
         for (NodeId from : nodes) {
@@ -153,6 +155,29 @@ public final class SimNetwork {
     /** Whether messages can pass from one node to another: the link is whole, and no partition separates them. */
     public boolean isLinked(NodeId from, NodeId to) {
         return link(from, to).isPassable();
+    }
+
+    /** The rules for who may connect to whom. */
+    public Firewall firewall() {
+        return firewall;
+    }
+
+    /** Whether a node or client can call a node, and get its answer: no rule blocks it, and both links are whole. */
+    public boolean canCall(NodeId from, NodeId to) {
+        return firewall.actionFor(from, to) == null && isLinked(from, to) && isLinked(to, from);
+    }
+
+    /** Connects these nodes with each other in every way. Their links to other nodes stay as they are. */
+    public void healAmong(Collection<NodeId> together) {
+        firewall.openAmong(together);
+        for (NodeId from : together) {
+            for (NodeId to : together) {
+                SimLink link = link(from, to);
+                link.repair(true);
+                link.wall(false);
+                link.calm();
+            }
+        }
     }
 
     /**

@@ -138,6 +138,10 @@ final class SimTransport implements HostTransport {
         return local != null && !isStopped;
     }
 
+    boolean isPaused() {
+        return process.isPaused();
+    }
+
     boolean isAlive() {
         return process.isAlive();
     }
