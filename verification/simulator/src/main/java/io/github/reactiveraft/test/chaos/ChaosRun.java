@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.chaos;
 
+import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.core.storage.StorageSettings;
@@ -170,8 +171,14 @@ public final class ChaosRun {
         startClients();
         watch();
         cluster.advance(plan.duration());
-        adversary.end();
         isGateOpen = false;
+        var serving =
+                new ServingPhases<>(cluster, machines, new RegisterProbe(clientChecks, cluster.simulation())::through);
+        // A crash point has no fault that could stay.
+        if (adversary instanceof Nemesis nemesis) {
+            whileWatched(serving.client(), () -> serving.keepFaults(nemesis));
+        }
+        adversary.end();
         Finding.unless(
                 cluster.runUntil(() -> runningClientCount == 0, LAST_ANSWERS),
                 () -> "A client got no answer and did not give up, " + LAST_ANSWERS + " after all faults");
@@ -184,7 +191,17 @@ public final class ChaosRun {
             upgrade.check();
         }
         endWatches();
+        if (adversary instanceof Nemesis) {
+            whileWatched(serving.client(), serving::addFaults);
+        }
         return clientChecks.judge();
+    }
+
+    private void whileWatched(RaftClient<?, ?, ?> client, Runnable phase) {
+        RemoteWatcher watcher = new RemoteWatcher(
+                cluster.simulation(), client, cluster.checks().committed().lastIndex());
+        phase.run();
+        watcher.requireCaughtUp(cluster.checks());
     }
 
     private StateMachine<RegisterWrite, Integer, RegisterAnswer> machine() {

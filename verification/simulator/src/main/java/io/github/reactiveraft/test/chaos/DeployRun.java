@@ -85,23 +85,25 @@ final class DeployRun {
         nemesis.start();
         cluster.startAll();
         operate();
-        later(plan.duration().toMillis(), () -> {
-            nemesis.end();
-            isOver = true;
-        });
-        await(
-                "The clients",
-                Flux.range(0, plan.clientCount())
-                        .flatMap(number -> clients.run(() -> !isOver))
-                        .then(),
-                plan.duration().plus(ChaosRun.LAST_ANSWERS));
+        Mono<Void> load = Flux.range(0, plan.clientCount())
+                .flatMap(number -> clients.run(() -> !isOver))
+                .then()
+                .cache();
+        load.subscribe(none -> {}, cluster.simulation()::fail);
+        cluster.advance(plan.duration());
+        isOver = true;
+        var serving = new ServingPhases<>(cluster, machines, clients::probe);
+        serving.keepFaults(nemesis);
+        nemesis.end();
+        await("The clients", load, ChaosRun.LAST_ANSWERS);
         new Convergence(cluster, machines, members -> clients.mustSucceed(members, mayHandlersChange)).check();
         int member = machines.members().get(0);
         await("The status", readStatus(cluster.node(member).orElseThrow()), ChaosRun.LAST_ANSWERS);
         // A member that is lost for good holds the switch up.
         boolean isHeldUp = beginsAtLevelOne && machines.trusted().size() < cluster.size();
         Finding.unless(mayHandlersChange || isHeldUp, () -> "The status never says that handlers may change");
-        await("Reading the journal", clients.judge(member), ChaosRun.LAST_ANSWERS);
+        serving.addFaults();
+        await("Reading the journal", clients.judge(serving.leader()), ChaosRun.LAST_ANSWERS);
         return Optional.empty();
     }
 

@@ -230,14 +230,23 @@ final class Machines {
 
     /** Ends everything that lasts: whoever can run, runs again. */
     void heal() {
-        for (int node = 0; node < size(); node++) {
-            cluster.process(node).ifPresent(Machines::heal);
-            disks.heal(node);
-            if (leaving.contains(node)) {
-                kill(node, false);
-            }
-            boot(node);
+        IntStream.range(0, size()).forEach(this::heal);
+    }
+
+    /** Heals only those whose data is sound for certain, and returns them. Others that are down stay down. */
+    List<NodeId> healMajority() {
+        resting.addAll(victims);
+        awake().forEach(this::heal);
+        return awake().stream().map(this::id).toList();
+    }
+
+    private void heal(int node) {
+        cluster.process(node).ifPresent(Machines::heal);
+        disks.heal(node);
+        if (leaving.contains(node)) {
+            kill(node, false);
         }
+        boot(node);
     }
 
     static void heal(SimProcess process) {

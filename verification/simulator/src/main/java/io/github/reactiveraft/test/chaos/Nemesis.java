@@ -78,6 +78,15 @@ final class Nemesis implements Adversary {
         });
     }
 
+    /** Stops, and repairs only a majority, which it returns. All other faults stay until {@link #end}. */
+    List<NodeId> healMajority() {
+        isOver = true;
+        operators.end();
+        List<NodeId> majority = machines.healMajority();
+        links.healAmong(majority);
+        return majority;
+    }
+
     @Override
     public void end() {
         isOver = true;

@@ -1,7 +1,9 @@
 package io.github.reactiveraft.test.chaos;
 
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.test.sim.Disturbance;
 import io.github.reactiveraft.test.sim.Fault;
+import io.github.reactiveraft.test.sim.Firewall;
 import io.github.reactiveraft.test.sim.Partitions;
 import io.github.reactiveraft.test.sim.SimLink;
 import io.github.reactiveraft.test.sim.SimNetwork;
@@ -46,8 +48,15 @@ final class NetworkNemesis {
     /** Repairs every link. */
     void heal() {
         flapping.dispose();
-        partitions.heal();
+        endPartitions();
         network.calm();
+    }
+
+    /** Repairs the links among these nodes, and ends random losses. All other links stay as they are now. */
+    void healAmong(List<NodeId> nodes) {
+        flapping.dispose();
+        network.healAmong(nodes);
+        network.model(network.model().withDisturbance(Disturbance.NONE));
     }
 
     private void slow(SimLink link) {
@@ -77,7 +86,12 @@ final class NetworkNemesis {
     /** Takes the place of the partition before, if that has not healed yet. */
     private void partition(Runnable shape) {
         shape.run();
-        timer.run(random.nextLong(300, 8_000), partitions::heal);
+        timer.run(random.nextLong(300, 8_000), this::endPartitions);
+    }
+
+    private void endPartitions() {
+        partitions.heal();
+        network.firewall().open();
     }
 
     private Runnable shape(Fault fault, NodeId node, NodeId other) {
@@ -92,10 +106,14 @@ final class NetworkNemesis {
     }
 
     private Runnable oneWay(NodeId node, NodeId other) {
-        return switch (random.nextInt(3)) {
+        Firewall.Action action = random.nextBoolean() ? Firewall.Action.REJECT : Firewall.Action.DROP;
+        return switch (random.nextInt(6)) {
             case 0 -> () -> partitions.oneWay(node, other);
             case 1 -> () -> partitions.deafen(node);
-            default -> () -> partitions.mute(node);
+            case 2 -> () -> partitions.mute(node);
+            case 3 -> () -> network.firewall().block(other, node, action);
+            case 4 -> () -> network.firewall().blockIncoming(node, action);
+            default -> () -> network.firewall().blockOutgoing(node, action);
         };
     }
 }

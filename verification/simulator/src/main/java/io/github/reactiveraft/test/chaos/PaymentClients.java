@@ -71,6 +71,19 @@ final class PaymentClients {
                 .then();
     }
 
+    /** Pays and reads once. A payment that its handler refuses or fails was served, too. */
+    Mono<Void> probe(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> through) {
+        ServiceClient client = ServiceClient.of(through, world);
+        Pay pay = next();
+        return client.submit(pay)
+                .publishOn(world)
+                .doOnNext(receipt -> onAcknowledged(pay, receipt))
+                .doOnError(failure -> onFailed(pay, failure, false))
+                .onErrorComplete(failure -> failure instanceof Refusal || failure instanceof HandlerException)
+                .then(client.read(new Payments.Journal(lastId)))
+                .then();
+    }
+
     private Pay next() {
         return new Pay(++lastId, random.nextInt(plan.keyCount()), random.nextInt(4) == 0 ? random.nextInt(8) : 0);
     }

@@ -2,8 +2,11 @@ package io.github.reactiveraft.test.chaos;
 
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.test.history.Verdict;
+import io.github.reactiveraft.test.sim.SimProcess;
+import io.github.reactiveraft.test.sim.check.SafetyChecks;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -62,6 +65,23 @@ final class GroupWorkload implements ClientChecks.Witness {
                 .concatMap(key -> read(0, key))
                 .then(Mono.defer(() -> write(1)))
                 .then();
+    }
+
+    @SuppressWarnings("unchecked") // Both kinds of groups run registers.
+    ServingGroup<RegisterWrite, Integer, RegisterAnswer> serving() {
+        SafetyChecks log = machines.cluster.group(id).checks();
+        return new ServingGroup<>(
+                id.toString(),
+                () -> machines.cluster.hosts().stream()
+                        .filter(host -> log.membership().hasMember(host.id()) && !log.isLost(host.id()))
+                        .filter(host ->
+                                host.process().filter(SimProcess::isPaused).isEmpty())
+                        .flatMap(host -> host.running().flatMap(running -> running.replica(id.name())).stream())
+                        .filter(replica -> replica.group().equals(id))
+                        .map(replica -> (RaftNode<RegisterWrite, Integer, RegisterAnswer>) replica.node())
+                        .toList(),
+                clients.get(0),
+                new RegisterProbe(checks, machines.cluster.simulation())::through);
     }
 
     Mono<RegisterAnswer> write(int client) {

@@ -1,17 +1,20 @@
 package io.github.reactiveraft.test.chaos;
 
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.RaftHost;
+import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.test.sim.SimHost;
 import io.github.reactiveraft.test.sim.SimHosts;
 import io.github.reactiveraft.test.sim.SimProcess;
 import io.github.reactiveraft.test.sim.Simulation;
 import io.github.reactiveraft.test.sim.check.SafetyChecks;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -49,6 +52,8 @@ final class HostChaosRun {
     int run() {
         try {
             disturb();
+            converge();
+            serveWhileFaultsStay();
             converge();
             cluster.compareReplicas();
             failOver();
@@ -93,6 +98,32 @@ final class HostChaosRun {
             awake.forEach(id -> steps.put(id, cluster.group(id).stepCount()));
             return Stream.concat(awake.stream(), unsettled());
         });
+    }
+
+    /** The faults hit idle groups, so only the hosts can notice them. A group without a majority must harm no other. */
+    private void serveWhileFaultsStay() {
+        List<NodeId> hosts = members().stream().map(SimHost::id).toList();
+        LastingFaults faults = new LastingFaults(
+                simulation,
+                cluster.network(),
+                hosts,
+                id -> cluster.host(id.value()).process());
+        List<NodeId> minority = faults.strike(hosts, (hosts.size() - 1) / 2, Optional.empty(), NodeId.of("c1"));
+        List<ServingCheck<?, ?, ?>> checks = new ArrayList<>();
+        List<Runnable> watchers = new ArrayList<>();
+        for (GroupWorkload workload : operator.live()) {
+            SafetyChecks log = cluster.group(workload.id).checks();
+            if (new Quorum(log.membership()).isReached(voter -> !minority.contains(voter))) {
+                var group = workload.serving();
+                checks.add(new ServingCheck<>(simulation, cluster.network(), group, faults::isSound));
+                RemoteWatcher watcher = new RemoteWatcher(
+                        simulation, group.client(), log.committed().lastIndex());
+                watchers.add(() -> watcher.requireCaughtUp(log));
+            }
+        }
+        ServingCheck.run(simulation, checks);
+        watchers.forEach(Runnable::run);
+        faults.end();
     }
 
     private List<SimHost> members() {

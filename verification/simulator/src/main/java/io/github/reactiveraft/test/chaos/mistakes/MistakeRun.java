@@ -5,10 +5,15 @@ import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.test.chaos.LastingFaults;
+import io.github.reactiveraft.test.chaos.ServingCheck;
+import io.github.reactiveraft.test.chaos.ServingGroup;
 import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -118,8 +123,29 @@ public final class MistakeRun<C, Q, R> {
         }
         site.hosts(intent::isStranger).forEach(host -> host.stop(false));
         clients.forEach(this::requireServed);
+        requireServiceWhileFaultsStay();
+    }
+
+    /** The last check of the workload runs under these faults too, so its watchers and consumers must catch up. */
+    private void requireServiceWhileFaultsStay() {
+        List<NodeId> voters = intent.healthyVoters().stream().map(Host::id).toList();
+        NodeId name = NodeId.of("probe");
+        ServingGroup<C, Q, R> group = new ServingGroup<>(
+                "the cluster",
+                () -> voters.stream()
+                        .flatMap(id -> site.host(id).node().stream())
+                        .toList(),
+                site.network().client(site.workload().codecs(), name, voters),
+                site.workload()::probe);
+        LastingFaults lasting = new LastingFaults(site.simulation(), site.network(), voters, node -> Optional.empty());
+        site.network().healAmong(voters);
+        lasting.strike(voters, (voters.size() - 1) / 2, group.leader().map(RaftStatus::node), name);
+        site.simulation().advance(STEADY);
         load.dispose();
-        requireEnd(site.workload().finish(intent.healthyVoters().get(0).node().orElseThrow()), "The last check");
+        ServingCheck.run(
+                site.simulation(),
+                List.of(new ServingCheck<>(site.simulation(), site.network(), group, lasting::isSound)));
+        requireEnd(site.workload().finish(group.client()), "The last check");
     }
 
     /** The first two clients know the initial members. The others know all nodes, so they meet every cluster. */

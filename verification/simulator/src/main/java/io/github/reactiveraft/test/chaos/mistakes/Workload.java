@@ -31,7 +31,7 @@ public interface Workload<C, Q, R> {
     /** Sends a command and a linearizable read. It is repeated after a {@link RaftException}. */
     Mono<Void> probe(RaftClient<C, Q, R> client);
 
-    /** Checks at the end, when the cluster is healthy, that nothing is stuck. It is repeated like a probe. */
+    /** Checks at the end, when a majority is healthy, that nothing is stuck. It is repeated like a probe. */
     Mono<Void> finish(RaftClient<C, Q, R> client);
 
     /** How many operations were checked. */

@@ -1,0 +1,152 @@
+package io.github.reactiveraft.test.chaos;
+
+import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.test.sim.SimNetwork;
+import io.github.reactiveraft.test.sim.Simulation;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+import reactor.util.retry.Retry;
+
+/**
+ * Requires progress while faults stay, which the healed cluster of {@link Convergence} cannot show. A majority of the
+ * voters is healthy and connected within itself. So a leader must settle, and serve the client and every member that is
+ * connected with it in both directions. A member that cannot serve must say so.
+ */
+public final class ServingCheck<C, Q, R> {
+
+    /** The majority may have to restart, repair its logs and finish a change of the members first. */
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+
+    /** A leader has settled after this time, and a member has had enough of it to notice that it cannot serve. */
+    private static final Duration STEADY = Duration.ofSeconds(6);
+
+    /** Longer than the timeouts of the calls of a probe. */
+    private static final Duration CALL_LIMIT = Duration.ofSeconds(45);
+
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
+
+    private final Simulation simulation;
+    private final Scheduler world;
+    private final SimNetwork network;
+    private final ServingGroup<C, Q, R> group;
+    private final Predicate<NodeId> isSound;
+
+    /** @param isSound whether the process and the disk of a node are known to have no fault */
+    public ServingCheck(
+            Simulation simulation, SimNetwork network, ServingGroup<C, Q, R> group, Predicate<NodeId> isSound) {
+        this.simulation = simulation;
+        this.world = simulation.scheduler();
+        this.network = network;
+        this.group = group;
+        this.isSound = isSound;
+    }
+
+    /** Runs the checks of several groups side by side, and throws what they find. */
+    public static void run(Simulation simulation, List<? extends ServingCheck<?, ?, ?>> checks) {
+        Disposable running =
+                Flux.fromIterable(checks).flatMap(ServingCheck::check).subscribe(none -> {}, simulation::fail);
+        Finding.unless(
+                simulation.runUntil(running::isDisposed, LIMIT.multipliedBy(5)),
+                () -> "While faults stay, the leaders keep changing");
+        simulation.advance(Duration.ZERO);
+    }
+
+    /** What the members must do depends on who leads, so it counts only if the leader has stayed. */
+    private Mono<Void> check() {
+        return settledLeader()
+                .flatMap(leader -> Flux.fromIterable(group.members().get())
+                        .flatMap(member -> complaint(member, leader.node()))
+                        .collectList()
+                        .filter(complaints -> stillLeads(leader)))
+                .repeatWhenEmpty(rounds -> rounds)
+                .flatMap(complaints -> complaints.isEmpty() ? Mono.empty() : finding(String.join("; ", complaints)));
+    }
+
+    private Mono<RaftStatus> settledLeader() {
+        return untilServed(group.client())
+                .then(Mono.defer(() -> Mono.justOrEmpty(group.leader())))
+                .delayElement(STEADY, world)
+                .filter(this::stillLeads)
+                .delayUntil(leader -> untilServed(group.client()))
+                .repeatWhenEmpty(rounds -> rounds.delayElements(RETRY_PAUSE, world))
+                .timeout(LIMIT, finding("no leader settles and serves the client within " + LIMIT), world);
+    }
+
+    private boolean stillLeads(RaftStatus leader) {
+        return group.leader().filter(now -> now.term() == leader.term()).isPresent();
+    }
+
+    /** Empty if the member serves, or rightly says that it does not. */
+    private Mono<String> complaint(RaftNode<C, Q, R> member, NodeId leader) {
+        NodeId id = member.id();
+        Mono<String> complaint = isSound.test(id) && isConnected(id, leader) && isCalm(id, leader)
+                ? untilServed(member).cast(String.class).timeout(LIMIT, Mono.just("does not serve"), world)
+                : falseClaim(member, leader)
+                        // Its connection may have failed only now, as when it had been stuck for a while.
+                        .flatMap(first -> Mono.delay(STEADY, world).then(falseClaim(member, leader)));
+        return complaint.filter(what -> group.members().get().contains(member)).map(what -> id + " " + what);
+    }
+
+    private Mono<String> falseClaim(RaftNode<C, Q, R> member, NodeId leader) {
+        return probe(member)
+                .cast(String.class)
+                .onErrorResume(RaftException.class, failure -> Mono.justOrEmpty(falseClaim(member, leader, failure)))
+                .timeout(
+                        CALL_LIMIT,
+                        Mono.defer(() -> group.members().get().contains(member)
+                                ? finding(member.id() + " has a call that never ends")
+                                : Mono.empty()),
+                        world);
+    }
+
+    private Optional<String> falseClaim(RaftNode<C, Q, R> member, NodeId leader, RaftException failure) {
+        Diagnosis diagnosis = member.diagnosis();
+        // The simulated clocks are wrong, which a member reports only if nothing else is.
+        if (member.health().isReady() || diagnosis.isHealthy() || diagnosis.cause() == Diagnosis.Cause.CLOCK) {
+            return Optional.of("claims to be well, but fails with " + failure);
+        }
+        boolean namesConnection = diagnosis.members().stream().anyMatch(peer -> !isConnected(member.id(), peer));
+        return isSound.test(member.id()) && !isConnected(member.id(), leader) && !namesConnection
+                ? Optional.of("does not name a connection that fails: " + diagnosis.sentence())
+                : Optional.empty();
+    }
+
+    private boolean isConnected(NodeId one, NodeId other) {
+        return network.canCall(one, other) && network.canCall(other, one);
+    }
+
+    private boolean isCalm(NodeId one, NodeId other) {
+        return network.link(one, other).isCalm() && network.link(other, one).isCalm();
+    }
+
+    private Mono<Void> probe(RaftClient<C, Q, R> through) {
+        return Mono.defer(() -> group.probe().apply(through)).publishOn(world);
+    }
+
+    private Mono<Void> untilServed(RaftClient<C, Q, R> through) {
+        return probe(through)
+                .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, RETRY_PAUSE)
+                        .filter(RaftException.class::isInstance)
+                        .scheduler(world));
+    }
+
+    private <T> Mono<T> finding(String what) {
+        return Mono.error(() -> new AssertionError("While faults stay in " + group.name() + ", " + what
+                + "\n  firewall: " + network.firewall()
+                + group.members().get().stream()
+                        .map(member -> "\n  " + member.status() + " " + member.health())
+                        .collect(Collectors.joining())));
+    }
+}

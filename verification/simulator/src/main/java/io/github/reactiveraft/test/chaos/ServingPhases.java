@@ -1,0 +1,80 @@
+package io.github.reactiveraft.test.chaos;
+
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.test.sim.SimCluster;
+import io.github.reactiveraft.test.sim.SimProcess;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import reactor.core.publisher.Mono;
+
+/** The two phases of a run of single nodes in which faults stay. Both end with a {@link ServingCheck}. */
+final class ServingPhases<C, Q, R> {
+
+    private static final NodeId CLIENT = NodeId.of("probe");
+
+    private final SimCluster<C, Q, R> cluster;
+    private final Machines machines;
+    private final ServingGroup<C, Q, R> group;
+
+    /** @param probe see {@link ServingGroup} */
+    ServingPhases(SimCluster<C, Q, R> cluster, Machines machines, Function<RaftClient<C, Q, R>, Mono<Void>> probe) {
+        this.cluster = cluster;
+        this.machines = machines;
+        this.group = new ServingGroup<>(
+                "the cluster", this::members, cluster.client(CLIENT.value(), Duration.ofSeconds(10)), probe);
+    }
+
+    RaftClient<C, Q, R> client() {
+        return group.client();
+    }
+
+    int leader() {
+        return cluster.number(group.leader().orElseThrow().node());
+    }
+
+    /** Repairs only a majority, and leaves all other faults of the run as they are at this moment. */
+    void keepFaults(Nemesis nemesis) {
+        List<NodeId> majority = nemesis.healMajority();
+        cluster.simulation().note(majority + " are healthy, and all other faults stay");
+        check(majority::contains);
+    }
+
+    /** Gives the healed cluster {@link LastingFaults} for the rest of the run. */
+    void addFaults() {
+        SortedSet<NodeId> voters = cluster.checks().membership().voters();
+        List<NodeId> running =
+                members().stream().map(RaftNode::id).filter(voters::contains).toList();
+        LastingFaults faults = new LastingFaults(
+                cluster.simulation(),
+                cluster.network(),
+                IntStream.range(0, cluster.size()).mapToObj(cluster::id).toList(),
+                node -> cluster.process(cluster.number(node)));
+        faults.strike(
+                running,
+                running.size() - (voters.size() / 2 + 1),
+                group.leader().map(RaftStatus::node),
+                CLIENT);
+        check(faults::isSound);
+    }
+
+    private void check(Predicate<NodeId> isSound) {
+        ServingCheck.run(
+                cluster.simulation(),
+                List.of(new ServingCheck<>(cluster.simulation(), cluster.network(), group, isSound)));
+    }
+
+    private List<RaftNode<C, Q, R>> members() {
+        return machines.members().stream()
+                .filter(node ->
+                        cluster.process(node).filter(SimProcess::isPaused).isEmpty())
+                .flatMap(node -> cluster.node(node).stream())
+                .toList();
+    }
+}
