@@ -68,7 +68,14 @@ class IdempotencyKeyTest extends ApplicationFixture {
 
         @PostMapping("/impatient/{item}")
         Mono<Integer> impatient(@PathVariable String item) {
-            return Mono.firstWithSignal(add(item), Mono.just(0)).then(Mono.defer(() -> add(item)));
+            // Without demand, the first call cannot end before it is cancelled.
+            return Mono.deferContextual(context -> {
+                add(item)
+                        .contextWrite(context)
+                        .subscribe(null, null, null, subscription -> {})
+                        .dispose();
+                return add(item);
+            });
         }
 
         @PostMapping("/stubborn/{item}")
