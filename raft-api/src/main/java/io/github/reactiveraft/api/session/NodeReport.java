@@ -68,7 +68,11 @@ public final class NodeReport {
                         || leader.filter(now -> now.term() == 0).isPresent());
         boolean isRestored =
                 gateway.clusterIdentity().filter(ClusterIdentity::isRestored).isPresent();
+        // Clients recognise a host without a replica by a count of 0.
+        boolean hasNoReplica =
+                gateway.groupNumber().isPresent() && gateway.clusterIdentity().isEmpty();
         int voterCount = present(gateway.knownMembers())
+                .filter(members -> !hasNoReplica)
                 .map(members -> members.voters().size())
                 .orElse(0);
         List<String> flags = List.of(

@@ -24,8 +24,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Stands for a group on a host that has no replica of it. It tells the group's cluster id and leader as a member would,
- * so any host can be the seed of any client. It refuses everything else.
+ * Stands for a group on a host that has no replica of it. It tells the group's cluster id, voters and leader as a
+ * member would, so any host can be the seed of any client. It refuses everything else.
  */
 record RedirectingGateway(NodeId self, CatalogGroup group, ClusterView view, Flux<ClusterView> views)
         implements ClientGateway {
@@ -41,6 +41,13 @@ record RedirectingGateway(NodeId self, CatalogGroup group, ClusterView view, Flu
                 .map(now -> now.leader(Objects.requireNonNull(now.catalog().group(group.id()))))
                 .distinctUntilChanged()
                 .onBackpressureLatest();
+    }
+
+    /** So a client that cannot reach the leader finds a replica that forwards its requests. */
+    @Override
+    public Flux<Members> knownMembers() {
+        return Flux.just(Members.of(
+                group.assignment().voters().stream().map(NodeId::value).toArray(String[]::new)));
     }
 
     @Override

@@ -148,6 +148,12 @@ public final class ClientConnections {
                 .then();
     }
 
+    /** Lets a connection that has brought no answer yet prove that it works. */
+    Mono<Void> askForAnyAnswer(Endpoint node) {
+        PeerLink link = links.get(node);
+        return link == null || isWorking(node) ? Mono.empty() : askForAnyAnswer(link);
+    }
+
     /** The link's own request may be a slow one, such as for a snapshot, and must not be cut off for that. */
     private Mono<Void> askForAnyAnswer(PeerLink link) {
         return link.connection()

@@ -42,6 +42,7 @@ public final class ClusterLinks {
     private final ClientConnections connections;
     private final boolean isShared;
     private final ClusterBinding binding;
+    private final SilentMembers silent;
     private final LeaderTracker tracker;
     private final Disposable subscription;
 
@@ -65,6 +66,7 @@ public final class ClusterLinks {
         this.settings = settings;
         this.connections = connections;
         this.isShared = isShared;
+        this.silent = new SilentMembers(connections);
         this.binding = new ClusterBinding(new NodeDiscovery(this, settings, lookup), settings.clusterId(), timers());
         this.tracker = new LeaderTracker(settings.seeds(), this::reportsOfOwnCluster, connections::isWorking, timers());
         this.subscription = Flux.merge(listen(), surveyWithoutLeader()).subscribe();
@@ -122,6 +124,10 @@ public final class ClusterLinks {
                 budget,
                 timers(),
                 close().doOnTerminate(onClosed));
+    }
+
+    SilentMembers silent() {
+        return silent;
     }
 
     LeaderTracker tracker() {
@@ -190,6 +196,7 @@ public final class ClusterLinks {
                             open.answered();
                             return report(payload);
                         }))
+                .transformDeferred(reports -> silent.guard(member, reports))
                 .doOnNext(report -> {
                     if (member.equals(report.address())) {
                         connections.onServed();

@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.Era;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
+import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
 import java.io.IOException;
 import java.lang.annotation.Target;
 import java.time.Duration;
@@ -37,9 +38,6 @@ final class LeaderTracker implements CallRouter {
     /** How long a secondary may know no leader. */
     private static final Duration SECONDARY_TIMEOUT = Duration.ofSeconds(3);
 
-    /** How long requests wait for a new leader to answer at all, while another member could forward them. */
-    private static final Duration FIRST_ANSWER_TIMEOUT = Duration.ofSeconds(2);
-
     private final KnownMembers members;
     private final Function<Endpoint, Flux<LeaderReport>> reports;
     private final Predicate<Endpoint> isConnected;
@@ -49,7 +47,7 @@ final class LeaderTracker implements CallRouter {
     private final Sinks.Many<Boolean> targetChanges = Sinks.many().multicast().directBestEffort();
 
     private final AtomicInteger seedIndex = new AtomicInteger();
-    private volatile @Nullable Leader leader;
+    private volatile @Nullable KnownLeader leader;
     /** This and the next three are used only by the listeners, on the one thread of this client. */
     private @Nullable LeaderChange lastChange;
 
@@ -74,25 +72,6 @@ final class LeaderTracker implements CallRouter {
             LeaderChange change,
             @Nullable Endpoint address,
             @Nullable Members members) {}
-
-    private static final class Leader {
-
-        private final NodeId node;
-        private final Endpoint endpoint;
-        private final Sinks.Empty<Void> replaced = Sinks.empty();
-        private final AtomicBoolean hasFailed = new AtomicBoolean();
-
-        private volatile boolean hasEverFailed;
-
-        private Leader(NodeId node, Endpoint endpoint) {
-            this.node = node;
-            this.endpoint = endpoint;
-        }
-
-        private boolean isUsable() {
-            return !hasFailed.get();
-        }
-    }
 
     /**
      * @param seeds members to begin with, one or more
@@ -126,11 +105,11 @@ final class LeaderTracker implements CallRouter {
      */
     @Override
     public Target target() {
-        Leader known = leader;
+        KnownLeader known = leader;
         if (known == null) {
             return Target.of(seed(seedIndex.get()));
         }
-        if (known.hasEverFailed && !isConnected.test(known.endpoint)) {
+        if (known.isUnreachable(isConnected)) {
             return new Target(detour(known, seedIndex.get()), known.replaced.asMono());
         }
         return new Target(known.isUsable() ? known.endpoint : seed(seedIndex.get()), known.replaced.asMono());
@@ -140,7 +119,7 @@ final class LeaderTracker implements CallRouter {
      * The member that forwards requests while the connection to the leader stays broken. Others may name a leader that
      * this client can never reach, so only the listener waits for that connection.
      */
-    private Endpoint detour(Leader known, int from) {
+    private Endpoint detour(KnownLeader known, int from) {
         return IntStream.range(from, from + members.candidates().size())
                 .mapToObj(this::seed)
                 .filter(one -> !one.equals(known.endpoint))
@@ -157,15 +136,29 @@ final class LeaderTracker implements CallRouter {
     @Override
     public void reportFailure(Endpoint target) {
         int now = seedIndex.get();
-        Leader known = leader;
+        KnownLeader known = leader;
         boolean isLeader = known != null && target.equals(known.endpoint);
         if (target.equals(seed(now)) || (!isLeader && target.equals(target().endpoint()))) {
             seedIndex.compareAndSet(now, members.candidates().indexOf(target) + 1);
         }
         if (known != null && isLeader && known.hasFailed.compareAndSet(false, true)) {
+            Endpoint heard = secondary;
+            if (!known.hasEverFailed && heard != null && isConnected.test(heard) && !isConnected.test(target)) {
+                seedIndex.set(members.candidates().indexOf(heard));
+            }
             known.hasEverFailed = true;
             // The members that are listened to report nothing more until there is another leader.
             signalChange(true);
+        }
+    }
+
+    /** A member that passes on the leader's rejection of a request does its job. */
+    @Override
+    public void reportIfMemberFailure(Endpoint member, Throwable failure) {
+        KnownLeader known = leader;
+        boolean isForwarded = known != null && !member.equals(known.endpoint) && ClientErrors.isAboutRequest(failure);
+        if (!isForwarded) {
+            CallRouter.super.reportIfMemberFailure(member, failure);
         }
     }
 
@@ -207,30 +200,11 @@ final class LeaderTracker implements CallRouter {
             boolean canWait = known == null && leader != null && isSecondaryHeard;
             Flux<LeaderReport> told = canWait ? afterPause(member) : reportsOf(member);
             return listenUntil(
-                    told.takeUntilOther(leaveIfSilent(member).then(Mono.never()))
-                            .takeUntil(LeaderTracker::hasNoLeader)
-                            .doOnComplete(() -> {
-                                primaryIndex++;
-                                reportFailure(member);
-                            }),
+                    told.takeUntil(LeaderTracker::hasNoLeader).doOnComplete(() -> {
+                        primaryIndex++;
+                        reportFailure(member);
+                    }),
                     hasFailed -> hasFailed || (usableLeader() != null && !member.equals(usableLeader())));
-        });
-    }
-
-    /** A proxy may accept a connection and carry nothing, and a new connection gets much time for its first answer. */
-    private Mono<?> leaveIfSilent(Endpoint member) {
-        return Mono.delay(FIRST_ANSWER_TIMEOUT, timers).doOnNext(waited -> {
-            Leader known = leader;
-            boolean isSilent = known != null && member.equals(known.endpoint) && !isConnected.test(member);
-            if (known != null
-                    && isSilent
-                    && !known.hasEverFailed
-                    && members.candidates().stream().anyMatch(isConnected)) {
-                Leader avoided = new Leader(known.node, member);
-                avoided.hasEverFailed = true;
-                leader = avoided;
-                known.replaced.tryEmitEmpty();
-            }
         });
     }
 
@@ -266,7 +240,7 @@ final class LeaderTracker implements CallRouter {
      * or has failed.
      */
     private Endpoint nextSeed(int from, @Nullable Endpoint taken) {
-        Leader known = leader;
+        KnownLeader known = leader;
         List<Endpoint> free = IntStream.range(from, from + members.candidates().size())
                 .mapToObj(this::seed)
                 .filter(one -> !one.equals(taken))
@@ -278,7 +252,7 @@ final class LeaderTracker implements CallRouter {
     }
 
     private @Nullable Endpoint usableLeader() {
-        Leader known = leader;
+        KnownLeader known = leader;
         return known != null && known.isUsable() ? known.endpoint : null;
     }
 
@@ -353,17 +327,28 @@ final class LeaderTracker implements CallRouter {
         }
         Members told = report.members();
         // Others may be behind, or no members any more without knowing it.
-        if (told != null && member.equals(usableLeader()) && members.update(told)) {
+        if (told != null
+                && (member.equals(usableLeader()) || isOnlyWayToMembers(member, told))
+                && members.update(told)) {
             seedIndex.set(0);
             primaryIndex = 0;
             secondaryIndex = 1;
         }
     }
 
+    /** A host without a replica forwards nothing. It names the hosts that have one, as members without a version. */
+    private boolean isOnlyWayToMembers(Endpoint host, Members told) {
+        KnownLeader known = leader;
+        return known != null
+                && known.isUnreachable(isConnected)
+                && told.version() == 0
+                && !told.addresses().containsValue(host.toString());
+    }
+
     /** Ignores reports of earlier terms, and of a term whose leader is known: each term has only one. */
     private boolean isNewer(LeaderReport report) {
         LeaderChange last = lastChange;
-        Leader known = leader;
+        KnownLeader known = leader;
         if (last == null || report.change().term() > last.term()) {
             return true;
         }
@@ -375,7 +360,7 @@ final class LeaderTracker implements CallRouter {
     }
 
     private void update(LeaderChange change, @Nullable Endpoint address) {
-        Leader known = leader;
+        KnownLeader known = leader;
         NodeId node = change.leader().orElse(null);
         boolean isSame = known != null && known.node.equals(node);
         if (known != null && isSame && (known.isUsable() || known.endpoint.equals(address))) {
@@ -387,7 +372,7 @@ final class LeaderTracker implements CallRouter {
                 signalChange(true);
             }
         } else if (address != null || (known != null && !isSame)) {
-            leader = address == null ? null : new Leader(node, address);
+            leader = address == null ? null : new KnownLeader(node, address);
             if (known != null) {
                 known.replaced.tryEmitEmpty();
             }

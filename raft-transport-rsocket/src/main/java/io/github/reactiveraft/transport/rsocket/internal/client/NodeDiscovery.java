@@ -207,6 +207,7 @@ final class NodeDiscovery implements ClusterBinding.Nodes {
 
     @Override
     public void onSurveyed(List<NodeReport> members, List<NodeReport> others) {
+        links.silent().onSurveyed(endpoints(members.stream()));
         links.tracker().onSurveyed(endpoints(members.stream()), endpoints(others.stream()));
         if (members.isEmpty() && others.isEmpty() && !progress.hasTimedOut) {
             links.connections().endTurn(EarlyEnd.REFUSED);

@@ -75,6 +75,7 @@ final class OperatorCalls {
         Mono<T> answer = member.flatMap(target -> links.connection(target)
                 .flatMap(open ->
                         open.socket().requestResponse(requests.payload(request)).map(OperatorCalls::data))
+                .transform(call -> links.silent().guard(target, call))
                 .single()
                 .map(reader)
                 .onErrorMap(failure -> failed(target, request.operation(), failure)));

@@ -41,12 +41,14 @@ final class RoutedCalls {
         return requests.pin().call(Mono.defer(() -> {
             CallRouter.Target asked = route.target();
             Endpoint target = asked.endpoint();
-            return links.connection(target)
+            Mono<T> answer = links.connection(target)
                     .flatMap(
                             open -> open.socket().requestResponse(request.get()).map(payload -> {
                                 open.answered();
                                 return reader.apply(target, payload);
-                            }))
+                            }));
+            return links.silent()
+                    .guard(target, answer)
                     .takeUntilOther(asked.replaced())
                     .switchIfEmpty(Mono.error(() -> new RaftException.OutcomeUnknown(target + " sent no answer", null)))
                     .onErrorMap(failure -> requests.failure(target, failure))

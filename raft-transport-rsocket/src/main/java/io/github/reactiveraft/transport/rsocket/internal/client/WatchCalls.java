@@ -77,7 +77,9 @@ final class WatchCalls {
     private <T> Flux<T> watch(Endpoint target, Supplier<Payload> request, BiFunction<Bytes, Bytes, T> decoder) {
         Flux<T> events = links.connection(target)
                 .flatMapMany(open -> open.socket().requestStream(request.get()).map(payload -> read(payload, decoder)));
-        return TakeUntil.other(events, links.tracker().members().left(target).then(Mono.error(() -> removed(target))))
+        return TakeUntil.other(
+                        links.silent().guard(target, events),
+                        links.tracker().members().left(target).then(Mono.error(() -> removed(target))))
                 .onErrorMap(failure -> ended(target, failure));
     }
 

@@ -58,9 +58,12 @@ public final class DeadConnectionHandler extends ChannelInboundHandlerAdapter {
         this.isUnacknowledged = isUnacknowledged;
     }
 
-    /** For a connection that this side opened: it is replaced when it is needed again. */
+    /**
+     * For a connection that this side opened: it is replaced when it is needed again. It must end soon enough for the
+     * holder of a lock to renew its session through another member.
+     */
     static DeadConnectionHandler forOutgoing() {
-        return new DeadConnectionHandler(2, 10, 60, DeadConnectionHandler::isUnacknowledged);
+        return new DeadConnectionHandler(2, 7, 60, DeadConnectionHandler::isUnacknowledged);
     }
 
     /** For a connection that the other side opened, and has to replace; it may have reasons to send little. */

@@ -106,6 +106,12 @@ public final class ClientErrors {
                 : refused;
     }
 
+    /** Whether a failure is a rejection that any member would give. */
+    public static boolean isAboutRequest(Throwable failure) {
+        return failure.getClass() == RaftException.Rejected.class
+                && !String.valueOf(failure.getMessage()).contains(ROUTE_LIST);
+    }
+
     public static boolean isUnknownRoute(Throwable failure, String prefix) {
         return failure instanceof RaftException.Rejected
                 && String.valueOf(failure.getMessage()).contains(prefix + "[");

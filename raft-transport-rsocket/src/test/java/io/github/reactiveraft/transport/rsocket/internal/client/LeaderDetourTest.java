@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -12,8 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import reactor.core.Disposable;
-import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
@@ -28,13 +27,10 @@ class LeaderDetourTest {
     private final LeaderTracker tracker =
             new LeaderTracker(List.of(LEADER, TWO, THREE), this::reports, this::isConnected, timers);
     private boolean isBlocked = true;
-    private Disposable firstRequest = Disposables.never();
 
     @BeforeEach
     void listen() {
         tracker.listen().subscribe();
-        timers.advanceTime();
-        firstRequest = tracker.target().replaced().subscribe();
         timers.advanceTimeBy(Duration.ofSeconds(2));
     }
 
@@ -49,8 +45,10 @@ class LeaderDetourTest {
     }
 
     @Test
-    void requestThatWaitsForTheSilentLeaderIsTakenBack() {
-        assertThat(firstRequest.isDisposed()).isTrue();
+    void memberThatPassesOnARejectionIsKept() {
+        tracker.reportIfMemberFailure(TWO, new RaftException.Rejected("No such seat", null));
+
+        assertThat(targetsOfTenSeconds()).containsExactly(TWO);
     }
 
     @Test
@@ -80,6 +78,6 @@ class LeaderDetourTest {
         return isConnected(member)
                 ? silence.startWith(new LeaderTracker.LeaderReport(
                         new LeaderChange(1, Optional.of(NodeId.of("one"))), LEADER, null))
-                : silence.timeout(Duration.ofSeconds(3), timers);
+                : silence.timeout(Duration.ofSeconds(1), timers);
     }
 }

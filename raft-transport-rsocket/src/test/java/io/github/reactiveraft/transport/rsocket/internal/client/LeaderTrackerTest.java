@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,9 +39,12 @@ class LeaderTrackerTest {
     private final Map<String, Sinks.Many<LeaderReport>> members = new TreeMap<>();
     private final List<String> heardFrom = new ArrayList<>();
     private final List<LeaderChange> changes = new ArrayList<>();
-    private final LeaderTracker tracker =
-            new LeaderTracker(List.of(ONE, TWO, THREE), this::listenTo, any -> true, timers);
+    private final LeaderTracker tracker = trackerOf(List.of(ONE, TWO, THREE), this::listenTo);
     private Disposable listening = () -> {};
+
+    private LeaderTracker trackerOf(List<Endpoint> seeds, Function<Endpoint, Flux<LeaderReport>> reports) {
+        return new LeaderTracker(seeds, reports, any -> true, timers);
+    }
 
     private Flux<LeaderReport> listenTo(Endpoint member) {
         return member(member)
@@ -103,15 +107,11 @@ class LeaderTrackerTest {
     void leaderThatIsLeftAloneIsNotAskedAgainAndAgain() {
         listening.dispose();
         AtomicInteger requestCount = new AtomicInteger();
-        listening = new LeaderTracker(
-                        List.of(ONE),
-                        member -> {
-                            // Ends what would never end.
-                            assertThat(requestCount.incrementAndGet()).isLessThan(100);
-                            return listenTo(member);
-                        },
-                        any -> true,
-                        timers)
+        listening = trackerOf(List.of(ONE), member -> {
+                    // Ends what would never end.
+                    assertThat(requestCount.incrementAndGet()).isLessThan(100);
+                    return listenTo(member);
+                })
                 .listen()
                 .subscribe();
         LeaderChange change = new LeaderChange(1, Optional.of(NodeId.of("one")));
@@ -248,17 +248,13 @@ class LeaderTrackerTest {
     @Test
     void deadLeaderIsRetriedWithPauses() {
         AtomicInteger tries = new AtomicInteger();
-        LeaderTracker other = new LeaderTracker(
-                List.of(ONE, TWO),
-                member -> {
-                    tries.incrementAndGet();
-                    return member.equals(ONE)
-                            ? Flux.error(new IOException("refused"))
-                            : Flux.just(new LeaderReport(new LeaderChange(1, Optional.of(NodeId.of("one"))), ONE, null))
-                                    .concatWith(Flux.never());
-                },
-                any -> true,
-                timers);
+        LeaderTracker other = trackerOf(List.of(ONE, TWO), member -> {
+            tries.incrementAndGet();
+            return member.equals(ONE)
+                    ? Flux.error(new IOException("refused"))
+                    : Flux.just(new LeaderReport(new LeaderChange(1, Optional.of(NodeId.of("one"))), ONE, null))
+                            .concatWith(Flux.never());
+        });
         Disposable subscription = other.listen().subscribe();
         advanceMillis(1_000);
 
@@ -330,14 +326,10 @@ class LeaderTrackerTest {
     @Test
     void duplicateSeedIsNoSecondary() {
         List<Endpoint> listenedTo = new ArrayList<>();
-        LeaderTracker other = new LeaderTracker(
-                List.of(ONE, ONE),
-                member -> {
-                    listenedTo.add(member);
-                    return Flux.never();
-                },
-                any -> true,
-                timers);
+        LeaderTracker other = trackerOf(List.of(ONE, ONE), member -> {
+            listenedTo.add(member);
+            return Flux.never();
+        });
         Disposable subscription = other.listen().subscribe();
 
         assertThat(listenedTo).containsExactly(ONE);
@@ -372,15 +364,11 @@ class LeaderTrackerTest {
     @Test
     void singleSeedIsListenedToAgainAfterAFailure() {
         List<Endpoint> listenedTo = new ArrayList<>();
-        LeaderTracker other = new LeaderTracker(
-                List.of(ONE),
-                member -> {
-                    listenedTo.add(member);
-                    return Flux.just(new LeaderReport(new LeaderChange(1, Optional.of(NodeId.of("one"))), ONE, null))
-                            .concatWith(Flux.never());
-                },
-                any -> true,
-                timers);
+        LeaderTracker other = trackerOf(List.of(ONE), member -> {
+            listenedTo.add(member);
+            return Flux.just(new LeaderReport(new LeaderChange(1, Optional.of(NodeId.of("one"))), ONE, null))
+                    .concatWith(Flux.never());
+        });
         Disposable subscription = other.listen().subscribe();
         other.reportFailure(ONE);
         advanceMillis(100);
