@@ -10,6 +10,7 @@ import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -20,10 +21,12 @@ class BusyServiceTest {
 
     record Touch() implements Command<Integer> {}
 
+    record Other() implements Command<Integer> {}
+
     private final VirtualTimeScheduler time = VirtualTimeScheduler.create();
     private final ServiceClient client = ServiceClient.of(new BusyClient(), time);
     private final List<Integer> stackDepths = new ArrayList<>();
-    private ServiceMessage outcome = Outcomes.BUSY;
+    private String servedType = "none";
     private int sentCount;
 
     @Test
@@ -33,18 +36,33 @@ class BusyServiceTest {
         }
 
         time.advanceTimeBy(Duration.ofHours(1));
-        assertThat(sentCount).isEqualTo(100 + 5 * 3_600);
+        assertThat(sentCount).isEqualTo(2 * 100 + 5 * 3_600 - 1);
 
-        outcome = Outcomes.result(new byte[] {'1'});
+        servedType = "Touch";
         time.advanceTimeBy(Duration.ofSeconds(1));
         assertThat(stackDepths).hasSize(100).allMatch(depth -> depth < 500);
+    }
+
+    @Test
+    void commandDoesNotWaitForTheMigrationOfAnotherTable() {
+        Flux.range(0, 100).flatMap(each -> client.submit(new Touch())).subscribe();
+        CompletableFuture<Integer> other = client.submit(new Other()).toFuture();
+        client.submit(new Touch()).subscribe();
+        time.advanceTimeBy(Duration.ofSeconds(1));
+
+        servedType = "Other";
+        time.advanceTimeBy(Duration.ofMillis(200));
+
+        assertThat(other).isCompletedWithValue(1);
     }
 
     private final class BusyClient implements RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> {
 
         @Override
         public Mono<ServiceMessage> submit(ServiceMessage command) {
-            return Mono.fromSupplier(() -> outcome).doOnNext(sent -> sentCount++);
+            return Mono.<ServiceMessage>fromSupplier(() ->
+                            command.json().contains(servedType) ? Outcomes.result(new byte[] {'1'}) : Outcomes.BUSY)
+                    .doOnNext(sent -> sentCount++);
         }
 
         @Override

@@ -8,9 +8,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.SortedSet;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +35,7 @@ final class ParkedCalls {
     private static final int ORDERED_PROBES = 6;
 
     private final Supplier<Pauses> newPauses;
+    private final LongSupplier nanos;
     private final boolean areStreams;
 
     // All guarded by this.
@@ -47,11 +48,16 @@ final class ParkedCalls {
     private long probeCount;
     private long turn;
 
-    /** The probes that have not failed yet. */
-    private final SortedSet<Long> probes = new TreeSet<>();
+    /** The probes that have not failed yet, with the times at which they were sent. */
+    private final SortedMap<Long, Long> probes = new TreeMap<>();
 
-    /** @param areStreams whether a probe may stay silent, so that it has succeeded if it lasts until the next one */
-    ParkedCalls(Supplier<Pauses> newPauses, boolean areStreams) {
+    private long slowestFailureNanos;
+
+    /**
+     * @param areStreams whether a probe may stay silent, so that it has succeeded if it lasts longer than failures took
+     */
+    ParkedCalls(Supplier<Pauses> newPauses, LongSupplier nanos, boolean areStreams) {
+        this.nanos = nanos;
         this.newPauses = newPauses;
         this.areStreams = areStreams;
     }
@@ -61,16 +67,23 @@ final class ParkedCalls {
         if (parked.isEmpty()) {
             pauses = null;
             probeCount = 0;
+            slowestFailureNanos = 0;
+            probes.clear();
         }
         return ++lastNumber;
     }
 
-    /** Completes when the call is to be sent again. */
-    Mono<Void> park(long call) {
+    /**
+     * Completes when the call is to be sent again.
+     *
+     * @param failureNanos how long its last attempt took to fail; 0 if that is unknown
+     */
+    Mono<Void> park(long call, long failureNanos) {
         return Mono.create(sink -> {
             Supplier<RaftException> cause;
             synchronized (this) {
                 cause = closed;
+                slowestFailureNanos = Math.max(slowestFailureNanos, failureNanos);
                 probes.remove(call);
                 if (cause == null) {
                     parked.put(call, sink);
@@ -96,7 +109,7 @@ final class ParkedCalls {
     void leave(long call, boolean isAnswered) {
         boolean wasProbe;
         synchronized (this) {
-            wasProbe = probes.remove(call);
+            wasProbe = probes.remove(call) != null;
         }
         if (wasProbe && isAnswered) {
             releaseAll();
@@ -139,10 +152,11 @@ final class ParkedCalls {
                 return;
             }
             pause = null;
-            boolean isServing = hasNewLeader || (areStreams && !probes.isEmpty());
+            boolean isServing =
+                    hasNewLeader || (areStreams && probes.values().stream().anyMatch(this::hasLasted));
             if (!isServing && !parked.isEmpty()) {
                 long chosen = nextProbe();
-                probes.add(chosen);
+                probes.put(chosen, nanos.getAsLong());
                 probe = parked.remove(chosen);
             }
         }
@@ -166,6 +180,10 @@ final class ParkedCalls {
         }
         turn = Objects.requireNonNullElse(parked.higherKey(turn), parked.firstKey());
         return turn;
+    }
+
+    private boolean hasLasted(long sentAt) {
+        return nanos.getAsLong() - sentAt > slowestFailureNanos + slowestFailureNanos / 4;
     }
 
     private void releaseAll() {

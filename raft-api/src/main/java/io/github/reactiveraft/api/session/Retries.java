@@ -18,6 +18,9 @@ import reactor.util.retry.Retry;
  */
 public final class Retries {
 
+    /** An attempt that fails later than this has worked for a while, as a quiet stream does. So a new outage begins. */
+    private static final long SLOWEST_FAILURE_NANOS = Duration.ofSeconds(5).toNanos();
+
     private final Supplier<Pauses> pauses;
     private final ParkedCalls calls;
     private final ParkedCalls streams;
@@ -35,8 +38,8 @@ public final class Retries {
      */
     public Retries(Supplier<Pauses> pauses, Duration timeout, LongSupplier nanos, Predicate<Throwable> mayPass) {
         this.pauses = pauses;
-        this.calls = new ParkedCalls(pauses, false);
-        this.streams = new ParkedCalls(pauses, true);
+        this.calls = new ParkedCalls(pauses, nanos, false);
+        this.streams = new ParkedCalls(pauses, nanos, true);
         this.timeout = timeout;
         this.nanos = nanos;
         this.mayPass = mayPass;
@@ -66,11 +69,6 @@ public final class Retries {
     }
 
     /** Continues a request whose first attempt has failed. */
-    public <T> Mono<T> after(Throwable first, Mono<T> attempt) {
-        long begunAt = now();
-        return after(first, attempt, () -> left(begunAt), Mono.never());
-    }
-
     <T> Mono<T> after(Throwable first, Mono<T> attempt, Supplier<Duration> left, Mono<Void> withdrawn) {
         if (!mayPass.test(first)) {
             return Mono.error(first);
@@ -130,6 +128,7 @@ public final class Retries {
         private volatile long place;
 
         private long waitedNanos;
+        private long sentAt;
 
         Wait(ParkedCalls queue) {
             this.queue = queue;
@@ -144,7 +143,10 @@ public final class Retries {
             Mono<Void> givenUp = Mono.firstWithSignal(withdrawn, Mono.delay(left, own.timers()))
                     .then(Mono.error(failure));
             return Mono.firstWithSignal(givenUp, failure instanceof RaftException.Overloaded ? backOff() : park())
-                    .doOnSuccess(over -> waitedNanos += now() - begunAt)
+                    .doOnSuccess(over -> {
+                        sentAt = now();
+                        waitedNanos += sentAt - begunAt;
+                    })
                     .thenReturn(true);
         }
 
@@ -154,10 +156,13 @@ public final class Retries {
         }
 
         private Mono<Void> park() {
-            if (place == 0) {
-                place = queue.enter();
+            long failureNanos = now() - sentAt;
+            if (place != 0 && failureNanos <= SLOWEST_FAILURE_NANOS) {
+                return queue.park(place, failureNanos);
             }
-            return queue.park(place);
+            queue.leave(place, false);
+            place = queue.enter();
+            return queue.park(place, 0);
         }
 
         /** A later pause begins a new wait. */

@@ -129,6 +129,20 @@ class RetriesTest {
     }
 
     @Test
+    void aStreamThatIsSlowToFailIsNoSuccess() {
+        for (int stream = 0; stream < MANY; stream++) {
+            attempt(stream)
+                    .delaySubscription(Duration.ofMillis(1_500), clock)
+                    .retryWhen(retries.whileItMayPass())
+                    .subscribe();
+        }
+
+        clock.advanceTimeBy(SECOND.multipliedBy(100));
+
+        assertThat(attemptCount).isLessThan(2 * MANY + 120);
+    }
+
+    @Test
     void closingEndsParkedCallsAndLaterOnes() {
         callMany();
 

@@ -3,8 +3,6 @@ package io.github.reactiveraft.tables.internal.client;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
-import io.github.reactiveraft.api.session.Pauses;
-import io.github.reactiveraft.api.session.Retries;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Query;
 import io.github.reactiveraft.tables.ServiceMessage;
@@ -17,10 +15,8 @@ import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.SynchronousSink;
 import reactor.core.scheduler.Scheduler;
@@ -32,20 +28,13 @@ public final class Calls {
     /** Between attempts while the cluster is unavailable. */
     static final Duration PAUSE = Duration.ofMillis(200);
 
-    /** A read waits 10 s for a migration, as long as calls wait for a leader by default. */
-    private static final Duration READ_WAIT = Duration.ofSeconds(10);
-
-    /** A command waits until the migration is over. */
-    private static final Duration COMMAND_WAIT = Duration.ofDays(36_500);
-
     final RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> raft;
     final Scheduler timers;
 
     /** Ends the id of each delivery, because two shards may give an event the same time, index and number. */
     final String deliverySuffix;
 
-    private final Retries busyCommands;
-    private final Retries busyReads;
+    private final BusyCalls busy;
 
     public Calls(
             RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> raft, Scheduler timers, String deliverySuffix) {
@@ -53,28 +42,7 @@ public final class Calls {
         this.deliverySuffix = deliverySuffix;
         this.raft = Objects.requireNonNull(raft, "raft");
         this.timers = Objects.requireNonNull(timers, "timers");
-        this.busyCommands = whileBusy(COMMAND_WAIT, timers);
-        this.busyReads = whileBusy(READ_WAIT, timers);
-    }
-
-    /** The calls that have waited go on together, so they may find the client's queue full. */
-    private static Retries whileBusy(Duration timeout, Scheduler timers) {
-        return new Retries(
-                () -> new Pauses(PAUSE, PAUSE, Flux.never(), false, timers),
-                timeout,
-                () -> timers.now(TimeUnit.NANOSECONDS),
-                failure -> failure instanceof BusyException || failure instanceof RaftException.Overloaded);
-    }
-
-    /** Repeats an attempt while its outcome is that the service is busy. That is the outcome at the timeout, too. */
-    private static Mono<ServiceMessage> untilNotBusy(Mono<ServiceMessage> attempt, Retries retries) {
-        return attempt.flatMap(first -> Outcomes.BUSY.equals(first)
-                ? retries.after(
-                                new BusyException(),
-                                attempt.flatMap(next ->
-                                        Outcomes.BUSY.equals(next) ? Mono.error(new BusyException()) : Mono.just(next)))
-                        .onErrorReturn(BusyException.class, Outcomes.BUSY)
-                : Mono.just(first));
+        this.busy = new BusyCalls(timers);
     }
 
     public <R> Mono<R> submit(Command<R> command) {
@@ -89,7 +57,7 @@ public final class Calls {
             return Mono.error(rejected(invalid));
         }
         JsonType type = Signature.of(command.getClass()).result();
-        return untilNotBusy(send(message, new AtomicReference<>(raft.submit(message))), busyCommands)
+        return busy.command(command, send(message, new AtomicReference<>(raft.submit(message))))
                 .<R>handle((outcome, sink) -> {
                     try {
                         Calls.<R>emit(outcome, type, sink);
@@ -129,14 +97,13 @@ public final class Calls {
     }
 
     <R> Mono<R> read(Query<?> query, @Nullable JsonType type, ReadMode mode) {
-        return untilNotBusy(raft.read(Signature.message(query), mode), busyReads)
-                .handle((outcome, sink) -> {
-                    try {
-                        Calls.<R>emit(outcome, type, sink);
-                    } catch (InvalidValueException unreadable) {
-                        sink.error(unreadable(unreadable));
-                    }
-                });
+        return busy.query(query, raft.read(Signature.message(query), mode)).handle((outcome, sink) -> {
+            try {
+                Calls.<R>emit(outcome, type, sink);
+            } catch (InvalidValueException unreadable) {
+                sink.error(unreadable(unreadable));
+            }
+        });
     }
 
     @SuppressWarnings("unchecked") // The type is the one that the record names.
@@ -174,15 +141,5 @@ public final class Calls {
         return failure instanceof RaftException.Unavailable
                 || failure instanceof RaftException.NotLeader
                 || failure instanceof RaftException.Overloaded;
-    }
-
-    /** Never reaches a caller, so it has no stack trace. */
-    private static final class BusyException extends RuntimeException {
-
-        private static final long serialVersionUID = 1L;
-
-        BusyException() {
-            super(null, null, false, false);
-        }
     }
 }
