@@ -160,7 +160,11 @@ public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoClo
                     driver.limit(),
                     () -> leadership.current().isPresent());
         }
-        return leadership.current().orElseThrow(() -> run.failure("nobody leads now: awaitLeader() first"));
+        return leadership
+                .current()
+                .orElseThrow(
+                        () -> run.failure(
+                                "nobody leads now: a leader that is paused or cut off does not count, and awaitLeader() waits for the next one"));
     }
 
     /** All nodes that are up except the {@link #leader()}, including those that are paused or cut off. */

@@ -39,14 +39,17 @@ public abstract class SimulatedCluster {
      * Keeps a node or a client from connecting to a node, like a firewall that drops packets. Connections in the other
      * direction still work, with their answers. {@link #heal} ends it.
      *
-     * @param from the name of a node, such as {@code n1}, or of a client that was created before
+     * @param from the name of a node, such as {@code n1}, or of a client that was created before; that of a
+     *     {@link HostCluster} is named {@code client}
      * @param to the name of a node
      * @throws IllegalArgumentException if a name is unknown
      */
     public void blockConnections(String from, String to) {
         NodeId callee = nodeNamed(to);
-        // This checks the caller's name.
-        cluster.network().link(NodeId.of(from), callee);
+        if (from.equals(to) || !cluster.network().hasNode(NodeId.of(from))) {
+            throw new IllegalArgumentException(
+                    from + " is neither another node nor a client: create a client before you block it");
+        }
         cluster.network().firewall().block(NodeId.of(from), callee, Firewall.Action.DROP);
     }
 

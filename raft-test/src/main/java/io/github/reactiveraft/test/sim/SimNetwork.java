@@ -262,7 +262,8 @@ public final class SimNetwork {
         observers.forEach(observer -> observer.onReplyArrived(from, to, request, response));
     }
 
-    boolean hasNode(NodeId node) {
+    /** Whether a node or a client has this name. */
+    public boolean hasNode(NodeId node) {
         return links.containsKey(node);
     }
 

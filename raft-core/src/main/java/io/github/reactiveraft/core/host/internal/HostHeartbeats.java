@@ -175,9 +175,13 @@ final class HostHeartbeats {
                 && replica.view().term() == transfer.term()) {
             loop.attempt(
                     "transfer " + replica.group(),
-                    Mono.just(transfer.to())
-                            .filterWhen(replica.node().control().roles().connections()::mayTakeOver)
-                            .filter(to -> replica.view().term() == transfer.term())
+                    replica.node()
+                            .control()
+                            .roles()
+                            .connections()
+                            .mayTakeOver(transfer.to())
+                            .filter(may -> may && replica.view().term() == transfer.term())
+                            .map(may -> transfer.to())
                             .flatMap(replica.node().admin()::transferLeadership));
         }
     }

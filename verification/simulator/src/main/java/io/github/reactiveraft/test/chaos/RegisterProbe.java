@@ -2,6 +2,7 @@ package io.github.reactiveraft.test.chaos;
 
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.test.chaos.serving.ServingCheck;
 import io.github.reactiveraft.test.sim.Simulation;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;

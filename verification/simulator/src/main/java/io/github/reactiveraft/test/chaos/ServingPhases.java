@@ -4,11 +4,14 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.test.chaos.serving.LastingFaults;
+import io.github.reactiveraft.test.chaos.serving.ServingCheck;
+import io.github.reactiveraft.test.chaos.serving.ServingGroup;
 import io.github.reactiveraft.test.sim.SimCluster;
 import io.github.reactiveraft.test.sim.SimProcess;
 import java.time.Duration;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -48,7 +51,7 @@ final class ServingPhases<C, Q, R> {
 
     /** Gives the healed cluster {@link LastingFaults} for the rest of the run. */
     void addFaults() {
-        SortedSet<NodeId> voters = cluster.checks().membership().voters();
+        Set<NodeId> voters = cluster.checks().membership().voters();
         List<NodeId> running =
                 members().stream().map(RaftNode::id).filter(voters::contains).toList();
         LastingFaults faults = new LastingFaults(

@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.api.host.GroupId;
+import io.github.reactiveraft.test.chaos.serving.ServingGroup;
 import io.github.reactiveraft.test.history.Verdict;
 import io.github.reactiveraft.test.sim.SimProcess;
 import io.github.reactiveraft.test.sim.check.SafetyChecks;

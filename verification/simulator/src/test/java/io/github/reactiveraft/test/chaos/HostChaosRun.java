@@ -8,6 +8,8 @@ import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.RaftHost;
 import io.github.reactiveraft.core.protocol.Quorum;
+import io.github.reactiveraft.test.chaos.serving.LastingFaults;
+import io.github.reactiveraft.test.chaos.serving.ServingCheck;
 import io.github.reactiveraft.test.sim.SimHost;
 import io.github.reactiveraft.test.sim.SimHosts;
 import io.github.reactiveraft.test.sim.SimProcess;

@@ -105,7 +105,8 @@ public final class ClientFrontend<C, Q, R> {
                 () -> new Pauses(pause, pause.multipliedBy(LONGEST_PAUSE), publisher.leaders(), true, group.loop());
         this.session = new CommandSession(Mono.defer(this::openOwnSession), pauses, timeout, group.loop());
         this.retries = new Retries(pauses, timeout, group.time()::nanos, leaders::isLeaderAwaited);
-        this.reads = new ClientReads<>(loop, machine, group, leaders::leaderToAsk, forwarding, retries, this::refusal);
+        this.reads = new ClientReads<>(
+                loop, machine, group, leaders::leaderToAsk, publisher::status, forwarding, retries, this::refusal);
         this.wakeups = new WakeupTimer<>(group, loop::view, machine, logTime, this::proposeWakeup, reads.requests());
     }
 

@@ -15,6 +15,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,7 @@ final class QueryRounds<Q, R> {
     private final @Nullable BlockingThreads blocking;
     private final StateMachine<?, Q, R> machine;
     private final @Nullable LeaderExecution execution;
+    private final BooleanSupplier isStalled;
     private final AppliedIndexWaiters waiters;
     private final DrainLoop drain = new DrainLoop();
 
@@ -46,22 +48,27 @@ final class QueryRounds<Q, R> {
 
     private long addedCount;
 
+    /** The read whose query runs now; written on any thread. */
+    private volatile @Nullable PendingRead evaluated;
+
     /** What the round on this thread reads. A round that was abandoned may still run beside the present one. */
     @SuppressWarnings("ThreadLocalUsage") // Each round removes its value.
     private final ThreadLocal<Function<Q, R>> source = new ThreadLocal<>();
 
-    private QueryRounds(GroupContext group, StateMachine<?, Q, R> machine) {
+    private QueryRounds(GroupContext group, StateMachine<?, Q, R> machine, BooleanSupplier isStalled) {
         this.group = group;
         this.blocking = group.threads() instanceof BlockingThreads threads ? threads : null;
         this.machine = machine;
+        this.isStalled = isStalled;
         this.execution = machine.leaderExecution().orElse(null);
         this.waiters = new AppliedIndexWaiters(group, this::reached);
     }
 
     /** Null if the queries of this state machine run on the loop. */
-    static <Q, R> @Nullable QueryRounds<Q, R> of(GroupContext group, StateMachine<?, Q, R> machine) {
+    static <Q, R> @Nullable QueryRounds<Q, R> of(
+            GroupContext group, StateMachine<?, Q, R> machine, BooleanSupplier isStalled) {
         boolean blocks = group.threads() instanceof BlockingThreads && machine instanceof BlockingStateMachine;
-        return blocks || machine.leaderExecution().isPresent() ? new QueryRounds<>(group, machine) : null;
+        return blocks || machine.leaderExecution().isPresent() ? new QueryRounds<>(group, machine, isStalled) : null;
     }
 
     /** Hands its reads on to these rounds. */
@@ -107,9 +114,28 @@ final class QueryRounds<Q, R> {
         }
         List<PendingRead.Query<?, ?>> reads =
                 waiting.stream().limit(ROUND_COUNT).toList();
-        return execution == null
+        Mono<List<Runnable>> round = execution == null
                 ? blockingRound(Objects.requireNonNull(blocking), reads)
                 : watchedRound(execution, reads);
+        return blocking == null ? round : round.takeUntilOther(turnAwayWhileStalled());
+    }
+
+    /**
+     * Tells the callers of waiting reads to try elsewhere, once the state machine of a follower has stalled. A query
+     * that runs may take as long as it likes. The reads keep their places, because the round may still get to them.
+     * Never signals.
+     */
+    private Mono<Void> turnAwayWhileStalled() {
+        return Mono.delay(group.timing().electionTimeoutMax(), group.loop())
+                .repeat()
+                .filter(due -> isStalled.getAsBoolean())
+                .flatMapIterable(due -> List.copyOf(waiting))
+                .filter(read -> !read.equals(evaluated))
+                .map(PendingRead::sink)
+                .distinct()
+                .doOnNext(sink -> sink.error(new RaftException.Unavailable(
+                        group.self() + " has a state machine that has stalled: read from another member")))
+                .then();
     }
 
     /** If a query is overdue, no read is answered, and the next round fails that query without running it. */
@@ -170,8 +196,11 @@ final class QueryRounds<Q, R> {
         long begunAt = group.time().nanos();
         List<Runnable> ends = new ArrayList<>();
         do {
-            ends.add(reads.get(ends.size()).evaluate(index));
+            PendingRead.Query<?, ?> read = reads.get(ends.size());
+            evaluated = read;
+            ends.add(read.evaluate(index));
         } while (ends.size() < reads.size() && group.time().nanos() - begunAt < BlockingThreads.TURN_NANOS);
+        evaluated = null;
         source.remove();
         return ends;
     }

@@ -52,7 +52,7 @@ final class PeerProblems {
     private @Nullable MemberProblem oneWay(NodeFacts facts) {
         return switch (member.connection()) {
             case NOT_BROKEN -> null;
-            case OUTGOING_BROKEN -> notCallable("no answer");
+            case OUTGOING_BROKEN -> leaderNotCallable();
             case INCOMING_BROKEN ->
                 problem(
                         Cause.ONE_WAY,
@@ -61,12 +61,13 @@ final class PeerProblems {
         };
     }
 
-    private MemberProblem notCallable(String why) {
-        return problem(
+    private MemberProblem leaderNotCallable() {
+        return new MemberProblem(
                 Cause.ONE_WAY,
-                why,
-                "sends requests, but cannot be reached there",
-                CORRECT_ADDRESS + ", or open the way to it");
+                member.id(),
+                "it",
+                "cannot connect to " + member.id() + " at " + member.address(),
+                "open the way to that port, or " + CORRECT_ADDRESS);
     }
 
     private @Nullable MemberProblem find() {
@@ -143,6 +144,7 @@ final class PeerProblems {
     }
 
     private MemberProblem unreachable(Duration silence, @Nullable Throwable failure) {
+        boolean isLeaderNotCallable = member.connection() == MemberFacts.Connection.OUTGOING_BROKEN;
         for (Throwable at = failure; at != null; at = at.getCause()) {
             if (at instanceof UnknownHostException) {
                 return problem(
@@ -157,16 +159,25 @@ final class PeerProblems {
                         "cannot be reached by TLS",
                         "check the certificates of %s and of this node, and that both use TLS");
             }
-            if (at instanceof ProtocolException) {
+            if (at instanceof ProtocolException && !isLeaderNotCallable) {
                 return problem(
                         Cause.NOT_A_MEMBER,
                         "cannot be reached, as another program listens there or only one side uses TLS",
                         CORRECT_ADDRESS + ", or the use of TLS");
             }
         }
+        if (isLeaderNotCallable) {
+            return leaderNotCallable();
+        }
         String why = failure == null ? "no answer" : DiagnosisPhrases.message(failure);
-        if (contact.isHeard() || member.connection() == MemberFacts.Connection.OUTGOING_BROKEN) {
-            return notCallable(why);
+        if (contact.isHeard()) {
+            // A member that cannot store a new term answers nothing either.
+            return problem(
+                    Cause.ONE_WAY,
+                    why,
+                    "sends requests, but cannot be reached there",
+                    CORRECT_ADDRESS + ", or open the way to it"
+                            + (failure == null ? "; if both are right, check its disk" : ""));
         }
         return contact.isKnown() || member.wasMet()
                 ? problem(

@@ -9,6 +9,7 @@ import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.StepObserver;
 import io.github.reactiveraft.core.runtime.internal.files.MachineFiles;
+import java.time.Duration;
 import java.util.random.RandomGenerator;
 import reactor.core.scheduler.Scheduler;
 
@@ -128,6 +129,15 @@ public record GroupContext(
      * disk.
      */
     public boolean isMachineStalled() {
-        return threads.commandDelay().compareTo(timing().diskStall().multipliedBy(3)) > 0;
+        return isStall(threads.commandDelay());
+    }
+
+    /** Whether commands or reads have waited for the state machine for that long. */
+    public boolean isMachineUnresponsive() {
+        return isStall(threads.delay());
+    }
+
+    private boolean isStall(Duration delay) {
+        return delay.compareTo(timing().diskStall().multipliedBy(3)) > 0;
     }
 }

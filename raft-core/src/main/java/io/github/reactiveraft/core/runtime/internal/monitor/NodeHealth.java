@@ -14,7 +14,6 @@ import io.github.reactiveraft.core.protocol.Event;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.StepObserver;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
-import io.github.reactiveraft.core.runtime.internal.group.OneWayPeers;
 import java.time.Duration;
 import java.util.List;
 
@@ -31,7 +30,7 @@ public final class NodeHealth implements StepObserver {
 
     private final NodeId self;
 
-    private final OneWayPeers oneWay;
+    private final GroupContext group;
     private final Duration timeout;
     private final LastQuorumContact contact;
     private final CatchUpCheck catchUp;
@@ -41,7 +40,7 @@ public final class NodeHealth implements StepObserver {
     public NodeHealth(GroupContext group, StepObserver next) {
         this.self = group.self();
 
-        this.oneWay = group.oneWay();
+        this.group = group;
         this.timeout = group.timing().electionTimeoutMax();
         this.contact = new LastQuorumContact(group.time());
         this.catchUp = new CatchUpCheck(group);
@@ -113,7 +112,7 @@ public final class NodeHealth implements StepObserver {
                             ? self + " has had no sign of a majority lately: wait a moment"
                             : diagnosis.sentence());
         }
-        return oneWay.cannotCall(view.leader())
+        return group.oneWay().cannotCall(view.leader())
                 ? live(Readiness.DEGRADED, diagnosis.sentence())
                 : withLeader(view, diagnosis);
     }
@@ -145,7 +144,7 @@ public final class NodeHealth implements StepObserver {
                     Readiness.CATCHING_UP,
                     self + " has the log, but does not count towards the quorum yet: the members are being changed");
         }
-        return live(Readiness.READY, diagnosis.sentence());
+        return live(group.isMachineUnresponsive() ? Readiness.DEGRADED : Readiness.READY, diagnosis.sentence());
     }
 
     /** While two sets of voters decide, one that is only in the new set cannot stand in for a member that stops. */

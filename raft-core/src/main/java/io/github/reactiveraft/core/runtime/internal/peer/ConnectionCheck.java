@@ -98,9 +98,14 @@ public final class ConnectionCheck {
         }
     }
 
-    /** Whether a voter is sound, and connected both ways with a sound majority that does not include this node. */
-    public Mono<Boolean> canReplace(NodeId voter) {
-        return canLead(voter, Bytes.of(new byte[] {1})).defaultIfEmpty(false);
+    /**
+     * Whether a voter is sound, and connected both ways with a sound majority.
+     *
+     * @param countsThisNode whether this node may be one of that majority, whatever its own state machine does
+     */
+    public Mono<Boolean> canReplace(NodeId voter, boolean countsThisNode) {
+        return canLead(voter, countsThisNode ? Bytes.empty() : Bytes.of(new byte[] {1}))
+                .defaultIfEmpty(false);
     }
 
     /** Whether a voter is worth a handover that nobody has asked for. One that does not know the question is. */
@@ -117,8 +122,10 @@ public final class ConnectionCheck {
     public Mono<Bytes> answerCanLead(NodeId asker, Bytes payload) {
         return Flux.defer(() -> Flux.fromIterable(peers.voters()))
                 .filter(peer -> payload.length() == 0 || !peer.id().equals(asker))
-                .flatMap(peer ->
-                        supports(peer, payload.length() == 0).filter(yes -> yes).map(yes -> peer.id()))
+                .flatMap(peer -> supports(
+                                peer, peer.id().equals(asker) ? CONNECTED : CONNECTED | SOUND, payload.length() == 0)
+                        .filter(yes -> yes)
+                        .map(yes -> peer.id()))
                 .scan(
                         List.of(group.self()),
                         (found, id) ->
@@ -128,11 +135,11 @@ public final class ConnectionCheck {
                 .subscribeOn(group.loop());
     }
 
-    private Mono<Boolean> supports(PeerClient peer, boolean trustsOlderRelease) {
+    private Mono<Boolean> supports(PeerClient peer, int wanted, boolean trustsOlderRelease) {
         return peer.ask(MessageType.CALL_BACK.message(), timeouts(ANSWER_TIMEOUTS))
                 .map(reply -> OlderPeers.isUnknown(reply.response())
                         ? trustsOlderRelease
-                        : bits(reply).filter(ConnectionCheck::isYes).isPresent());
+                        : bits(reply).filter(bits -> (bits & wanted) == wanted).isPresent());
     }
 
     /** Empty without an answer, or if the peer does not know the question. */

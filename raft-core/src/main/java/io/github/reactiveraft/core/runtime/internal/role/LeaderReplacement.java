@@ -67,7 +67,10 @@ final class LeaderReplacement {
         return Flux.fromIterable(peers.voters())
                 .map(PeerClient::id)
                 .filter(leadership.quorumCheck()::isFresh)
-                .flatMap(voter -> Mono.just(voter).filterWhen(connections::canReplace))
+                .flatMap(voter -> connections
+                        .canReplace(voter, group.isMachineStalled())
+                        .filter(yes -> yes)
+                        .map(yes -> voter))
                 .next();
     }
 

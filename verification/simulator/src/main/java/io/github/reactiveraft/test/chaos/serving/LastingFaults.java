@@ -1,4 +1,4 @@
-package io.github.reactiveraft.test.chaos;
+package io.github.reactiveraft.test.chaos.serving;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.test.sim.Firewall;
@@ -68,7 +68,11 @@ public final class LastingFaults {
     public void end() {
         network.firewall().open();
         network.healAmong(nodes);
-        unsound.forEach(node -> processes.apply(node).ifPresent(Machines::heal));
+        unsound.forEach(node -> processes.apply(node).ifPresent(process -> {
+            process.resume();
+            process.stallFiles(false);
+            process.stallStateMachine(false);
+        }));
     }
 
     private void strike(NodeId node) {

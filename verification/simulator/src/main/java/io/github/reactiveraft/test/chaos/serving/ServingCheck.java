@@ -1,4 +1,4 @@
-package io.github.reactiveraft.test.chaos;
+package io.github.reactiveraft.test.chaos.serving;
 
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.NodeId;
@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -20,9 +21,9 @@ import reactor.core.scheduler.Scheduler;
 import reactor.util.retry.Retry;
 
 /**
- * Requires progress while faults stay, which the healed cluster of {@link Convergence} cannot show. A majority of the
- * voters is healthy and connected within itself. So a leader must settle, and serve the client and every member that is
- * connected with it in both directions. A member that cannot serve must say so.
+ * Requires progress while faults stay, which a healed cluster cannot show. A majority of the voters is healthy and
+ * connected within itself. So a leader must settle, and serve the client and every member that is connected with it in
+ * both directions. A member that cannot serve must say so.
  */
 public final class ServingCheck<C, Q, R> {
 
@@ -37,7 +38,6 @@ public final class ServingCheck<C, Q, R> {
 
     private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
 
-    private final Simulation simulation;
     private final Scheduler world;
     private final SimNetwork network;
     private final ServingGroup<C, Q, R> group;
@@ -46,7 +46,6 @@ public final class ServingCheck<C, Q, R> {
     /** @param isSound whether the process and the disk of a node are known to have no fault */
     public ServingCheck(
             Simulation simulation, SimNetwork network, ServingGroup<C, Q, R> group, Predicate<NodeId> isSound) {
-        this.simulation = simulation;
         this.world = simulation.scheduler();
         this.network = network;
         this.group = group;
@@ -54,13 +53,29 @@ public final class ServingCheck<C, Q, R> {
     }
 
     /** Runs the checks of several groups side by side, and throws what they find. */
-    public static void run(Simulation simulation, List<? extends ServingCheck<?, ?, ?>> checks) {
-        Disposable running =
-                Flux.fromIterable(checks).flatMap(ServingCheck::check).subscribe(none -> {}, simulation::fail);
-        Finding.unless(
-                simulation.runUntil(running::isDisposed, LIMIT.multipliedBy(5)),
-                () -> "While faults stay, the leaders keep changing");
+    public static void run(Simulation simulation, List<ServingCheck<?, ?, ?>> checks) {
+        Disposable running = Flux.fromIterable(checks)
+                .flatMap(each -> each.firstCalls().and(each.check()))
+                .subscribe(none -> {}, simulation::fail);
+        if (!simulation.runUntil(running::isDisposed, LIMIT.multipliedBy(5))) {
+            throw new AssertionError("While faults stay, the leaders keep changing");
+        }
         simulation.advance(Duration.ZERO);
+    }
+
+    /** Calls that begin with the faults may fail, but have to end. */
+    private Mono<Void> firstCalls() {
+        return Flux.fromIterable(group.members().get())
+                .flatMap(member -> endingProbe(member).onErrorComplete(RaftException.class))
+                .then();
+    }
+
+    /** A process that has ended owes no answer. */
+    private Mono<Void> endingProbe(RaftNode<C, Q, R> member) {
+        Mono<Void> late = Mono.defer(() -> group.members().get().contains(member)
+                ? finding(member.id() + " has a call that never ends")
+                : Mono.empty());
+        return probe(member).timeout(CALL_LIMIT, late, world);
     }
 
     /** What the members must do depends on who leads, so it counts only if the leader has stayed. */
@@ -100,15 +115,9 @@ public final class ServingCheck<C, Q, R> {
     }
 
     private Mono<String> falseClaim(RaftNode<C, Q, R> member, NodeId leader) {
-        return probe(member)
+        return endingProbe(member)
                 .cast(String.class)
-                .onErrorResume(RaftException.class, failure -> Mono.justOrEmpty(falseClaim(member, leader, failure)))
-                .timeout(
-                        CALL_LIMIT,
-                        Mono.defer(() -> group.members().get().contains(member)
-                                ? finding(member.id() + " has a call that never ends")
-                                : Mono.empty()),
-                        world);
+                .onErrorResume(RaftException.class, failure -> Mono.justOrEmpty(falseClaim(member, leader, failure)));
     }
 
     private Optional<String> falseClaim(RaftNode<C, Q, R> member, NodeId leader, RaftException failure) {
@@ -117,7 +126,9 @@ public final class ServingCheck<C, Q, R> {
         if (member.health().isReady() || diagnosis.isHealthy() || diagnosis.cause() == Diagnosis.Cause.CLOCK) {
             return Optional.of("claims to be well, but fails with " + failure);
         }
-        boolean namesConnection = diagnosis.members().stream().anyMatch(peer -> !isConnected(member.id(), peer));
+        boolean namesConnection = Stream.concat(diagnosis.members().stream(), Stream.of(leader))
+                .anyMatch(peer ->
+                        !isConnected(member.id(), peer) && diagnosis.sentence().contains(peer.value()));
         return isSound.test(member.id()) && !isConnected(member.id(), leader) && !namesConnection
                 ? Optional.of("does not name a connection that fails: " + diagnosis.sentence())
                 : Optional.empty();

@@ -1,4 +1,4 @@
-package io.github.reactiveraft.test.chaos;
+package io.github.reactiveraft.test.chaos.serving;
 
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
