@@ -42,6 +42,11 @@ public final class SimServer {
         return directoryId;
     }
 
+    /** Empty while the computer is down. */
+    public Optional<SimProcess> process() {
+        return Optional.ofNullable(process);
+    }
+
     /** Whether there is a process, started completely or not. */
     public boolean isUp() {
         return process != null;

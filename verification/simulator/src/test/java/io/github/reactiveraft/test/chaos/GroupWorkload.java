@@ -1,9 +1,12 @@
 package io.github.reactiveraft.test.chaos;
 
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.StorageHealth;
 import io.github.reactiveraft.api.host.GroupId;
+import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.test.chaos.serving.ServingGroup;
 import io.github.reactiveraft.test.history.Verdict;
 import io.github.reactiveraft.test.sim.SimProcess;
@@ -26,6 +29,7 @@ final class GroupWorkload implements ClientChecks.Witness {
     private final int firstClient;
     private final List<RaftClient<RegisterWrite, Integer, RegisterAnswer>> clients;
     private final ClientChecks checks = new ClientChecks(this);
+    private final RegisterProbe probe;
     private final Disposable.Swap load = Disposables.swap();
     private final long[] seen = new long[KEY_COUNT];
     private int sequence;
@@ -33,6 +37,7 @@ final class GroupWorkload implements ClientChecks.Witness {
     GroupWorkload(HostMachines machines, GroupId id) {
         this.machines = machines;
         this.id = id;
+        probe = new RegisterProbe(checks, machines.cluster.simulation());
         firstClient = 2 * machines.cluster.groups().indexOf(id) + 1;
         clients = Stream.of("c1", "c2")
                 .map(name -> machines.cluster.client(name).group(id.name(), new RegisterMachine()))
@@ -82,7 +87,19 @@ final class GroupWorkload implements ClientChecks.Witness {
                         .map(replica -> (RaftNode<RegisterWrite, Integer, RegisterAnswer>) replica.node())
                         .toList(),
                 clients.get(0),
-                new RegisterProbe(checks, machines.cluster.simulation())::through);
+                probe::through);
+    }
+
+    boolean hasMajorityOn(List<NodeId> healthy) {
+        SafetyChecks log = machines.cluster.group(id).checks();
+        List<NodeId> running = serving().members().get().stream()
+                .filter(node -> healthy.contains(node.id()) && log.counts(node.id(), log.membership()))
+                .filter(node ->
+                        node.clusterIdentity().isPresent() && node.status().storage() == StorageHealth.OK)
+                .map(RaftNode::id)
+                .toList();
+        return Stream.of(log.membership(), log.membership().end())
+                .allMatch(members -> new Quorum(members).isReached(running::contains));
     }
 
     Mono<RegisterAnswer> write(int client) {

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.chaos;
 
+import io.github.reactiveraft.api.Health;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.Role;
@@ -55,7 +56,7 @@ final class HostChaosRun {
         try {
             disturb();
             converge();
-            serveWhileFaultsStay();
+            serveUnderNewFaults();
             converge();
             cluster.compareReplicas();
             failOver();
@@ -75,8 +76,23 @@ final class HostChaosRun {
         machines.repeat(machines.random.nextLong(700, 3_000), operator::act);
         machines.repeat(machines.random.nextLong(1_500, 6_000), new HostMistakes(machines)::make);
         simulation.advance(plan.duration());
+        serveWhileFaultsStay(nemesis);
         nemesis.end();
         simulation.note("All faults are over");
+    }
+
+    /** The operator's work goes on, so a group is checked only while the healthy hosts run a majority of it. */
+    private void serveWhileFaultsStay(HostNemesis nemesis) {
+        List<NodeId> healthy = nemesis.healMajority();
+        simulation.note(healthy + " are healthy, and all other faults stay");
+        operator.workloads.forEach(GroupWorkload::stop);
+        simulation.advance(FAIL_OVER);
+        List<ServingCheck<?, ?, ?>> checks = new ArrayList<>();
+        for (GroupWorkload group : operator.live()) {
+            checks.add(new ServingCheck<>(simulation, cluster.network(), group.serving(), healthy::contains)
+                    .onlyWhile(() -> group.hasMajorityOn(healthy)));
+        }
+        ServingCheck.run(simulation, checks);
     }
 
     private void converge() {
@@ -103,7 +119,7 @@ final class HostChaosRun {
     }
 
     /** The faults hit idle groups, so only the hosts can notice them. A group without a majority must harm no other. */
-    private void serveWhileFaultsStay() {
+    private void serveUnderNewFaults() {
         List<NodeId> hosts = members().stream().map(SimHost::id).toList();
         LastingFaults faults = new LastingFaults(
                 simulation,
@@ -125,7 +141,19 @@ final class HostChaosRun {
         }
         ServingCheck.run(simulation, checks);
         watchers.forEach(Runnable::run);
+        await("Hosts with a replica that serves are not ready", FAIL_OVER, () -> unreadyHosts(minority));
         faults.end();
+    }
+
+    /** Groups without a majority must not make a host unready. */
+    private Stream<Health> unreadyHosts(List<NodeId> minority) {
+        return members().stream()
+                .flatMap(host -> host.running().stream())
+                .filter(host -> !minority.contains(host.id()) && !host.health().isReady())
+                .filter(host -> operator.live().stream()
+                        .flatMap(group -> host.replica(group.id.name()).stream())
+                        .anyMatch(replica -> replica.node().health().isReady()))
+                .map(RaftHost::health);
     }
 
     private List<SimHost> members() {

@@ -243,10 +243,10 @@ final class HostMachines implements SimHosts.Listener {
                 .orElseThrow();
     }
 
-    /** Ends all faults that last. */
-    void heal() {
+    /** Lets no further faults begin or end by themselves, and ends those of these hosts. */
+    void heal(List<SimHost> hosts) {
         isOver = true;
-        for (SimHost host : cluster.hosts()) {
+        for (SimHost host : hosts) {
             host.process().ifPresent(Machines::heal);
             host.directory().full(false);
             host.directory().disks().forEach(disk -> disk.disk().mend());

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.test.chaos;
 
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.host.RaftHost;
 import io.github.reactiveraft.api.spi.StorageException;
 import io.github.reactiveraft.test.sim.Disturbance;
@@ -8,6 +9,7 @@ import io.github.reactiveraft.test.sim.SimDisk;
 import io.github.reactiveraft.test.sim.SimHost;
 import io.github.reactiveraft.test.sim.SimHosts;
 import io.github.reactiveraft.test.sim.SimProcess;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -47,10 +49,23 @@ final class HostNemesis {
         }
     }
 
+    /** Stops, and repairs all hosts but one or two, among which is the one that loses data. Returns the others. */
+    List<NodeId> healMajority() {
+        List<SimHost> healthy = new ArrayList<>(cluster.hosts());
+        healthy.remove(machines.victim.orElseGet(() -> machines.any(healthy)));
+        if (random.nextBoolean()) {
+            healthy.remove(machines.any(healthy));
+        }
+        List<NodeId> ids = healthy.stream().map(SimHost::id).toList();
+        links.healAmong(ids);
+        machines.heal(healthy);
+        return ids;
+    }
+
     void end() {
         links.heal();
         cluster.network().model(cluster.network().model().withDisturbance(Disturbance.NONE));
-        machines.heal();
+        machines.heal(cluster.hosts());
     }
 
     private void strike(Fault fault, SimHost host) {

@@ -13,6 +13,7 @@ import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.StepObserver;
 import io.github.reactiveraft.core.storage.StorageSettings;
 import io.github.reactiveraft.test.disk.CrashDisk;
+import io.github.reactiveraft.test.sim.SimProcess;
 import io.github.reactiveraft.test.sim.SimServer;
 import java.time.Duration;
 import java.util.Collection;
@@ -51,6 +52,10 @@ final class Host<C, Q, R> {
 
     NodeId id() {
         return id;
+    }
+
+    Optional<SimProcess> process() {
+        return server.process();
     }
 
     /** Empty while the node is down or starting. */

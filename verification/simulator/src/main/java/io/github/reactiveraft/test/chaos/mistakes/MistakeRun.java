@@ -9,11 +9,11 @@ import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.test.chaos.serving.LastingFaults;
 import io.github.reactiveraft.test.chaos.serving.ServingCheck;
 import io.github.reactiveraft.test.chaos.serving.ServingGroup;
+import io.github.reactiveraft.test.sim.SimProcess;
 import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -133,11 +133,15 @@ public final class MistakeRun<C, Q, R> {
         ServingGroup<C, Q, R> group = new ServingGroup<>(
                 "the cluster",
                 () -> voters.stream()
-                        .flatMap(id -> site.host(id).node().stream())
+                        .map(site::host)
+                        .filter(host ->
+                                host.process().filter(SimProcess::isPaused).isEmpty())
+                        .flatMap(host -> host.node().stream())
                         .toList(),
                 site.network().client(site.workload().codecs(), name, voters),
                 site.workload()::probe);
-        LastingFaults lasting = new LastingFaults(site.simulation(), site.network(), voters, node -> Optional.empty());
+        LastingFaults lasting = new LastingFaults(
+                site.simulation(), site.network(), voters, id -> site.host(id).process());
         site.network().healAmong(voters);
         lasting.strike(voters, (voters.size() - 1) / 2, group.leader().map(RaftStatus::node), name);
         site.simulation().advance(STEADY);

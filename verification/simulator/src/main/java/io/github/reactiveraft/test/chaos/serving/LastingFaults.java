@@ -28,7 +28,6 @@ public final class LastingFaults {
     private final RandomGenerator random;
     private final SortedSet<NodeId> unsound = new TreeSet<>();
 
-    /** @param processes empty for a node whose process is to get no fault */
     public LastingFaults(
             Simulation simulation,
             SimNetwork network,
@@ -87,15 +86,11 @@ public final class LastingFaults {
     }
 
     private void strike(NodeId node, String fault, Consumer<SimProcess> action) {
-        processes
-                .apply(node)
-                .ifPresentOrElse(
-                        process -> {
-                            simulation.note(fault + " stays on " + node);
-                            unsound.add(node);
-                            action.accept(process);
-                        },
-                        () -> strike(node));
+        processes.apply(node).ifPresent(process -> {
+            simulation.note(fault + " stays on " + node);
+            unsound.add(node);
+            action.accept(process);
+        });
     }
 
     private void strike(NodeId node, NodeId other) {

@@ -11,6 +11,7 @@ import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,6 +43,7 @@ public final class ServingCheck<C, Q, R> {
     private final SimNetwork network;
     private final ServingGroup<C, Q, R> group;
     private final Predicate<NodeId> isSound;
+    private Mono<?> lossOfMajority = Mono.never();
 
     /** @param isSound whether the process and the disk of a node are known to have no fault */
     public ServingCheck(
@@ -52,10 +54,16 @@ public final class ServingCheck<C, Q, R> {
         this.isSound = isSound;
     }
 
+    /** Ends this check without a finding if the group has no healthy majority, now or later. */
+    public ServingCheck<C, Q, R> onlyWhile(BooleanSupplier hasMajority) {
+        lossOfMajority = Flux.interval(Duration.ZERO, STEADY, world).any(tick -> !hasMajority.getAsBoolean());
+        return this;
+    }
+
     /** Runs the checks of several groups side by side, and throws what they find. */
     public static void run(Simulation simulation, List<ServingCheck<?, ?, ?>> checks) {
         Disposable running = Flux.fromIterable(checks)
-                .flatMap(each -> each.firstCalls().and(each.check()))
+                .flatMap(each -> each.firstCalls().and(each.check()).takeUntilOther(each.lossOfMajority))
                 .subscribe(none -> {}, simulation::fail);
         if (!simulation.runUntil(running::isDisposed, LIMIT.multipliedBy(5))) {
             throw new AssertionError("While faults stay, the leaders keep changing");
@@ -129,7 +137,11 @@ public final class ServingCheck<C, Q, R> {
         boolean namesConnection = Stream.concat(diagnosis.members().stream(), Stream.of(leader))
                 .anyMatch(peer ->
                         !isConnected(member.id(), peer) && diagnosis.sentence().contains(peer.value()));
-        return isSound.test(member.id()) && !isConnected(member.id(), leader) && !namesConnection
+        // A node that no leader has admitted yet does not know who leads.
+        return isSound.test(member.id())
+                        && diagnosis.cause() != Diagnosis.Cause.NOT_ADDED
+                        && !isConnected(member.id(), leader)
+                        && !namesConnection
                 ? Optional.of("does not name a connection that fails: " + diagnosis.sentence())
                 : Optional.empty();
     }
