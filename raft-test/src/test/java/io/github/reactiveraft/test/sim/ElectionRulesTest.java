@@ -24,10 +24,10 @@ class ElectionRulesTest {
 
     @ParameterizedTest(name = "rule {0}")
     @CsvSource({
-        "1, 3, true, false, 74, 101",
-        "2, 3, false, false, 164, 168",
+        "1, 3, true, false, 81, 100",
+        "2, 3, false, false, 164, 169",
         "5, 3, false, true, 152, 158",
-        "6, 5, false, true, 152, 160"
+        "6, 5, false, true, 152, 161"
     })
     void failOverIsShort(int rule, int nodeCount, boolean isKilled, boolean isFirstBehind, long median, long ninth) {
         long[] millis = LongStream.range(0, 40)

@@ -22,7 +22,9 @@ class OneFaultTest {
     @ParameterizedTest
     @EnumSource(Fault.class)
     void faultHappensInItsOwnPlan(Fault fault) {
-        ChaosPlan plan = ChaosPlan.of(SEED, Duration.ofSeconds(30), new TreeSet<>(List.of(fault)));
+        // Few power cuts hit a write that spans several sectors.
+        Duration duration = Duration.ofSeconds(fault == Fault.TORN_WRITE ? 300 : 30);
+        ChaosPlan plan = ChaosPlan.of(SEED, duration, new TreeSet<>(List.of(fault)));
         ChaosReport report = ChaosRun.of(plan, "run OneFaultTest");
 
         assertThat(report.violation()).isEmpty();
