@@ -39,8 +39,8 @@ final class ParkedCalls {
     private final boolean areStreams;
 
     // All guarded by this.
-    private final NavigableMap<Long, MonoSink<Void>> parked = new TreeMap<>();
-    private final Deque<MonoSink<Void>> released = new ArrayDeque<>();
+    private final NavigableMap<Long, MonoSink<Throwable>> parked = new TreeMap<>();
+    private final Deque<MonoSink<Throwable>> released = new ArrayDeque<>();
     private @Nullable Pauses pauses;
     private Disposable.@Nullable Swap pause;
     private @Nullable Supplier<RaftException> closed;
@@ -74,11 +74,11 @@ final class ParkedCalls {
     }
 
     /**
-     * Completes when the call is to be sent again.
+     * Completes when the call is to be sent again, or emits the reason why it never will be.
      *
      * @param failureNanos how long its last attempt took to fail; 0 if that is unknown
      */
-    Mono<Void> park(long call, long failureNanos) {
+    Mono<Throwable> park(long call, long failureNanos) {
         return Mono.create(sink -> {
             Supplier<RaftException> cause;
             synchronized (this) {
@@ -90,7 +90,7 @@ final class ParkedCalls {
                 }
             }
             if (cause != null) {
-                sink.error(cause.get());
+                sink.success(cause.get());
                 return;
             }
             sink.onCancel(() -> remove(call));
@@ -146,7 +146,7 @@ final class ParkedCalls {
     }
 
     private void onPauseEnded(Disposable ended, boolean hasNewLeader) {
-        MonoSink<Void> probe = null;
+        MonoSink<Throwable> probe = null;
         synchronized (this) {
             if (!ended.equals(pause)) {
                 return;
@@ -201,7 +201,7 @@ final class ParkedCalls {
     }
 
     private void releaseSlice() {
-        List<MonoSink<Void>> slice = new ArrayList<>();
+        List<MonoSink<Throwable>> slice = new ArrayList<>();
         boolean hasMore;
         synchronized (this) {
             while (slice.size() < SLICE && !released.isEmpty()) {
@@ -225,13 +225,13 @@ final class ParkedCalls {
     }
 
     private void failAll(Supplier<? extends Throwable> cause) {
-        List<MonoSink<Void>> all;
+        List<MonoSink<Throwable>> all;
         synchronized (this) {
             all = Stream.concat(released.stream(), parked.values().stream()).toList();
             released.clear();
             parked.clear();
         }
         updatePause();
-        all.forEach(call -> call.error(cause.get()));
+        all.forEach(call -> call.success(cause.get()));
     }
 }

@@ -21,6 +21,9 @@ public final class Retries {
     /** An attempt that fails later than this has worked for a while, as a quiet stream does. So a new outage begins. */
     private static final long SLOWEST_FAILURE_NANOS = Duration.ofSeconds(5).toNanos();
 
+    /** No connection takes this long to fail, so such a stream gets its whole timeout again, even without a signal. */
+    private static final long WORKING_STREAM_NANOS = Duration.ofMinutes(1).toNanos();
+
     private final Supplier<Pauses> pauses;
     private final ParkedCalls calls;
     private final ParkedCalls streams;
@@ -102,7 +105,7 @@ public final class Retries {
         return Retry.from(failures -> Flux.defer(() -> {
             Wait wait = new Wait(streams);
             return failures.concatMap(last -> {
-                        if (last.totalRetriesInARow() == 0) {
+                        if (last.totalRetriesInARow() == 0 || now() - wait.sentAt > WORKING_STREAM_NANOS) {
                             wait.end(false);
                         }
                         return wait.pause(last.failure(), timeout.minusNanos(wait.waitedNanos), Mono.never());
@@ -140,9 +143,11 @@ public final class Retries {
                 return Mono.error(failure);
             }
             long begunAt = now();
-            Mono<Void> givenUp = Mono.firstWithSignal(withdrawn, Mono.delay(left, own.timers()))
-                    .then(Mono.error(failure));
+            // Failures race as values, because Reactor logs an error that comes second as dropped.
+            Mono<Throwable> givenUp = Mono.firstWithSignal(withdrawn, Mono.delay(left, own.timers()))
+                    .thenReturn(failure);
             return Mono.firstWithSignal(givenUp, failure instanceof RaftException.Overloaded ? backOff() : park())
+                    .flatMap(Mono::error)
                     .doOnSuccess(over -> {
                         sentAt = now();
                         waitedNanos += sentAt - begunAt;
@@ -151,11 +156,13 @@ public final class Retries {
         }
 
         /** An overloaded group serves, so a probe would soon succeed, and bring all calls back at once. */
-        private Mono<Void> backOff() {
-            return Mono.firstWithSignal(closing.asMono().flatMap(cause -> Mono.error(cause.get())), own.nextFull());
+        private Mono<Throwable> backOff() {
+            return Mono.firstWithSignal(
+                    closing.asMono().<Throwable>map(Supplier::get),
+                    own.nextFull().cast(Throwable.class));
         }
 
-        private Mono<Void> park() {
+        private Mono<Throwable> park() {
             long failureNanos = now() - sentAt;
             if (place != 0 && failureNanos <= SLOWEST_FAILURE_NANOS) {
                 return queue.park(place, failureNanos);

@@ -143,6 +143,22 @@ class RetriesTest {
     }
 
     @Test
+    void aQuietStreamDoesNotAddUpSeparateOutages() {
+        Mono<Integer> quiet =
+                Mono.delay(Duration.ofMinutes(2), clock).then(Mono.error(new RaftException.Unavailable("lost")));
+        attempt(0).then(quiet).retryWhen(retries.whileItMayPass()).subscribe(results::add, failures::add);
+
+        for (int outage = 0; outage < 3; outage++) {
+            isServed = call -> false;
+            clock.advanceTimeBy(TIMEOUT.dividedBy(2));
+            isServed = call -> true;
+            clock.advanceTimeBy(SECOND);
+        }
+
+        assertThat(failures).isEmpty();
+    }
+
+    @Test
     void closingEndsParkedCallsAndLaterOnes() {
         callMany();
 

@@ -6,7 +6,6 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
-import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.session.Admission;
@@ -71,7 +70,7 @@ public final class ClientReads<Q, R> {
             UnaryOperator<RaftException> refusal) {
         this.group = group;
         this.loop = loop;
-        this.rounds = QueryRounds.of(group, machine, () -> isStalled(group, statuses.get()));
+        this.rounds = QueryRounds.of(group, machine, statuses);
         this.state = rounds == null ? machine::query : rounds::query;
         this.queryCodec = machine::queryCodec;
         this.resultCodec = machine::resultCodec;
@@ -85,16 +84,6 @@ public final class ClientReads<Q, R> {
         this.release = () -> admission.release(0);
         this.waiters = rounds == null ? new AppliedIndexWaiters(group, PendingRead::answer) : rounds.waiters();
         this.requests = new ReadIndexRequests(loop, group.self(), leaderToAsk, waiters);
-    }
-
-    /** Reads may just wait for a long query, so a follower counts as stalled only if it applies no commands either. */
-    private static boolean isStalled(GroupContext group, RaftStatus status) {
-        boolean getsCommands = status.storage().isWritable()
-                && status.leader()
-                        .filter(leader -> !group.oneWay().cannotCall(leader))
-                        .isPresent();
-        return status.role() != Role.LEADER
-                && (getsCommands ? group.isMachineStalled() : group.isMachineUnresponsive());
     }
 
     public ReadIndexRequests requests() {

@@ -2,8 +2,11 @@ package io.github.reactiveraft.core.runtime.internal.client;
 
 import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.LeaderExecution;
+import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.QueryView;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.core.runtime.internal.group.BlockingThreads;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
@@ -15,9 +18,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +43,7 @@ final class QueryRounds<Q, R> {
     private final @Nullable BlockingThreads blocking;
     private final StateMachine<?, Q, R> machine;
     private final @Nullable LeaderExecution execution;
-    private final BooleanSupplier isStalled;
+    private final Supplier<RaftStatus> statuses;
     private final AppliedIndexWaiters waiters;
     private final DrainLoop drain = new DrainLoop();
 
@@ -55,20 +59,20 @@ final class QueryRounds<Q, R> {
     @SuppressWarnings("ThreadLocalUsage") // Each round removes its value.
     private final ThreadLocal<Function<Q, R>> source = new ThreadLocal<>();
 
-    private QueryRounds(GroupContext group, StateMachine<?, Q, R> machine, BooleanSupplier isStalled) {
+    private QueryRounds(GroupContext group, StateMachine<?, Q, R> machine, Supplier<RaftStatus> statuses) {
         this.group = group;
         this.blocking = group.threads() instanceof BlockingThreads threads ? threads : null;
         this.machine = machine;
-        this.isStalled = isStalled;
+        this.statuses = statuses;
         this.execution = machine.leaderExecution().orElse(null);
         this.waiters = new AppliedIndexWaiters(group, this::reached);
     }
 
     /** Null if the queries of this state machine run on the loop. */
     static <Q, R> @Nullable QueryRounds<Q, R> of(
-            GroupContext group, StateMachine<?, Q, R> machine, BooleanSupplier isStalled) {
+            GroupContext group, StateMachine<?, Q, R> machine, Supplier<RaftStatus> statuses) {
         boolean blocks = group.threads() instanceof BlockingThreads && machine instanceof BlockingStateMachine;
-        return blocks || machine.leaderExecution().isPresent() ? new QueryRounds<>(group, machine, isStalled) : null;
+        return blocks || machine.leaderExecution().isPresent() ? new QueryRounds<>(group, machine, statuses) : null;
     }
 
     /** Hands its reads on to these rounds. */
@@ -117,25 +121,45 @@ final class QueryRounds<Q, R> {
         Mono<List<Runnable>> round = execution == null
                 ? blockingRound(Objects.requireNonNull(blocking), reads)
                 : watchedRound(execution, reads);
-        return blocking == null ? round : round.takeUntilOther(turnAwayWhileStalled());
+        return blocking == null ? round : round.takeUntilOther(passOnWhileStalled());
     }
 
     /**
-     * Tells the callers of waiting reads to try elsewhere, once the state machine of a follower has stalled. A query
-     * that runs may take as long as it likes. The reads keep their places, because the round may still get to them.
-     * Never signals.
+     * Lets the leader answer the waiting reads, or fails them, once the state machine of a follower has stalled. A
+     * query that runs may take as long as it likes. The reads keep their places, because the round may still get to
+     * them. Never signals.
      */
-    private Mono<Void> turnAwayWhileStalled() {
+    private Mono<Void> passOnWhileStalled() {
         return Mono.delay(group.timing().electionTimeoutMax(), group.loop())
                 .repeat()
-                .filter(due -> isStalled.getAsBoolean())
+                .filter(due -> isStalled(statuses.get()))
                 .flatMapIterable(due -> List.copyOf(waiting))
                 .filter(read -> !read.equals(evaluated))
-                .map(PendingRead::sink)
-                .distinct()
-                .doOnNext(sink -> sink.error(new RaftException.Unavailable(
-                        group.self() + " has a state machine that has stalled: read from another member")))
+                .distinct(PendingRead::sink)
+                .flatMap(read -> answerElsewhere(read), Integer.MAX_VALUE)
                 .then();
+    }
+
+    private <T, A> Mono<A> answerElsewhere(PendingRead.Query<T, A> read) {
+        BiFunction<NodeId, T, Mono<A>> remote = read.remote();
+        NodeId leader = statuses.get().leader().orElse(null);
+        Mono<A> answer = remote == null || leader == null
+                ? Mono.error(new RaftException.Unavailable(
+                        group.self() + " has a state machine that has stalled: read from another member"))
+                : remote.apply(leader, read.query());
+        return answer.doOnNext(read.sink()::success)
+                .doOnError(read.sink()::error)
+                .onErrorComplete();
+    }
+
+    /** Reads may just wait for a long query, so a follower counts as stalled only if it applies no commands either. */
+    private boolean isStalled(RaftStatus status) {
+        boolean getsCommands = status.storage().isWritable()
+                && status.leader()
+                        .filter(leader -> !group.oneWay().cannotCall(leader))
+                        .isPresent();
+        return status.role() != Role.LEADER
+                && (getsCommands ? group.isMachineStalled() : group.isMachineUnresponsive());
     }
 
     /** If a query is overdue, no read is answered, and the next round fails that query without running it. */

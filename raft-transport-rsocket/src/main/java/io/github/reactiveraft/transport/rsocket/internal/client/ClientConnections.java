@@ -140,7 +140,7 @@ public final class ClientConnections {
         return served.asMono()
                 .thenMany(Flux.defer(() -> Flux.fromIterable(Map.copyOf(links).entrySet())))
                 .filter(link -> link.getValue().awaitsFirstAnswer())
-                .flatMap(link -> askForAnyAnswer(link.getValue())
+                .flatMap(link -> askForAnyAnswer(link.getValue().connection())
                         .takeUntilOther(Mono.delay(LONGEST_WAIT_WHEN_SERVED, timers()))
                         .thenReturn(link))
                 .filter(link -> link.getValue().awaitsFirstAnswer() && links.remove(link.getKey(), link.getValue()))
@@ -150,13 +150,12 @@ public final class ClientConnections {
 
     /** Lets a connection that has brought no answer yet prove that it works. */
     Mono<Void> askForAnyAnswer(Endpoint node) {
-        PeerLink link = links.get(node);
-        return link == null || isWorking(node) ? Mono.empty() : askForAnyAnswer(link);
+        return isWorking(node) ? Mono.empty() : askForAnyAnswer(connection(node));
     }
 
     /** The link's own request may be a slow one, such as for a snapshot, and must not be cut off for that. */
-    private Mono<Void> askForAnyAnswer(PeerLink link) {
-        return link.connection()
+    private Mono<Void> askForAnyAnswer(Mono<PeerLink.Open> connection) {
+        return connection
                 .flatMap(open -> open.socket()
                         .requestResponse(ClientRequest.of(ClientRequest.Operation.IDENTITY)
                                 .payload(settings.prefix()))

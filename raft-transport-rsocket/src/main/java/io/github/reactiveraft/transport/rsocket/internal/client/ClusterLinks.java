@@ -66,7 +66,7 @@ public final class ClusterLinks {
         this.settings = settings;
         this.connections = connections;
         this.isShared = isShared;
-        this.silent = new SilentMembers(connections);
+        this.silent = new SilentMembers(connections, settings.bounds().patience());
         this.binding = new ClusterBinding(new NodeDiscovery(this, settings, lookup), settings.clusterId(), timers());
         this.tracker = new LeaderTracker(settings.seeds(), this::reportsOfOwnCluster, connections::isWorking, timers());
         this.subscription = Flux.merge(listen(), surveyWithoutLeader()).subscribe();

@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.transport.rsocket.compat.OlderMembers;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
+import io.github.reactiveraft.transport.rsocket.internal.connection.PeerLink;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientErrors;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest;
 import io.github.reactiveraft.transport.rsocket.internal.wire.ClientRequest.Operation;
@@ -59,7 +60,7 @@ final class OperatorCalls {
     Flux<Bytes> backup(Operation operation, @Nullable NodeId member) {
         ClientRequest request = request(operation, member);
         return requests.pin().stream(locate(member, operation)
-                .flatMapMany(target -> links.connection(target)
+                .flatMapMany(target -> connection(target)
                         .flatMapMany(open -> open.socket()
                                 .requestStream(requests.payload(request))
                                 .map(OperatorCalls::data))
@@ -72,14 +73,17 @@ final class OperatorCalls {
     }
 
     private <T> Mono<T> ask(Mono<Endpoint> member, ClientRequest request, Function<Bytes, T> reader) {
-        Mono<T> answer = member.flatMap(target -> links.connection(target)
+        Mono<T> answer = member.flatMap(target -> connection(target)
                 .flatMap(open ->
                         open.socket().requestResponse(requests.payload(request)).map(OperatorCalls::data))
-                .transform(call -> links.silent().guard(target, call))
                 .single()
                 .map(reader)
                 .onErrorMap(failure -> failed(target, request.operation(), failure)));
         return requests.pin().stream(answer.flux()).single();
+    }
+
+    private Mono<PeerLink.Open> connection(Endpoint target) {
+        return links.connection(target).delayUntil(open -> links.silent().awaitFirstAnswer(target));
     }
 
     private Mono<Endpoint> leader() {

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -21,26 +20,33 @@ final class SilentMembers {
     private static final Duration WAIT = Duration.ofSeconds(1);
 
     private final ClientConnections connections;
+    private final boolean hasTimeToRetry;
     private final Map<Endpoint, Mono<Boolean>> checks = new ConcurrentHashMap<>();
     private volatile List<Endpoint> answering = List.of();
 
-    SilentMembers(ClientConnections connections) {
+    SilentMembers(ClientConnections connections, Duration timeout) {
+        this.hasTimeToRetry = timeout.compareTo(WAIT.multipliedBy(3)) >= 0;
         this.connections = connections;
     }
 
-    /** These members have answered the latest survey, perhaps over connections that are closed by now. */
+    /** These members have answered the latest survey, so they are worth a connection if no other one works. */
     void onSurveyed(List<Endpoint> members) {
         answering = members;
     }
 
-    /** Fails the request if its member stays silent while another one answers. Call it for each attempt. */
-    <T> Flux<T> guard(Endpoint member, Flux<T> request) {
-        return connections.isWorking(member) ? request : TakeUntil.other(request, silence(member));
+    /** Fails a stream that can be resumed if its member stays silent while another one answers. For one attempt. */
+    <T> Flux<T> guard(Endpoint member, Flux<T> stream) {
+        return connections.isWorking(member) ? stream : TakeUntil.other(stream, silence(member));
     }
 
-    /** The same for a single answer. */
+    /** The same for a request that may be sent twice, unless the client's timeout would leave no time for that. */
     <T> Mono<T> guard(Endpoint member, Mono<T> request) {
-        return connections.isWorking(member) ? request : request.or(silence(member));
+        return connections.isWorking(member) || !hasTimeToRetry ? request : request.or(silence(member));
+    }
+
+    /** For a request that must not be sent twice: completes when its member has answered something else, or failed. */
+    Mono<Void> awaitFirstAnswer(Endpoint member) {
+        return guard(member, connections.askForAnyAnswer(member));
     }
 
     private <T> Mono<T> silence(Endpoint member) {
@@ -54,8 +60,12 @@ final class SilentMembers {
     /** All requests to a member share one check. The requests themselves may be slow, so it asks a quick question. */
     private Mono<Boolean> check(Endpoint member) {
         Mono<Long> wait = Mono.delay(WAIT, connections.timers());
-        Mono<Void> question =
-                Mono.defer(() -> connections.askForAnyAnswer(member)).then(Mono.never());
+        Mono<Void> question = Flux.defer(
+                        () -> Flux.fromIterable(hasAlternativeTo(member) ? List.<Endpoint>of() : answering))
+                .startWith(member)
+                .distinct()
+                .flatMap(connections::askForAnyAnswer)
+                .then(Mono.never());
         return wait.then(question.takeUntilOther(wait))
                 .repeat(() -> !connections.isWorking(member) && !hasAlternativeTo(member))
                 .then(Mono.fromSupplier(() -> !connections.isWorking(member)))
@@ -63,7 +73,6 @@ final class SilentMembers {
     }
 
     private boolean hasAlternativeTo(Endpoint member) {
-        return Stream.concat(connections.working().stream(), answering.stream())
-                .anyMatch(other -> !other.equals(member));
+        return connections.working().stream().anyMatch(other -> !other.equals(member));
     }
 }

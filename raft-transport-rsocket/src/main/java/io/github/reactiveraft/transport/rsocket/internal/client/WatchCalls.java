@@ -66,7 +66,9 @@ final class WatchCalls {
     }
 
     private <T> Flux<T> stream(ClientRequest request, BiFunction<Bytes, Bytes, T> decoder) {
-        return atTarget(target -> watch(target, () -> requests.payload(request), decoder));
+        return atTarget(target -> links.silent()
+                .guard(target, watch(target, () -> requests.payload(request), decoder))
+                .onErrorMap(RaftException.OutcomeUnknown.class, silence -> ended(target, silence)));
     }
 
     private <T> Flux<T> atTarget(Function<Endpoint, Flux<T>> watch) {
@@ -77,9 +79,7 @@ final class WatchCalls {
     private <T> Flux<T> watch(Endpoint target, Supplier<Payload> request, BiFunction<Bytes, Bytes, T> decoder) {
         Flux<T> events = links.connection(target)
                 .flatMapMany(open -> open.socket().requestStream(request.get()).map(payload -> read(payload, decoder)));
-        return TakeUntil.other(
-                        links.silent().guard(target, events),
-                        links.tracker().members().left(target).then(Mono.error(() -> removed(target))))
+        return TakeUntil.other(events, links.tracker().members().left(target).then(Mono.error(() -> removed(target))))
                 .onErrorMap(failure -> ended(target, failure));
     }
 
