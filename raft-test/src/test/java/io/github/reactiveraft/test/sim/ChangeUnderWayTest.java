@@ -178,6 +178,19 @@ class ChangeUnderWayTest {
         assertThat(result(node(0).submit(4L))).isEqualTo(7);
     }
 
+    /** It still says that it can lead, so the handover begins. */
+    @Test
+    void leaderGoesOnIfThePreferredOneNeverStoresTheWholeLog() {
+        result(node(0).admin().changeMembers(members().ledBy("n2")).then());
+        cluster.advance(Duration.ofMillis(4_700));
+
+        cluster.process(1).orElseThrow().stallFiles(true);
+        result(node(0).submit(2L));
+        cluster.advance(Duration.ofSeconds(2));
+
+        assertThat(result(node(0).submit(4L))).isEqualTo(7);
+    }
+
     @Test
     void removedMemberIsForgottenWithWhatItSaid() {
         wipe(1);

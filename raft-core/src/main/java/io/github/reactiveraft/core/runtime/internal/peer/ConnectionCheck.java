@@ -3,7 +3,6 @@ package io.github.reactiveraft.core.runtime.internal.peer;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.model.Bytes;
-import io.github.reactiveraft.api.model.PeerMessage;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.protocol.Quorum;
@@ -69,7 +68,8 @@ public final class ConnectionCheck {
                 .repeat()
                 .flatMapIterable(due -> peers.members())
                 .flatMap(
-                        peer -> ask(peer, MessageType.CALL_BACK.message(), ANSWER_TIMEOUTS)
+                        peer -> peer.ask(MessageType.CALL_BACK.message(), timeouts(ANSWER_TIMEOUTS))
+                                .flatMap(reply -> Mono.justOrEmpty(bits(reply)))
                                 .doOnNext(bits -> group.oneWay().noteIncoming(peer.id(), (bits & CONNECTED) == 0)),
                         Integer.MAX_VALUE);
     }
@@ -113,9 +113,13 @@ public final class ConnectionCheck {
         return canLead(voter, Bytes.empty()).defaultIfEmpty(true);
     }
 
+    /** False without an answer; empty if the voter's release or the transport does not know the question. */
     private Mono<Boolean> canLead(NodeId voter, Bytes payload) {
-        return Mono.defer(() -> ask(peers.client(voter), MessageType.CAN_LEAD.message(payload), ANSWER_TIMEOUTS + 1))
-                .map(ConnectionCheck::isYes);
+        return Mono.defer(() ->
+                        peers.client(voter).send(MessageType.CAN_LEAD.message(payload), timeouts(ANSWER_TIMEOUTS + 1)))
+                .filter(reply -> !OlderPeers.isUnknown(reply.response()))
+                .map(reply -> has(reply, CONNECTED | SOUND))
+                .onErrorReturn(false);
     }
 
     /** Answers {@link MessageType#CAN_LEAD}, whose payload is not empty if the asker is to be left out. */
@@ -137,14 +141,11 @@ public final class ConnectionCheck {
 
     private Mono<Boolean> supports(PeerClient peer, int wanted, boolean trustsOlderRelease) {
         return peer.ask(MessageType.CALL_BACK.message(), timeouts(ANSWER_TIMEOUTS))
-                .map(reply -> OlderPeers.isUnknown(reply.response())
-                        ? trustsOlderRelease
-                        : bits(reply).filter(bits -> (bits & wanted) == wanted).isPresent());
+                .map(reply -> OlderPeers.isUnknown(reply.response()) ? trustsOlderRelease : has(reply, wanted));
     }
 
-    /** Empty without an answer, or if the peer does not know the question. */
-    private Mono<Integer> ask(PeerClient peer, PeerMessage question, int timeoutCount) {
-        return peer.ask(question, timeouts(timeoutCount)).flatMap(reply -> Mono.justOrEmpty(bits(reply)));
+    private boolean has(PeerReply reply, int wanted) {
+        return bits(reply).filter(bits -> (bits & wanted) == wanted).isPresent();
     }
 
     private Optional<Integer> bits(PeerReply reply) {
@@ -158,10 +159,6 @@ public final class ConnectionCheck {
 
     private Bytes answer(boolean isConnected) {
         return Bytes.of(new byte[] {(byte) ((isConnected ? CONNECTED : 0) | (isSound.getAsBoolean() ? SOUND : 0))});
-    }
-
-    private static boolean isYes(int bits) {
-        return (bits & CONNECTED) != 0 && (bits & SOUND) != 0;
     }
 
     private Duration timeouts(int count) {
