@@ -100,7 +100,7 @@ class LogTimePaceTest {
 
     /** Meanwhile the leader's wall clock has drawn the log's time back or forth by more than a second. */
     @ParameterizedTest
-    @CsvSource({"1, true", "2, true", "3, true", "1, false", "2, false", "3, false"})
+    @CsvSource({"1, true", "2, true", "3, true", "4, false", "5, false", "6, false"})
     void goesOnAtItsPaceWithALeaderThatWasAwayForLong(long seed, boolean isRestarted) {
         RaftCluster<Long, String, Long> cluster = RaftCluster.simulated(Timed::new, spec -> spec.seed(seed));
         StepVerifier.create(cluster.awaitConverged()).verifyComplete();
