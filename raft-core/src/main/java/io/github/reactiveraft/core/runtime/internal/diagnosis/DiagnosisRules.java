@@ -90,7 +90,7 @@ final class DiagnosisRules {
         if (facts.wrongMembers() != null) {
             return about(Cause.DIFFERENT_MEMBERS, facts.wrongMembers());
         }
-        if (facts.lateHeartbeats() != null) {
+        if (facts.lateHeartbeats() != null && !hasOneWayConnection()) {
             return about(Cause.TIMING, late(facts.lateHeartbeats()));
         }
         String situation = status.role() == Role.LEADER
@@ -129,7 +129,7 @@ final class DiagnosisRules {
         if (!own.isEmpty() && own.get(0).cause().compareTo(Cause.DISK_STALLED) <= 0) {
             return name(situation, all);
         }
-        if (facts.lateHeartbeats() != null) {
+        if (facts.lateHeartbeats() != null && !hasOneWayConnection()) {
             return about(Cause.TIMING, late(facts.lateHeartbeats()));
         }
         return hasMajorityWithout(membersOf(all)) ? unled(situation) : missing(situation);
@@ -199,6 +199,11 @@ final class DiagnosisRules {
         return facts.members().stream()
                 .map(member -> member.contact().status())
                 .anyMatch(known -> known != null && leader.equals(known.leader()));
+    }
+
+    /** A leader that gets no answers sends fewer heartbeats, and other timing would not help. */
+    private boolean hasOneWayConnection() {
+        return others.stream().anyMatch(problem -> problem.cause() == Cause.ONE_WAY);
     }
 
     private String late(Duration interval) {
