@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
 /** Connections that stay broken in one direction. */
@@ -103,6 +104,31 @@ class OneWayConnectionsTest {
 
         StepVerifier.create(behind.submit(1L)).expectNext(51L).verifyComplete();
         assertThat(cluster.leader()).isSameAs(current);
+    }
+
+    @Seeds(2)
+    void watchLeavesAFollowerThatCannotFetchTheSnapshot(RaftClusters clusters) {
+        var cluster = clusters.simulated(Sum::new, spec -> spec.snapshots(new SnapshotPolicy(10, Long.MAX_VALUE, 1)));
+        StepVerifier.create(cluster.awaitConverged()).verifyComplete();
+        var behind = cluster.followers().get(0);
+        cluster.crash(behind);
+        cluster.advance(LONG);
+        StepVerifier.create(Flux.range(0, 50).concatMap(n -> cluster.submit(1L)).then())
+                .verifyComplete();
+        long last = raft(cluster.leader()).status().lastApplied();
+        cluster.blockOutgoing(behind);
+        cluster.restart(behind);
+        cluster.advance(SOON);
+        var client = cluster.client("c1");
+        cluster.nodes().stream()
+                .filter(node -> !node.equals(behind))
+                .forEach(node -> cluster.blockConnections("c1", node));
+        Mono<Long> opened = Mono.delay(LONG.dividedBy(2), cluster.scheduler()).doOnNext(due -> {
+            cluster.heal();
+            cluster.blockOutgoing(behind);
+        });
+
+        StepVerifier.create(Mono.when(opened, client.watch(last).next())).verifyComplete();
     }
 
     @Seeds(2)
