@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.ForwardingStateMachine;
+import io.github.reactiveraft.api.ReadMode;
+import io.github.reactiveraft.api.ReadToken;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -53,6 +55,35 @@ class StalledStateMachineTest {
         cluster.advance(A_WHILE);
 
         assertThat(follower.raft().orElseThrow().health().isReady()).isFalse();
+    }
+
+    @Seeds(2)
+    void leaderGivesWayAlsoIfOnlyReadsCome(RaftClusters clusters) {
+        var cluster = serving(clusters);
+        var former = cluster.leader();
+        cluster.stallStateMachine(former, FOR_GOOD);
+
+        CompletableFuture<Long> read = former.raft().orElseThrow().read("").toFuture();
+        cluster.advance(A_WHILE);
+
+        assertThat(read).isCompletedWithValue(1L);
+        assertThat(cluster.leader()).isNotSameAs(former);
+    }
+
+    @Seeds(1)
+    void localReadWaitsForItsOwnStateMachine(RaftClusters clusters) {
+        var cluster = serving(clusters);
+        var follower = cluster.followers().get(0);
+        cluster.stallStateMachine(follower, A_WHILE);
+
+        CompletableFuture<Long> read = follower.raft()
+                .orElseThrow()
+                .read("", ReadMode.local(ReadToken.start()))
+                .toFuture();
+        StepVerifier.create(cluster.leader().submit(0L)).expectNext(1L).verifyComplete();
+        cluster.advance(A_WHILE.multipliedBy(2));
+
+        assertThat(read).isCompletedWithValue(1L);
     }
 
     private static RaftCluster<Long, String, Long> serving(RaftClusters clusters) {

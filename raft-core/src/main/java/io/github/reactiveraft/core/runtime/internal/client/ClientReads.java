@@ -221,7 +221,7 @@ public final class ClientReads<Q, R> {
         return Mono.defer(() -> readIndex(false)).then();
     }
 
-    private static boolean isTemporary(Throwable failure) {
+    static boolean isTemporary(Throwable failure) {
         return failure instanceof RaftException.Unavailable
                 || failure instanceof RaftException.NotLeader
                 || failure instanceof RaftException.Overloaded;

@@ -89,7 +89,10 @@ public final class LeaderForwarding {
 
     /** Reading changes nothing, so a failure never leaves the outcome open. */
     private Mono<Bytes> read(NodeId leader, Forward request) {
-        Mono<Bytes> asked = PeerRetry.askAgain(group, answer(leader, request));
+        // A query may take long, and the leader runs each repetition of it.
+        Mono<Bytes> asked = request.kind() == Kind.READ
+                ? PeerRetry.askWithBackoff(group, answer(leader, request))
+                : PeerRetry.askAgain(group, answer(leader, request));
         return Mono.firstWithSignal(asked, abandoned(leader))
                 .onErrorMap(
                         failure -> isNoAnswer(failure) || failure instanceof RaftException.OutcomeUnknown,

@@ -2,7 +2,6 @@ package io.github.reactiveraft.core.runtime.internal.client;
 
 import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.LeaderExecution;
-import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.QueryView;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftStatus;
@@ -18,7 +17,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -27,6 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.util.retry.Retry;
 
 /**
  * Answers reads off the loop, in rounds, one at a time. A round takes its turn between two batches of commands. For a
@@ -38,6 +37,7 @@ final class QueryRounds<Q, R> {
 
     private static final Logger LOG = LoggerFactory.getLogger(QueryRounds.class);
     private static final int ROUND_COUNT = 1_024;
+    private static final int LEADER_ATTEMPTS = 3;
 
     private final GroupContext group;
     private final @Nullable BlockingThreads blocking;
@@ -125,41 +125,35 @@ final class QueryRounds<Q, R> {
     }
 
     /**
-     * Lets the leader answer the waiting reads, or fails them, once the state machine of a follower has stalled. A
-     * query that runs may take as long as it likes. The reads keep their places, because the round may still get to
-     * them. Never signals.
+     * Lets the leader answer the waiting reads once the state machine of a follower has stalled. A query that runs may
+     * take as long as it likes, and a local read asks for this very state. The reads keep their places, because the
+     * round may still get to them. Never signals.
      */
     private Mono<Void> passOnWhileStalled() {
         return Mono.delay(group.timing().electionTimeoutMax(), group.loop())
                 .repeat()
-                .filter(due -> isStalled(statuses.get()))
+                .filter(due -> group.isMachineStalled() && statuses.get().role() != Role.LEADER)
                 .flatMapIterable(due -> List.copyOf(waiting))
-                .filter(read -> !read.equals(evaluated))
+                .filter(read -> read.remote() != null && !read.equals(evaluated))
                 .distinct(PendingRead::sink)
                 .flatMap(read -> answerElsewhere(read), Integer.MAX_VALUE)
                 .then();
     }
 
+    /** It fails the read only if no leader can be reached for longer than an election takes. */
     private <T, A> Mono<A> answerElsewhere(PendingRead.Query<T, A> read) {
-        BiFunction<NodeId, T, Mono<A>> remote = read.remote();
-        NodeId leader = statuses.get().leader().orElse(null);
-        Mono<A> answer = remote == null || leader == null
-                ? Mono.error(new RaftException.Unavailable(
-                        group.self() + " has a state machine that has stalled: read from another member"))
-                : remote.apply(leader, read.query());
-        return answer.doOnNext(read.sink()::success)
+        return Mono.defer(() -> Mono.justOrEmpty(statuses.get().leader()))
+                .switchIfEmpty(Mono.error(() -> new RaftException.Unavailable(group.self()
+                        + " knows no leader, and its state machine has stalled: read from another member")))
+                .filter(leader -> !leader.equals(group.self()))
+                .flatMap(leader -> Objects.requireNonNull(read.remote()).apply(leader, read.query()))
+                .retryWhen(Retry.fixedDelay(LEADER_ATTEMPTS, group.timing().electionTimeoutMax())
+                        .scheduler(group.loop())
+                        .filter(ClientReads::isTemporary)
+                        .onRetryExhaustedThrow((spec, last) -> last.failure()))
+                .doOnNext(read.sink()::success)
                 .doOnError(read.sink()::error)
                 .onErrorComplete();
-    }
-
-    /** Reads may just wait for a long query, so a follower counts as stalled only if it applies no commands either. */
-    private boolean isStalled(RaftStatus status) {
-        boolean getsCommands = status.storage().isWritable()
-                && status.leader()
-                        .filter(leader -> !group.oneWay().cannotCall(leader))
-                        .isPresent();
-        return status.role() != Role.LEADER
-                && (getsCommands ? group.isMachineStalled() : group.isMachineUnresponsive());
     }
 
     /** If a query is overdue, no read is answered, and the next round fails that query without running it. */

@@ -157,11 +157,6 @@ public final class BlockingThreads implements MachineThreads {
         return Duration.ofNanos(Math.max(commands.waitNanos(), reads.waitNanos()));
     }
 
-    @Override
-    public Duration commandDelay() {
-        return Duration.ofNanos(commands.waitNanos());
-    }
-
     /** The commands that wait; null while they wait for a snapshot to be restored. */
     @Nullable
     Backlog commandsUnlessRestoring() {

@@ -9,7 +9,6 @@ import io.github.reactiveraft.api.spi.NodeTime;
 import io.github.reactiveraft.core.runtime.NodeParts;
 import io.github.reactiveraft.core.runtime.StepObserver;
 import io.github.reactiveraft.core.runtime.internal.files.MachineFiles;
-import java.time.Duration;
 import java.util.random.RandomGenerator;
 import reactor.core.scheduler.Scheduler;
 
@@ -125,19 +124,9 @@ public record GroupContext(
     }
 
     /**
-     * Whether committed commands have waited for the state machine three times as long as a write may wait for the
-     * disk.
+     * Whether commands or reads have waited for the state machine three times as long as a write may wait for the disk.
      */
     public boolean isMachineStalled() {
-        return isStall(threads.commandDelay());
-    }
-
-    /** Whether commands or reads have waited for the state machine for that long. */
-    public boolean isMachineUnresponsive() {
-        return isStall(threads.delay());
-    }
-
-    private boolean isStall(Duration delay) {
-        return delay.compareTo(timing().diskStall().multipliedBy(3)) > 0;
+        return threads.delay().compareTo(timing().diskStall().multipliedBy(3)) > 0;
     }
 }

@@ -61,11 +61,6 @@ public interface MachineThreads {
         return Duration.ZERO;
     }
 
-    /** How long commands alone have to wait at present; from any thread. */
-    default Duration commandDelay() {
-        return Duration.ZERO;
-    }
-
     /** Completes, on any thread, when all calls that were begun before the subscription have returned. */
     default Mono<Void> idle() {
         return Mono.empty();

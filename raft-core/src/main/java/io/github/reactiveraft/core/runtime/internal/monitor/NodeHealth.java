@@ -144,7 +144,7 @@ public final class NodeHealth implements StepObserver {
                     Readiness.CATCHING_UP,
                     self + " has the log, but does not count towards the quorum yet: the members are being changed");
         }
-        return live(group.isMachineUnresponsive() ? Readiness.DEGRADED : Readiness.READY, diagnosis.sentence());
+        return live(group.isMachineStalled() ? Readiness.DEGRADED : Readiness.READY, diagnosis.sentence());
     }
 
     /** While two sets of voters decide, one that is only in the new set cannot stand in for a member that stops. */

@@ -19,7 +19,8 @@ import reactor.core.publisher.Mono;
  * their votes to everybody else (thesis §4.2.3), so no election would ever end that.
  *
  * <p>It gives way only to a voter that has a majority without it. Say that C is down, and B cannot call the leader A.
- * Then A stays, because B could never be elected, and A still serves the clients that reach it.
+ * Then A stays, because B could never be elected, and A still serves the clients that reach it. A leader whose state
+ * machine has stalled can still vote and store entries, so it counts towards that majority.
  */
 final class LeaderReplacement {
 

@@ -106,7 +106,7 @@ public final class ClientErrors {
                 : refused;
     }
 
-    /** Whether a failure is a rejection that any member would give. */
+    /** Whether a failure is a rejection that any member would give. The wire has no code for an unknown route. */
     public static boolean isAboutRequest(Throwable failure) {
         return failure.getClass() == RaftException.Rejected.class
                 && !String.valueOf(failure.getMessage()).contains(ROUTE_LIST);
