@@ -7,7 +7,6 @@ import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Query;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
-import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.json.JsonType;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.protocol.KeyedCommand;
@@ -38,7 +37,7 @@ public final class Calls {
 
     public Calls(
             RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> raft, Scheduler timers, String deliverySuffix) {
-        Json.requireSoundJackson();
+
         this.deliverySuffix = deliverySuffix;
         this.raft = Objects.requireNonNull(raft, "raft");
         this.timers = Objects.requireNonNull(timers, "timers");

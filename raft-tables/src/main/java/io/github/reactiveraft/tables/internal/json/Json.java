@@ -59,29 +59,11 @@ public final class Json {
             .disable(JsonWriteFeature.ESCAPE_FORWARD_SLASHES, JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
             .build();
 
+    /** Jackson 3.0 cannot read a name with an emoji in the escaped form that it writes, but can read it as UTF-8. */
+    private static final boolean READS_ESCAPED_PAIRS =
+            FACTORY.version().getMajorVersion() > 3 || FACTORY.version().getMinorVersion() > 0;
+
     private Json() {}
-
-    /** Throws {@link IllegalStateException} if this version of Jackson cannot read all that it writes. */
-    public static void requireSoundJackson() {
-        String emoji = Character.toString(0x1F44D);
-        byte[] json =
-                write(out -> out.writeStartObject().writeName(emoji).writeNull().writeEndObject());
-        try {
-            if (emoji.equals(readStart(json, JsonParser::nextName))) {
-                return;
-            }
-        } catch (InvalidValueException unreadable) {
-            throw unsoundJackson(unreadable);
-        }
-        throw unsoundJackson(null);
-    }
-
-    private static IllegalStateException unsoundJackson(@Nullable Throwable cause) {
-        return new IllegalStateException(
-                "Jackson " + FACTORY.version()
-                        + " cannot read a map with an emoji as a key, so a service would lose rows: use jackson-core 3.1 or later. In Spring Boot, set the property jackson-bom.version",
-                cause);
-    }
 
     /** The bytes that the writer produces. Throws {@link InvalidValueException}. */
     public static byte[] write(Consumer<JsonGenerator> writer) {
@@ -121,7 +103,8 @@ public final class Json {
 
     /** Like {@link #read}, but the reader may stop early. */
     public static <T extends @Nullable Object> T readStart(byte[] json, Function<JsonParser, T> reader) {
-        try (JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), json)) {
+        try (JsonParser in = FACTORY.createParser(
+                ObjectReadContext.empty(), READS_ESCAPED_PAIRS ? json : SurrogatePairs.unescaped(json))) {
             in.nextToken();
             return reader.apply(in);
         } catch (JacksonException malformed) {

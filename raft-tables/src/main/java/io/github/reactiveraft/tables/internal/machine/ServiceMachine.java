@@ -9,7 +9,6 @@ import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.Wakeup;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.Transaction;
-import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.json.RecordType;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
@@ -92,7 +91,7 @@ public final class ServiceMachine
     }
 
     public ServiceMachine(Definition definition, Replay replay) {
-        Json.requireSoundJackson();
+
         this.definition = definition;
         this.replay = replay;
         this.state = empty();
