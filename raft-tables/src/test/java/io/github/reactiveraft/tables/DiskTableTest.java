@@ -9,14 +9,19 @@ import io.github.reactiveraft.tables.internal.store.KeyRange;
 import io.github.reactiveraft.tables.internal.store.SortedRows;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
 import io.github.reactiveraft.tables.internal.store.TableData;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DiskTableTest {
@@ -167,5 +172,38 @@ class DiskTableTest {
         table.replace(table.select(KeyRange.ALL).iterator().next(), null);
 
         assertThat(store.stepCount).isLessThan(200);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void firstRowIsCheapAfterAPurgeInAnyOrder(boolean isShuffled, boolean isDescending) {
+        DiskTable table = DiskTable.open(store, "t");
+        List<StoredRow> rows = IntStream.range(0, 20_000)
+                .mapToObj(n -> new StoredRow(
+                        new byte[] {(byte) (n >> 8), (byte) n}, new byte[0], SortedRows.NEVER, new byte[0][]))
+                .collect(Collectors.toCollection(ArrayList::new));
+        for (StoredRow row : rows) {
+            table = table.replace(null, row).committed();
+        }
+        StoredRow kept = rows.remove(10_000);
+        rows.sort(Comparator.comparingInt(row -> row.key()[1] & 3));
+        if (isShuffled) {
+            Collections.shuffle(rows, new Random(1));
+        }
+        for (StoredRow row : rows) {
+            table = table.replace(row, null).committed();
+        }
+        DiskTable ofReader = table.on(store.copy());
+        table = table.replace(kept, kept).committed();
+        ofReader.select(TableData.BY_KEY, KeyRange.ALL, isDescending).iterator().next();
+        table = table.replace(kept, kept).committed();
+        store.stepCount = 0;
+
+        StoredRow first = table.select(TableData.BY_KEY, KeyRange.ALL, isDescending)
+                .iterator()
+                .next();
+
+        assertThat(first.key()).isEqualTo(kept.key());
+        assertThat(store.stepCount).isLessThan(300);
     }
 }

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +77,19 @@ record EmptyRanges(TreePMap<byte[], Gap> gaps) {
     private static boolean joins(byte[] from, byte[] before, @Nullable Predicate<KeyRange> isEmpty) {
         return Arrays.equals(from, before)
                 || (isEmpty != null && isEmpty.test(KeyRange.ALL.from(from).before(before)));
+    }
+
+    /** The ranges after a scan has found no key from the start of one to the end of another. */
+    EmptyRanges joined(byte[] from, byte[] before, long stamp) {
+        byte[] start = Objects.requireNonNull(upTo(from)).from();
+        byte[] end = Objects.requireNonNull(before(before)).before();
+        Map<byte[], Gap> parts = gaps.subMap(start, end);
+        return new EmptyRanges(gaps.minusAll(parts.keySet()))
+                .plus(new Gap(
+                        start,
+                        end,
+                        stamp,
+                        parts.values().stream().mapToLong(Gap::weight).sum()));
     }
 
     /** The ranges after this key was written. */

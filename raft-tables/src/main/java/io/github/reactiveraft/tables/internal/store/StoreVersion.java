@@ -5,7 +5,9 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
@@ -22,23 +24,37 @@ final class StoreVersion implements KeyValues {
     /** Empty for a key that was removed. */
     private final TreePMap<byte[], Optional<byte[]>> changes;
 
-    private final EmptyRanges empty;
+    /** Scans of this version, on any thread, join the ranges between which they have found no key. */
+    private final AtomicReference<EmptyRanges> empty;
+
+    /** What a scan of any version has joined last. A table that is being written has moved on by then. */
+    private final AtomicReference<@Nullable KeyRange> hint;
+
     private final long removedCount;
 
     StoreVersion(KeyValues base, EmptyRanges empty) {
-        this(base, UNCHANGED, empty, 0);
+        this(base, UNCHANGED, new AtomicReference<>(empty), new AtomicReference<>(), 0);
     }
 
     private StoreVersion(
-            KeyValues base, TreePMap<byte[], Optional<byte[]>> changes, EmptyRanges empty, long removedCount) {
+            KeyValues base,
+            TreePMap<byte[], Optional<byte[]>> changes,
+            AtomicReference<EmptyRanges> empty,
+            AtomicReference<@Nullable KeyRange> hint,
+            long removedCount) {
         this.base = base;
         this.changes = changes;
         this.empty = empty;
+        this.hint = hint;
         this.removedCount = removedCount;
     }
 
+    private StoreVersion with(TreePMap<byte[], Optional<byte[]>> nextChanges, EmptyRanges nextEmpty, long nextCount) {
+        return new StoreVersion(base, nextChanges, new AtomicReference<>(nextEmpty), hint, nextCount);
+    }
+
     StoreVersion put(byte[] key, byte[] value) {
-        return new StoreVersion(base, changes.plus(key, Optional.of(value)), empty.without(key), removedCount);
+        return with(changes.plus(key, Optional.of(value)), empty().without(key), removedCount);
     }
 
     /** The key must exist. */
@@ -46,12 +62,13 @@ final class StoreVersion implements KeyValues {
         long count = removedCount + 1;
         // Not every so many, because the keys of rows and of their indexes take turns.
         boolean looksAround = StoredRow.mix(count) % LOOK_EVERY == 0;
-        EmptyRanges more = empty.removed(key, count, looksAround ? range -> !new Merged(range, false).hasNext() : null);
-        return new StoreVersion(base, changes.plus(key, Optional.empty()), more, count);
+        EmptyRanges more =
+                empty().removed(key, count, looksAround ? range -> !new Merged(range, false).hasNext() : null);
+        return with(changes.plus(key, Optional.empty()), more, count);
     }
 
     EmptyRanges empty() {
-        return empty;
+        return Objects.requireNonNull(empty.get());
     }
 
     boolean isChanged() {
@@ -62,12 +79,18 @@ final class StoreVersion implements KeyValues {
     StoreVersion written() {
         KeyValueStore store = (KeyValueStore) base;
         changes.forEach((key, value) -> value.ifPresentOrElse(bytes -> store.put(key, bytes), () -> store.remove(key)));
-        return new StoreVersion(base, UNCHANGED, empty, removedCount);
+        StoreVersion next = with(UNCHANGED, empty(), removedCount);
+        KeyRange probablyEmpty = hint.get();
+        if (probablyEmpty != null) {
+            next.new AroundGaps(probablyEmpty, false).peek();
+            hint.set(null);
+        }
+        return next;
     }
 
     /** This version on a copy of its base. */
     StoreVersion on(KeyValues copy) {
-        return new StoreVersion(copy, changes, empty, removedCount);
+        return new StoreVersion(copy, changes, empty, hint, removedCount);
     }
 
     @Override
@@ -86,26 +109,45 @@ final class StoreVersion implements KeyValues {
     private final class AroundGaps extends PullIterator<Map.Entry<byte[], byte[]>> {
 
         private final boolean isDescending;
+        private final EmptyRanges gaps = empty();
         private KeyRange rest;
+
+        /** The gap that follows the present part. */
+        private EmptyRanges.@Nullable Gap ahead;
+
         private Iterator<Map.Entry<byte[], byte[]>> part = Collections.emptyIterator();
 
         AroundGaps(KeyRange range, boolean isDescending) {
-            EmptyRanges.Gap atStart = empty.upTo(range.from());
+            EmptyRanges.Gap atStart = gaps.upTo(range.from());
             this.rest = atStart == null ? range : range.from(atStart.before());
             this.isDescending = isDescending;
+            this.ahead = isDescending || atStart == null || !range.contains(atStart.before()) ? null : atStart;
         }
 
         @Override
         protected Map.@Nullable Entry<byte[], byte[]> pull() {
+            EmptyRanges.Gap first = null;
+            EmptyRanges.Gap last = null;
             while (!part.hasNext() && rest.contains(rest.from())) {
+                last = first == null ? null : ahead;
+                first = first == null ? ahead : first;
                 part = new Merged(nextPart(), isDescending);
+            }
+            if (first != null && last != null) {
+                join(isDescending ? last : first, isDescending ? first : last);
             }
             return part.hasNext() ? part.next() : null;
         }
 
+        private void join(EmptyRanges.Gap lower, EmptyRanges.Gap upper) {
+            empty.updateAndGet(known -> known.joined(lower.from(), upper.before(), removedCount));
+            hint.set(KeyRange.ALL.from(lower.from()).upTo(upper.before()));
+        }
+
         private KeyRange nextPart() {
             KeyRange whole = rest;
-            EmptyRanges.Gap gap = isDescending ? empty.before(whole.before().orElseThrow()) : empty.after(whole.from());
+            EmptyRanges.Gap gap = isDescending ? gaps.before(whole.before().orElseThrow()) : gaps.after(whole.from());
+            ahead = gap;
             if (gap == null) {
                 rest = whole.before(whole.from());
                 return whole;
