@@ -218,8 +218,9 @@ public final class ServiceBuilder {
     }
 
     /**
-     * How long the handler of a command, a query, a timer or a migrated row may run; 5 s by default. After that, it
-     * fails with a {@link HandlerException}, its thread is interrupted, and the requests that have waited for it go on.
+     * How long the handler of a command, a query, a timer or a migrated row may run. By default, it may run for a
+     * minute, but only for 5 s without touching a row. After that, it fails with a {@link HandlerException}, its thread
+     * is interrupted, and the requests that have waited for it go on.
      */
     public ServiceBuilder handlerTimeout(Duration timeout) {
         declarations.handlerTimeout(timeout);

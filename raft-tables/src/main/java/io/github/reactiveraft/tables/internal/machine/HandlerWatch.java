@@ -54,6 +54,8 @@ final class HandlerWatch {
         @Nullable
         Duration watched;
 
+        Duration idle = Duration.ZERO;
+
         Run(String name, byte[] input) {
             this.name = name;
             this.input = input;
@@ -136,20 +138,25 @@ final class HandlerWatch {
         }
 
         private OverdueException overdue(String name) {
+            String idle = definition.idleTimeout().equals(definition.handlerTimeout())
+                    ? ""
+                    : ", or has touched no row for " + definition.idleTimeout().toMillis() + " ms";
             return new OverdueException(
                     "The " + name + " has not ended within its handlerTimeout of "
-                            + definition.handlerTimeout().toMillis() + " ms, and has changed nothing",
+                            + definition.handlerTimeout().toMillis() + " ms" + idle + ", and has changed nothing",
                     false);
         }
 
         /** It adds up steps, and reads no clock, so a pause of the whole process does not count. */
-        boolean isOverdueAfter(Duration step) {
+        boolean isOverdueAfter(Duration step, boolean hasTouchedRow) {
             Run run = running;
             if (run == null) {
                 return false;
             }
+            run.idle = run.watched == null || hasTouchedRow ? Duration.ZERO : run.idle.plus(step);
             run.watched = run.watched == null ? Duration.ZERO : run.watched.plus(step);
-            if (run.watched.compareTo(definition.handlerTimeout()) < 0) {
+            if (run.watched.compareTo(definition.handlerTimeout()) < 0
+                    && run.idle.compareTo(definition.idleTimeout()) < 0) {
                 return false;
             }
             isAbandoned = true;

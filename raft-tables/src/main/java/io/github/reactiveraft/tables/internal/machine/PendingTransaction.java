@@ -312,6 +312,7 @@ public final class PendingTransaction extends StateView implements Transaction {
             throw new IllegalStateException("A transaction may have at most " + MAX_EFFECTS
                     + " writes and events, with " + (MAX_BYTES >> 20) + " MiB in all");
         }
+        state.touch();
         effectBytes += byteCount;
         effects.add(effect);
     }

@@ -148,7 +148,8 @@ final class ServiceExecution implements LeaderExecution {
 
         @Override
         public boolean isOverdueAfter(Duration step) {
-            return runs.isOverdueAfter(step) || reads.isOverdueAfter(step);
+            boolean hasTouchedRow = drafted.takeTouch();
+            return runs.isOverdueAfter(step, hasTouchedRow) || reads.isOverdueAfter(step, hasTouchedRow);
         }
 
         @Override

@@ -38,6 +38,8 @@ public final class ServiceState {
      */
     private long replayedDigest;
 
+    private volatile boolean isTouched;
+
     private final TablePlace place;
 
     /** Whether it is the leader's copy for a batch, whose writes must not reach the store. */
@@ -201,6 +203,20 @@ public final class ServiceState {
 
     public TableData data(String table) {
         return Objects.requireNonNull(tables.get(table));
+    }
+
+    /** A handler reads or writes a row, so it is making progress. */
+    void touch() {
+        if (!isTouched) {
+            isTouched = true;
+        }
+    }
+
+    /** Whether a row was touched since the last call; from any thread. */
+    boolean takeTouch() {
+        boolean wasTouched = isTouched;
+        isTouched = false;
+        return wasTouched;
     }
 
     boolean hasRows(TableDefinition table) {

@@ -13,6 +13,7 @@ import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.ShardScope;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.KeyRange;
+import io.github.reactiveraft.tables.internal.store.LazyRows;
 import io.github.reactiveraft.tables.internal.store.SortedRows;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
 import io.github.reactiveraft.tables.internal.store.TableData;
@@ -79,12 +80,14 @@ public class StateView implements View {
 
     /** Expired rows are removed in portions, so a row may outlast its time. */
     final boolean isLive(StoredRow row) {
+        state.touch();
         return row.expiresAt() > state.position().time();
     }
 
     /** The row of a key, even if it has expired. */
     @SuppressWarnings("ReferenceEquality") // It would take long to compare the rows of two tables.
     final @Nullable StoredRow row(TableData data, byte[] key) {
+        state.touch();
         Lookup known = latest;
         if (known != null && known.data() == data && Arrays.equals(known.key(), key)) {
             return known.row();
@@ -157,7 +160,12 @@ public class StateView implements View {
         if (data.nextExpiry() <= state.position().time()) {
             return selection.rows().stream().filter(this::isLive).count();
         }
-        return selection.isWholeTable() ? data.size() : selection.rows().size();
+        if (selection.isWholeTable()) {
+            return data.size();
+        }
+        return selection.rows() instanceof LazyRows<?, ?> onDisk
+                ? onDisk.count(state::touch)
+                : selection.rows().size();
     }
 
     private TableDefinition tableOf(RowSource<?, ?> source) {
@@ -169,6 +177,7 @@ public class StateView implements View {
             Collection<StoredRow> rows, int index, boolean isWholeTable, Function<byte[], String> cursor) {}
 
     private Selection select(RowSource<?, ?> source, Range range) {
+        state.touch();
         TableDefinition table = tableOf(source);
         if (source instanceof Index<?, ?> index) {
             int position = state.definition().positionOf(index);

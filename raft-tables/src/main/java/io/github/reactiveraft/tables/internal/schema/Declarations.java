@@ -45,7 +45,8 @@ public final class Declarations {
     final Set<String> required = new TreeSet<>();
     final Set<String> retired = new TreeSet<>();
     long quota = DEFAULT_QUOTA;
-    Duration handlerTimeout = Duration.ofSeconds(5);
+    Duration handlerTimeout = Duration.ofMinutes(1);
+    Duration idleTimeout = Duration.ofSeconds(5);
     Duration keyRetention = Duration.ofDays(1);
     boolean isHeld;
     Sharding sharding = new Sharding();
@@ -176,6 +177,7 @@ public final class Declarations {
 
     public void handlerTimeout(Duration timeout) {
         handlerTimeout = positive(timeout, "timeout of handlers");
+        idleTimeout = timeout;
     }
 
     public void keyRetention(Duration retention) {
@@ -230,6 +232,7 @@ public final class Declarations {
         copy.retired.addAll(retired);
         copy.quota = quota;
         copy.handlerTimeout = handlerTimeout;
+        copy.idleTimeout = idleTimeout;
         copy.keyRetention = keyRetention;
         copy.isHeld = isHeld;
         copy.sharding = sharding.build(copy);

@@ -300,6 +300,11 @@ public final class Definition {
         return declared.handlerTimeout;
     }
 
+    /** For how long a handler may run without touching a row. */
+    public Duration idleTimeout() {
+        return declared.idleTimeout;
+    }
+
     public Duration keyRetention() {
         return declared.keyRetention;
     }

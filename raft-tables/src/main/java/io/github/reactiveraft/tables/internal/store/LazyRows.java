@@ -44,4 +44,14 @@ public final class LazyRows<S, R> extends AbstractCollection<R> {
     public int size() {
         return Math.toIntExact(count.getAsLong());
     }
+
+    /** Counts the rows one by one, without decoding them. */
+    public long count(Runnable onRow) {
+        long counted = 0;
+        for (Iterator<S> rest = source.iterator(); rest.hasNext(); rest.next()) {
+            onRow.run();
+            counted++;
+        }
+        return counted;
+    }
 }
