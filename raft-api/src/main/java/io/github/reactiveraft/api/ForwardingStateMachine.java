@@ -118,4 +118,9 @@ public abstract class ForwardingStateMachine<C, Q, R> implements StateMachine<C,
     public Codec<R> resultCodec() {
         return target.resultCodec();
     }
+
+    @Override
+    public void drawOn(HeapBudget budget) {
+        target.drawOn(budget);
+    }
 }

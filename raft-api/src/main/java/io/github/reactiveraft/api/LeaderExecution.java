@@ -23,6 +23,22 @@ public interface LeaderExecution {
     /** That version is in force, by an entry or a snapshot. It may be called more than once. */
     void switchedOn();
 
+    /** Like {@link #switchedOn()}, and tells the command version in force, which may be a later one. */
+    default void switchedOn(int version) {
+        switchedOn();
+    }
+
+    /** See {@link StateMachine#drawOn}. A state machine that uses the budget gets no calls of {@link #limitHeap}. */
+    default void drawOn(HeapBudget budget) {}
+
+    /**
+     * Whether the state has something of a later release that an {@link StateMachine#upgradeCommand} will turn off;
+     * from any thread. The node then has the leader try that before it becomes ready.
+     */
+    default boolean isRolledBack() {
+        return false;
+    }
+
     /**
      * Whether no client's command can have been applied yet; from any thread. The leader then switches the version
      * before its first wakeup, without waiting for members that do not answer.

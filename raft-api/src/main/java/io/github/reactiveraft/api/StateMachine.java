@@ -141,4 +141,12 @@ public interface StateMachine<C, Q, R> extends Codecs<C, Q, R> {
     default Optional<LeaderExecution> leaderExecution() {
         return Optional.empty();
     }
+
+    /**
+     * Receives the memory budget of the node's process, once, before any state is restored. Services and the recipes
+     * keep to it, so a wrapper around them should pass it on. A state machine of your own may ignore it.
+     */
+    default void drawOn(HeapBudget budget) {
+        leaderExecution().ifPresent(execution -> execution.drawOn(budget));
+    }
 }

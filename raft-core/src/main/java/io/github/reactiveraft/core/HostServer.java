@@ -326,7 +326,7 @@ public final class HostServer {
                 .<RaftServer<?, ?, ?>>call(() -> setup.store.server(
                         Objects.requireNonNull(machines.apply(replica.group()), "The kind's function returned null"),
                         own))
-                .flatMap(server -> server.on(hosted, replica::executesWith)
+                .flatMap(server -> server.on(hosted, replica::admit)
                         .transport(replica.transport())
                         .storage(storage.log(replica.group()))
                         .schedulers(replica.loop(), io)

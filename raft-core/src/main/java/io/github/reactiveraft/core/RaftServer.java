@@ -3,7 +3,6 @@ package io.github.reactiveraft.core;
 import io.github.reactiveraft.api.BlockingStateMachine;
 import io.github.reactiveraft.api.CheckpointCodec;
 import io.github.reactiveraft.api.FileStateMachine;
-import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftLimits;
 import io.github.reactiveraft.api.RaftNode;
@@ -28,6 +27,7 @@ import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
 import io.github.reactiveraft.core.runtime.internal.group.HandlerThreads;
 import io.github.reactiveraft.core.runtime.internal.group.MachineThreads;
 import io.github.reactiveraft.core.runtime.internal.group.MachineUse;
+import io.github.reactiveraft.core.runtime.internal.group.ProcessHeap;
 import io.github.reactiveraft.core.runtime.internal.history.ForcedRecovery;
 import io.github.reactiveraft.core.runtime.internal.identity.StoredBinding;
 import io.github.reactiveraft.core.runtime.internal.log.LogMemberships;
@@ -230,10 +230,11 @@ public final class RaftServer<C, Q, R> {
                 settings, transport, storage, schedulers.loop(), schedulers.io(), setup.time, random, setup.observer);
         Scheduler handlers =
                 setup.time instanceof SystemNodeTime ? HandlerThreads.shared() : HandlerThreads.within(parts);
+        ProcessHeap heap = setup.time instanceof SystemNodeTime ? ProcessHeap.real() : ProcessHeap.simulated();
         if (!(machine instanceof BlockingStateMachine)) {
             return start(
                     parts,
-                    GroupContext.of(parts, MachineThreads.LOOP, setup.host, use, handlers),
+                    GroupContext.of(parts, MachineThreads.LOOP, setup.host, use, handlers, heap),
                     new MachineFiles.Places(parts.loop(), parts.io(), setup.temporary),
                     schedulers.end());
         }
@@ -241,7 +242,7 @@ public final class RaftServer<C, Q, R> {
         MachineThreads threads = new BlockingThreads(parts.loop(), own.state(), own.queries(), parts.time());
         return start(
                 parts,
-                GroupContext.of(parts, threads, setup.host, use, handlers),
+                GroupContext.of(parts, threads, setup.host, use, handlers, heap),
                 new MachineFiles.Places(own.state(), own.files(), setup.temporary),
                 own.end().then(schedulers.end()));
     }
@@ -253,13 +254,18 @@ public final class RaftServer<C, Q, R> {
                         Mono.just(parts),
                         given -> open(given, group, places),
                         started -> Mono.empty(),
-                        (given, failure) -> abandon(given, group).then(end),
-                        given -> abandon(given, group).then(end))
+                        (given, failure) -> abandon(given, group)
+                                .doFirst(group.heap()::close)
+                                .then(end),
+                        given -> abandon(given, group)
+                                .doFirst(group.heap()::close)
+                                .then(end))
                 .doOnNext(node -> node.terminated().onErrorComplete().then(end).subscribe())
                 .onErrorMap(this::fatal);
     }
 
     private Mono<RaftNode<C, Q, R>> open(NodeParts parts, GroupContext group, MachineFiles.Places places) {
+        group.heap().offerTo(machine);
         StorageIdentity identity = new StorageIdentity(
                 settings.cluster(),
                 settings.group(),
@@ -342,8 +348,8 @@ public final class RaftServer<C, Q, R> {
     }
 
     /** The same state machine and codec, as a replica with the options of its host. */
-    RaftServer<C, Q, R> on(NodeSetup host, Consumer<LeaderExecution> executions) {
-        machine.leaderExecution().ifPresent(executions);
+    RaftServer<C, Q, R> on(NodeSetup host, Consumer<StateMachine<?, ?, ?>> admission) {
+        admission.accept(machine);
         return new RaftServer<>(machine, settings, host)
                 .with(next -> next.codec = next.codec == null ? setup.codec : next.codec);
     }

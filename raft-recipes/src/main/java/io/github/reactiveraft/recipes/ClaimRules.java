@@ -2,6 +2,7 @@ package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.recipes.MessageTypes.Command;
 import io.github.reactiveraft.recipes.MessageTypes.Event;
+import io.github.reactiveraft.recipes.MessageTypes.Growth;
 import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import java.util.Collection;
 import java.util.Comparator;
@@ -136,6 +137,11 @@ final class ClaimRules {
         @Override
         public List<String> touched() {
             return List.of(resource.name());
+        }
+
+        @Override
+        public Growth growth() {
+            return Growth.LEASE;
         }
     }
 

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.recipes.MessageTypes.Command;
+import io.github.reactiveraft.recipes.MessageTypes.Growth;
 import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import io.github.reactiveraft.recipes.TokenBucketRules.Bucket;
 import io.github.reactiveraft.recipes.TokenBucketRules.Rate;
@@ -74,6 +75,11 @@ final class LegacyRateLimitRules {
         @Override
         public List<String> touched() {
             return List.of(name);
+        }
+
+        @Override
+        public Growth growth() {
+            return Growth.COUNT;
         }
     }
 

@@ -2,6 +2,7 @@ package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.recipes.MessageTypes.Command;
 import io.github.reactiveraft.recipes.MessageTypes.Event;
+import io.github.reactiveraft.recipes.MessageTypes.Growth;
 import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import io.github.reactiveraft.recipes.MessageTypes.Query;
 import java.util.ArrayList;
@@ -87,6 +88,11 @@ final class MapRules {
         public int valueBytes() {
             return value.length();
         }
+
+        @Override
+        public Growth growth() {
+            return Growth.DATA;
+        }
     }
 
     /** Puts only if the key has a value with these bytes. */
@@ -108,6 +114,11 @@ final class MapRules {
         @Override
         public int valueBytes() {
             return expected.length() + put.valueBytes();
+        }
+
+        @Override
+        public Growth growth() {
+            return put.valueBytes() > expected.length() ? Growth.DATA : Growth.NONE;
         }
     }
 

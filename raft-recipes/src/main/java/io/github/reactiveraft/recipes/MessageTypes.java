@@ -23,10 +23,24 @@ final class MessageTypes {
             return 1;
         }
 
+        /** What it may add to the state. The leader decides by that whether the heaps have room. */
+        default Growth growth() {
+            return Growth.NONE;
+        }
+
         /** The size of the values that it carries. */
         default int valueBytes() {
             return 0;
         }
+    }
+
+    enum Growth {
+        NONE,
+        /** A session or a claim, without which queues could not be emptied. */
+        LEASE,
+        /** One small row, and often none. */
+        COUNT,
+        DATA
     }
 
     /** A command that needs command version 2. */

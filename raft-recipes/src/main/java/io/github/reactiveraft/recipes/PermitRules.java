@@ -2,6 +2,7 @@ package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.recipes.MessageTypes.Event;
+import io.github.reactiveraft.recipes.MessageTypes.Growth;
 import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import io.github.reactiveraft.recipes.MessageTypes.Query;
 import java.util.Comparator;
@@ -214,6 +215,11 @@ final class PermitRules {
         @Override
         public List<String> touched() {
             return List.of(name);
+        }
+
+        @Override
+        public Growth growth() {
+            return Growth.COUNT;
         }
     }
 

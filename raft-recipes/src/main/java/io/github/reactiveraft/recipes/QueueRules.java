@@ -1,6 +1,7 @@
 package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.recipes.MessageTypes.Command;
+import io.github.reactiveraft.recipes.MessageTypes.Growth;
 import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import io.github.reactiveraft.recipes.MessageTypes.Query;
 import java.util.List;
@@ -126,6 +127,11 @@ final class QueueRules {
         @Override
         public int valueBytes() {
             return value.length();
+        }
+
+        @Override
+        public Growth growth() {
+            return Growth.DATA;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.recipes;
 
+import io.github.reactiveraft.api.HeapBudget;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import io.github.reactiveraft.recipes.MessageTypes.Query;
@@ -94,6 +95,17 @@ final class QuotaRules {
 
     static Used usage(RecipeState store) {
         return new Used(store.byteCount(), inForce(store));
+    }
+
+    /** Decides before the log, where the state is not known. It leaves that to the quota if this is the lower limit. */
+    static boolean fitsHeap(MessageTypes.Command<?> command, HeapBudget heap, RecipeUsage usage) {
+        long bytes = Math.min((long) Table.ROW_BYTES + command.valueBytes(), usage.quotaBytes() - usage.usedBytes());
+        return switch (command.growth()) {
+            case NONE -> true;
+            case LEASE -> heap.room() + 2 * heap.reserve() > 0;
+            case COUNT -> bytes <= 0 || bytes <= heap.room() + heap.reserve() / 2;
+            case DATA -> bytes <= 0 || bytes <= heap.room();
+        };
     }
 
     static void requireSpaceForData(RecipeState store) {

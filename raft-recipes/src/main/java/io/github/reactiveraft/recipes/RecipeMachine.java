@@ -2,6 +2,7 @@ package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.ApplyContext;
 import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.HeapBudget;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.Wakeup;
@@ -36,6 +37,7 @@ public final class RecipeMachine
     private static final int NEWEST_VERSION = 3;
 
     private final int commandVersion;
+    private volatile HeapBudget budget = HeapBudget.UNLIMITED;
     private RecipeState store = emptyStore();
     private volatile RecipeUsage usage = QuotaRules.usage(store);
 
@@ -69,6 +71,21 @@ public final class RecipeMachine
         return command instanceof Command<?> known ? known.version() : 1;
     }
 
+    @Override
+    public void drawOn(HeapBudget heap) {
+        budget = heap;
+        heap.resize(usage.usedBytes());
+    }
+
+    /** Rejects a command that may add more than the members' heaps hold. */
+    @Override
+    public void validate(RecipeMessage message) {
+        if (message instanceof Command<?> command && !QuotaRules.fitsHeap(command, budget, usage)) {
+            throw RecipeState.refusal(
+                    "The heap of a member is full: remove data, raise its -Xmx, or set store=rocksdb. 'raft diagnose' names the member");
+        }
+    }
+
     private static RecipeState emptyStore() {
         return new RecipeState(new RecipeState.Position(0, 0, 0));
     }
@@ -90,7 +107,7 @@ public final class RecipeMachine
         } finally {
             store.commit();
             store.drainEvents(context::emit);
-            usage = QuotaRules.usage(store);
+            publishUsage();
         }
     }
 
@@ -122,7 +139,10 @@ public final class RecipeMachine
     public Mono<Void> restore(Flux<ByteBuffer> chunks) {
         // The old state goes first, because the heap may not hold two. A failed restore stops the node.
         return chunks.doFirst(() -> store = emptyStore())
-                .reduceWith(() -> new StoreReader(RecipeState::new), StoreReader::read)
+                .reduceWith(() -> new StoreReader(RecipeState::new), (reader, chunk) -> {
+                    budget.restored(reader.byteCount());
+                    return reader.read(chunk);
+                })
                 .doOnNext(reader -> become(reader.finish()))
                 .then();
     }
@@ -139,7 +159,12 @@ public final class RecipeMachine
 
     void become(RecipeState next) {
         store = next;
+        publishUsage();
+    }
+
+    private void publishUsage() {
         usage = QuotaRules.usage(store);
+        budget.resize(usage.usedBytes());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.recipes.MessageTypes.Command;
+import io.github.reactiveraft.recipes.MessageTypes.Growth;
 import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import java.util.ArrayList;
 import java.util.List;
@@ -170,6 +171,11 @@ final class SessionRules {
         public List<String> touched() {
             return List.of();
         }
+
+        @Override
+        public Growth growth() {
+            return Growth.LEASE;
+        }
     }
 
     /** Opens a session whose client understands {@link RevocationRules.Notice notices}. */
@@ -188,6 +194,11 @@ final class SessionRules {
         @Override
         public List<String> touched() {
             return List.of();
+        }
+
+        @Override
+        public Growth growth() {
+            return Growth.LEASE;
         }
     }
 

@@ -33,6 +33,10 @@ final class StoreReader {
         return this;
     }
 
+    long byteCount() {
+        return store == null ? 0 : store.byteCount();
+    }
+
     /** After the last chunk. */
     RecipeState finish() {
         if (store == null || unread.position() > 0) {

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.recipes;
 
+import io.github.reactiveraft.recipes.MessageTypes.Growth;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Collections;
@@ -157,6 +158,11 @@ final class TokenBucketRules {
         @Override
         public List<String> touched() {
             return List.of(name);
+        }
+
+        @Override
+        public Growth growth() {
+            return Growth.COUNT;
         }
     }
 

@@ -2,6 +2,7 @@ package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.recipes.EphemeralKeyRules.Binding;
 import io.github.reactiveraft.recipes.MapRules.Stored;
+import io.github.reactiveraft.recipes.MessageTypes.Growth;
 import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import io.github.reactiveraft.recipes.internal.LogSanitizer;
 import java.util.HashSet;
@@ -239,6 +240,11 @@ final class TransactionRules {
 
         private static Stream<OnKey> steps(List<Condition> conditions, List<Write> writes) {
             return Stream.concat(conditions.stream(), writes.stream());
+        }
+
+        @Override
+        public Growth growth() {
+            return writes.stream().anyMatch(Put.class::isInstance) ? Growth.DATA : Growth.NONE;
         }
     }
 }

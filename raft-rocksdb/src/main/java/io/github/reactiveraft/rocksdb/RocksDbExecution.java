@@ -1,5 +1,6 @@
 package io.github.reactiveraft.rocksdb;
 
+import io.github.reactiveraft.api.HeapBudget;
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.tables.internal.store.StoredState;
 import java.nio.ByteBuffer;
@@ -19,6 +20,21 @@ record RocksDbExecution(LeaderExecution execution, StoredState<?, ?> state, Supp
     @Override
     public void switchedOn() {
         execution.switchedOn();
+    }
+
+    @Override
+    public void switchedOn(int version) {
+        execution.switchedOn(version);
+    }
+
+    @Override
+    public void drawOn(HeapBudget budget) {
+        execution.drawOn(budget);
+    }
+
+    @Override
+    public boolean isRolledBack() {
+        return execution.isRolledBack();
     }
 
     @Override

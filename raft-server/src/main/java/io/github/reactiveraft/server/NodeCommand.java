@@ -101,7 +101,7 @@ final class NodeCommand extends RunCommand<NodeCommand.Service> {
                         failure -> new StartFailure("--directory has the data of a host: add --hosting", failure))
                 // Loading Micrometer and the HTTP server would hold up the node's thread.
                 .publishOn(Schedulers.boundedElastic())
-                .doOnNext(host -> groups.run(host, quota, heapBytes, Schedulers.parallel())
+                .doOnNext(host -> groups.run(host, quota, Schedulers.parallel())
                         .subscribe(null, failure -> LOG.error("node={} no longer tells its quota", host.id(), failure)))
                 .flatMap(host -> Mono.defer(() -> serve(host, groups))
                         .onErrorResume(failure -> host.close().then(Mono.error(failure))));

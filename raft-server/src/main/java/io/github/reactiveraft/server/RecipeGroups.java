@@ -14,9 +14,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
@@ -37,9 +35,6 @@ final class RecipeGroups {
     private static final Duration READY_POLL = Duration.ofMillis(200);
     private static final Duration CREATE_PAUSE = Duration.ofSeconds(5);
 
-    /** The part of {@link RecipeQuota#heapBytes} that a process needs only once. */
-    private static final long PROCESS_BYTES = 80L << 20;
-
     private final Map<String, RecipeMachine> machines = new ConcurrentHashMap<>();
 
     RecipeMachine newMachine(String group) {
@@ -53,21 +48,18 @@ final class RecipeGroups {
     }
 
     /** Creates the first group, and tells each group its quota until the host ends. */
-    Mono<Void> run(RaftHost host, RecipeQuota quota, long heapBytes, Scheduler timers) {
-        Mono<Void> quotas = running(host)
-                .switchMap(nodes -> {
-                    RecipeQuota share = share(quota, heapBytes, nodes.size());
-                    return Flux.fromIterable(nodes).flatMap(node -> share.keep(node, timers), Integer.MAX_VALUE);
-                })
-                .then();
+    Mono<Void> run(RaftHost host, RecipeQuota quota, Scheduler timers) {
+        Flux<Void> quotas = host.replicas()
+                .flatMap(
+                        replica -> {
+                            RecipeMachine machine = machines.get(replica.group().name());
+                            return quota.keep(nodeOf(replica), timers)
+                                    .doOnTerminate(() ->
+                                            machines.remove(replica.group().name(), machine));
+                        },
+                        Integer.MAX_VALUE);
         return Mono.when(create(host, timers), quotas)
                 .takeUntilOther(host.terminated().onErrorComplete());
-    }
-
-    /** The quota of each group, such that the heap holds all of them. */
-    static RecipeQuota share(RecipeQuota quota, long heapBytes, int groupCount) {
-        long reserved = Math.min(heapBytes, PROCESS_BYTES);
-        return quota.within(reserved + (heapBytes - reserved) / Math.max(1, groupCount));
     }
 
     /** The gauges describe the group that is nearest to its quota. */
@@ -100,24 +92,6 @@ final class RecipeGroups {
                                 NAME,
                                 signal.failure().getMessage())))
                 .onErrorComplete(RaftException.Closed.class);
-    }
-
-    /** The replicas of this member, whenever one has started or ended. */
-    private Flux<List<RaftNode<RecipeMessage, RecipeMessage, RecipeMessage>>> running(RaftHost host) {
-        Set<LocalReplica> running = ConcurrentHashMap.newKeySet();
-        return host.replicas()
-                .flatMap(
-                        replica -> {
-                            RecipeMachine machine = machines.get(replica.group().name());
-                            Mono<Void> ended = replica.node().terminated().onErrorComplete();
-                            return Flux.concat(
-                                    Mono.fromSupplier(() -> running.add(replica)), ended.then(Mono.fromSupplier(() -> {
-                                        machines.remove(replica.group().name(), machine);
-                                        return running.remove(replica);
-                                    })));
-                        },
-                        Integer.MAX_VALUE)
-                .map(changed -> running.stream().map(RecipeGroups::nodeOf).toList());
     }
 
     @SuppressWarnings("unchecked") // The server has no other kind.

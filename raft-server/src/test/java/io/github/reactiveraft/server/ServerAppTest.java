@@ -14,7 +14,6 @@ import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.BackupProgress;
 import io.github.reactiveraft.examples.members.Running;
 import io.github.reactiveraft.processes.FreePorts;
-import io.github.reactiveraft.recipes.RecipeQuota;
 import io.github.reactiveraft.recipes.Recipes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -172,15 +171,6 @@ class ServerAppTest {
         assertThat(host.host().placement().groups()).containsOnlyKeys("recipes");
         host.close().block(TIMEOUT);
         assertThat(refusal(node(0))).contains("add --hosting");
-    }
-
-    @Test
-    void groupsOfAHostTogetherGetNoMoreQuotaThanItsHeapHolds() {
-        RecipeQuota quota = RecipeQuota.defaults();
-
-        assertThat(RecipeGroups.share(quota, quota.heapBytes(), 1)).isEqualTo(quota);
-        assertThat(RecipeGroups.share(quota, quota.heapBytes(), 4).bytes()).isBetween(60L << 20, 65L << 20);
-        assertThat(RecipeGroups.share(quota.onDisk(), quota.heapBytes(), 4)).isEqualTo(quota.onDisk());
     }
 
     @Test

@@ -66,11 +66,11 @@ public final class Admission {
         return false;
     }
 
-    int waitingCount() {
+    public int waitingCount() {
         return count.get();
     }
 
-    long waitingBytes() {
+    public long waitingBytes() {
         return bytes.get();
     }
 

@@ -45,6 +45,7 @@ public final class CommandParts {
         if (batch.type(index) != EntryType.NOOP || batch.payload(index).remaining() < MIN_BYTES) {
             return false;
         }
+        // A view would keep all that was read from the disk together with it.
         parts.add(Bytes.copyOf(batch.payload(index)));
         isUnfinished = true;
         return true;
@@ -58,11 +59,12 @@ public final class CommandParts {
         ByteBuffer whole =
                 ByteBuffer.allocate(parts.stream().mapToInt(Bytes::length).sum() + last.remaining());
         parts.forEach(part -> part.copyTo(whole));
+        parts.clear();
         return whole.put(last).flip();
     }
 
     void clear() {
-        if (!parts.isEmpty()) {
+        if (isUnfinished) {
             parts.clear();
             isUnfinished = false;
         }

@@ -141,7 +141,7 @@ public final class Replica<C, R> {
         requireUnderstood(version);
         commandVersion = Math.max(commandVersion, version);
         if (execution != null && commandVersion >= execution.commandVersion()) {
-            execution.switchedOn();
+            execution.switchedOn(commandVersion);
         }
         return Applied.nothing();
     }
@@ -299,5 +299,10 @@ public final class Replica<C, R> {
 
     public int sessionCount() {
         return sessions.count();
+    }
+
+    /** The size of the results that the sessions keep. */
+    public long replyBytes() {
+        return sessions.replyBytes();
     }
 }

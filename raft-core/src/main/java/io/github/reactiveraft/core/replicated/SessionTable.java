@@ -161,4 +161,8 @@ final class SessionTable<R> {
     List<Session<R>> oldestFirst() {
         return List.copyOf(sessions.values());
     }
+
+    long replyBytes() {
+        return replyBytes;
+    }
 }

@@ -16,9 +16,11 @@ import io.github.reactiveraft.core.runtime.internal.group.FailingTasks;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupHost;
 import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.group.HeapAccount;
 import io.github.reactiveraft.core.runtime.internal.group.MachineThreads;
 import io.github.reactiveraft.core.runtime.internal.group.MachineUse;
 import io.github.reactiveraft.core.runtime.internal.group.OneWayPeers;
+import io.github.reactiveraft.core.runtime.internal.group.ProcessHeap;
 import io.github.reactiveraft.core.runtime.internal.log.LogCache;
 import io.github.reactiveraft.core.runtime.internal.loop.Throttle;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
@@ -88,7 +90,8 @@ public final class Bench {
                 new MachineUse(),
                 Schedulers.immediate(),
                 new FailingTasks("n1", time),
-                new OneWayPeers());
+                new OneWayPeers(),
+                new HeapAccount(ProcessHeap.simulated()));
     }
 
     public GroupStorage groupStorage() {

@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.PeerMessage;
+import io.github.reactiveraft.core.host.internal.plan.HeapReport;
 import io.github.reactiveraft.core.host.internal.plan.HostReport;
 import io.github.reactiveraft.core.host.internal.plan.LeaderPlanner;
 import io.github.reactiveraft.core.host.internal.replica.IdleBeat;
@@ -36,11 +37,12 @@ final class HeartbeatCodec {
     /** @param knownReport the number of the receiver's report that the sender has, or 0 */
     record Request(ClusterId cluster, long knownReport, List<IdleBeat> beats, List<LeaderPlanner.Transfer> transfers) {}
 
-    /** @param report null if the sender of the request has it */
+    /** @param report null if the sender of the request has it; the heap is then left out too */
     record Reply(
             List<IdleBeat.Answer> answers,
             long reportNumber,
-            @Nullable HostReport report) {}
+            @Nullable HostReport report,
+            HeapReport heap) {}
 
     private HeartbeatCodec() {}
 
@@ -77,6 +79,7 @@ final class HeartbeatCodec {
                             .put(STATES.indexOf(replica.state()))
                             .put(replica.problem()));
             codec.put(report.problem());
+            codec.putHeap(reply.heap());
         }
         return Bytes.copyOf(codec.out.flip());
     }
@@ -95,12 +98,37 @@ final class HeartbeatCodec {
     static Reply reply(Bytes bytes) {
         Input in = new Input(bytes.buffer());
 
-        return new Reply(
-                in.list(() -> in.oneOf(ANSWERS)),
-                in.number(),
-                in.number() == 0
-                        ? null
-                        : new HostReport(in.number(), in.number() != 0, in.number() != 0, replicas(in), in.text()));
+        List<IdleBeat.Answer> answers = in.list(() -> in.oneOf(ANSWERS));
+        long reportNumber = in.number();
+        if (in.number() == 0) {
+            return new Reply(answers, reportNumber, null, HeapReport.NONE);
+        }
+        HostReport report = new HostReport(in.number(), in.number() != 0, in.number() != 0, replicas(in), in.text());
+        return new Reply(answers, reportNumber, report, heap(in));
+    }
+
+    private void putHeap(HeapReport heap) {
+        if (!heap.states().isEmpty()) {
+            put(heap.budgetBytes()).put(heap.otherBytes()).put(heap.states().size());
+            heap.states()
+                    .forEach((group, state) -> putGroup(group)
+                            .put(state.bytes())
+                            .put((state.isOnDisk() ? 1 : 0) | (state.leads() ? 2 : 0)));
+        }
+    }
+
+    private static HeapReport heap(Input in) {
+        if (!in.bytes.hasRemaining()) {
+            return HeapReport.NONE;
+        }
+        HeapReport heap = new HeapReport(in.number(), in.number(), new TreeMap<>());
+        for (long left = in.number(); left > 0; left--) {
+            long group = in.group();
+            long bytes = in.number();
+            long flags = in.number();
+            heap.states().put(group, new HeapReport.State(bytes, (flags & 1) != 0, (flags & 2) != 0));
+        }
+        return heap;
     }
 
     private static SortedMap<Long, HostReport.Replica> replicas(Input in) {

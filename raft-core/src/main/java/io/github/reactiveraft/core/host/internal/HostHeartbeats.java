@@ -8,8 +8,10 @@ import io.github.reactiveraft.api.model.PeerMessage;
 import io.github.reactiveraft.api.model.RaftResponse;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
 import io.github.reactiveraft.api.spi.PeerReply;
+import io.github.reactiveraft.core.host.internal.plan.HeapReport;
 import io.github.reactiveraft.core.host.internal.plan.HostReport;
 import io.github.reactiveraft.core.host.internal.plan.LeaderPlanner;
+import io.github.reactiveraft.core.host.internal.replica.HostHeaps;
 import io.github.reactiveraft.core.host.internal.replica.HostedReplica;
 import io.github.reactiveraft.core.host.internal.replica.IdleBeat;
 import io.github.reactiveraft.core.host.internal.replica.IdleTracker;
@@ -39,29 +41,44 @@ final class HostHeartbeats {
     private final HostParts parts;
     private final HostLoop loop;
     private final RunningReplicas replicas;
+    private final HostHeaps heaps;
     private final HostConnections connections;
     private final SortedMap<NodeId, Heard> heard = new TreeMap<>();
     private final List<LeaderPlanner.Transfer> transfers = new ArrayList<>();
     private final OutgoingBeats outgoing = new OutgoingBeats();
     private HostReport own = HostReport.NONE;
+    private HeapReport ownHeap = HeapReport.NONE;
     private long ownNumber;
 
     private record Heard(long sentAt, long receivedAt, long reportNumber, HostReport report, IdleAnswers answers) {}
 
     /** @param firstNumber differs between two starts, so that no host takes an earlier report for the present one */
-    HostHeartbeats(HostParts parts, HostLoop loop, RunningReplicas replicas, OneWayPeers oneWay, long firstNumber) {
+    HostHeartbeats(
+            HostParts parts,
+            HostLoop loop,
+            RunningReplicas replicas,
+            HostHeaps heaps,
+            OneWayPeers oneWay,
+            long firstNumber) {
         this.connections = new HostConnections(oneWay, parts.ticks(DOWN_TIMEOUTS));
         this.parts = parts;
         this.loop = loop;
         this.replicas = replicas;
+        this.heaps = heaps;
         this.ownNumber = firstNumber;
     }
 
     void publish(HostReport report) {
-        if (!report.equals(own)) {
+        if (!report.equals(own) || !heaps.own().equals(ownHeap)) {
             own = report;
+            ownHeap = heaps.own();
             ownNumber++;
         }
+    }
+
+    /** Sizes change faster than the rest of the report. */
+    void publishHeap() {
+        publish(own);
     }
 
     /** Of the hosts that are up. */
@@ -143,6 +160,9 @@ final class HostHeartbeats {
                 .doOnNext(reply -> {
                     IdleAnswers answers = heard.getOrDefault(host, known).answers();
                     HostReport report = Objects.requireNonNullElse(reply.report(), known.report());
+                    if (reply.report() != null) {
+                        heaps.heard(host, reply.heap());
+                    }
                     heard.put(host, new Heard(sentAt, loop.tick(), reply.reportNumber(), report, answers));
                     if (connections.onAnswer(host, loop.tick())) {
                         // The idle leaders decide again when they are told an answer.
@@ -162,8 +182,8 @@ final class HostHeartbeats {
         request.transfers().forEach(this::transfer);
         return new Forwarded(
                 Forwarded.Outcome.DONE,
-                HeartbeatCodec.encode(
-                        new HeartbeatCodec.Reply(answers, ownNumber, request.knownReport() == ownNumber ? null : own)),
+                HeartbeatCodec.encode(new HeartbeatCodec.Reply(
+                        answers, ownNumber, request.knownReport() == ownNumber ? null : own, ownHeap)),
                 "",
                 null);
     }

@@ -28,6 +28,7 @@ import io.github.reactiveraft.core.host.internal.plan.HostReport;
 import io.github.reactiveraft.core.host.internal.plan.Placements;
 import io.github.reactiveraft.core.host.internal.replica.ElectionLimit;
 import io.github.reactiveraft.core.host.internal.replica.HostBudgets;
+import io.github.reactiveraft.core.host.internal.replica.HostHeaps;
 import io.github.reactiveraft.core.host.internal.replica.HostedReplica;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.IoLane;
@@ -53,6 +54,7 @@ public final class HostRuntime implements RaftHost {
     private final RaftLoop catalogLoop;
     private final HostLoop loop;
     private final HostBudgets budgets;
+    private final HostHeaps heaps;
     private final Replicas replicas;
     private final HostHeartbeats heartbeats;
     private final CatalogSync sync;
@@ -74,11 +76,12 @@ public final class HostRuntime implements RaftHost {
         GroupContext context = node.control().context();
         catalogLoop = node.control().loop();
         loop = new HostLoop(parts, context.loop());
-        budgets = new HostBudgets(parts.memoryBytes(), context.loop());
+        budgets = new HostBudgets(parts.memoryBytes(), context.heap().process(), context.loop());
+        heaps = new HostHeaps(parts.self(), context.heap().process());
         OneWayPeers oneWay = new OneWayPeers();
-        replicas = new Replicas(parts, loop, budgets, oneWay, found.groups());
+        replicas = new Replicas(parts, loop, budgets, heaps, oneWay, found.groups());
         heartbeats = new HostHeartbeats(
-                parts, loop, replicas.running(), oneWay, context.random().nextLong(1, Long.MAX_VALUE / 2));
+                parts, loop, replicas.running(), heaps, oneWay, context.random().nextLong(1, Long.MAX_VALUE / 2));
         sync = new CatalogSync(parts, loop, node, machine::catalog, found.recovered());
         adoption = new Adoption(parts, loop, replicas);
         readiness = new HostReadiness(parts, loop, node, sync, replicas);
@@ -138,11 +141,14 @@ public final class HostRuntime implements RaftHost {
             schedule.awake();
             budgets.divide(replicas.running().all());
             ElectionLimit.apply(replicas.running().all(), view);
+            heaps.measure(replicas.running().all());
+            heartbeats.publishHeap();
         }
         if (hasNews || schedule.isDue(catalog(), node.status().storage().isWritable() && !isRemoved())) {
             synchronize();
         }
         publishView();
+        heaps.grant(replicas.running().all(), view);
         if (sync.isCurrent() && node.status().role() == Role.LEADER) {
             heartbeats.order(sync.plan(view));
         }
@@ -154,6 +160,7 @@ public final class HostRuntime implements RaftHost {
         replicas.reconcile(catalog, sync.isCurrent());
         readiness.reconciled(copy);
         HostReport own = replicas.report(readiness.isSettled(), node.status().storage());
+        heaps.measure(replicas.running().all());
         heartbeats.publish(own);
         schedule.reported(own);
         publishView();

@@ -21,6 +21,9 @@ final class ReplicaSlot {
     @Nullable
     RaftView closedWith;
 
+    /** False until a replica that is new on this host has started. */
+    boolean hasDirectory;
+
     /** Whether it is being started, closed or deleted. */
     boolean isBusy;
 

@@ -8,6 +8,7 @@ import io.github.reactiveraft.core.host.internal.catalog.Catalog;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;
 import io.github.reactiveraft.core.host.internal.plan.HostReport;
 import io.github.reactiveraft.core.host.internal.replica.HostBudgets;
+import io.github.reactiveraft.core.host.internal.replica.HostHeaps;
 import io.github.reactiveraft.core.host.internal.replica.HostedReplica;
 import io.github.reactiveraft.core.host.internal.replica.SerialScheduler;
 import io.github.reactiveraft.core.runtime.internal.group.OneWayPeers;
@@ -46,6 +47,7 @@ final class Replicas {
     private final HostParts parts;
     private final HostLoop loop;
     private final HostBudgets budgets;
+    private final HostHeaps heaps;
     private final OneWayPeers oneWay;
     private final SortedMap<String, ReplicaSlot> slots = new TreeMap<>();
     private final RunningReplicas running = new RunningReplicas();
@@ -63,17 +65,26 @@ final class Replicas {
     private boolean isRemoved;
     private int busyCount;
 
-    Replicas(HostParts parts, HostLoop loop, HostBudgets budgets, OneWayPeers oneWay, List<GroupId> onDisk) {
+    Replicas(
+            HostParts parts,
+            HostLoop loop,
+            HostBudgets budgets,
+            HostHeaps heaps,
+            OneWayPeers oneWay,
+            List<GroupId> onDisk) {
         this.parts = parts;
         this.loop = loop;
         this.budgets = budgets;
+        this.heaps = heaps;
         this.oneWay = oneWay;
         onDisk.forEach(this::found);
     }
 
     /** The group has a directory on this host. */
     void found(GroupId id) {
-        slots.put(id.toString(), new ReplicaSlot(id));
+        ReplicaSlot slot = new ReplicaSlot(id);
+        slot.hasDirectory = true;
+        slots.put(id.toString(), slot);
     }
 
     RunningReplicas running() {
@@ -209,6 +220,9 @@ final class Replicas {
                 oneWay,
                 parts.timing(),
                 parts.observers().apply(slot.id));
+        if (!slot.hasDirectory) {
+            replica.arrivesWith(heaps.sizeOf(slot.id.number()), heaps.isNeeded(group));
+        }
         boolean bootstraps = group.isBootstrapping() && group.target().contains(parts.self());
         boolean imports =
                 group.clusterId().isEmpty() && group.spec().importHost().equals(Optional.of(parts.self()));
@@ -216,10 +230,12 @@ final class Replicas {
                 parts.settingsOf(slot.id.name(), bootstraps ? group.target() : Collections.emptySortedSet());
         return (imports ? parts.onIo(() -> parts.storage().importGroup(slot.id)) : Mono.empty())
                 .then(parts.starter().apply(replica, settings))
+                .doOnError(failure -> replica.heap().close())
                 .publishOn(loop.scheduler())
                 .doOnNext(node -> {
                     replica.started(node);
                     slot.replica = replica;
+                    slot.hasDirectory = true;
                     slot.problem = "";
                     running.add(replica);
                     routes.put(slot.id.toString(), replica);
@@ -285,7 +301,7 @@ final class Replicas {
     }
 
     private String risk() {
-        if (budgets.isHeapFull()) {
+        if (heaps.isFull()) {
             return "Host " + parts.self()
                     + " refuses writes that need more room, because the rows of its groups fill its heap: raise -Xmx, set store=rocksdb, add hosts, or remove rows";
         }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.core.host.internal.plan.HeapReport;
 import io.github.reactiveraft.core.host.internal.plan.HostReport;
 import io.github.reactiveraft.core.host.internal.plan.LeaderPlanner;
 import io.github.reactiveraft.core.host.internal.replica.IdleBeat;
@@ -43,7 +44,8 @@ class HeartbeatCodecTest {
                 false,
                 new TreeMap<>(Map.of(-4L, new HostReport.Replica(2, HostReport.State.READY, "Grüße"))),
                 "why");
-        HeartbeatCodec.Reply reply = new HeartbeatCodec.Reply(List.of(IdleBeat.Answer.values()), 8, report);
+        HeartbeatCodec.Reply reply =
+                new HeartbeatCodec.Reply(List.of(IdleBeat.Answer.values()), 8, report, HeapReport.NONE);
         Bytes bytes = HeartbeatCodec.encode(reply);
 
         assertThat(HeartbeatCodec.reply(bytes)).isEqualTo(reply);
@@ -76,7 +78,8 @@ class HeartbeatCodecTest {
         HeartbeatCodec.Reply reply = new HeartbeatCodec.Reply(
                 List.of(IdleBeat.Answer.SAME, IdleBeat.Answer.DIFFERENT, IdleBeat.Answer.ABSENT),
                 8,
-                new HostReport(9, true, false, new TreeMap<>(replicas), "why"));
+                new HostReport(9, true, false, new TreeMap<>(replicas), "why"),
+                HeapReport.NONE);
         Bytes golden = hex("03 000102 08 01", "09 01 00", "04 0a000002c3bc 01000100 01070200 02000300", "03776879");
 
         assertThat(HeartbeatCodec.encode(reply)).isEqualTo(golden);
@@ -85,10 +88,24 @@ class HeartbeatCodecTest {
 
     @Test
     void replyWithoutReportKeepsItsBytesAndMayGrow() {
-        HeartbeatCodec.Reply reply = new HeartbeatCodec.Reply(List.of(), 8, null);
+        HeartbeatCodec.Reply reply = new HeartbeatCodec.Reply(List.of(), 8, null, HeapReport.NONE);
 
         assertThat(HeartbeatCodec.encode(reply)).isEqualTo(hex("00 08 00"));
         assertThat(HeartbeatCodec.reply(hex("00 08 00", "ff"))).isEqualTo(reply);
+    }
+
+    @Test
+    void heapFollowsTheReport() {
+        HeapReport heap = new HeapReport(
+                100,
+                5,
+                new TreeMap<>(
+                        Map.of(10L, new HeapReport.State(7, false, true), 12L, new HeapReport.State(9, true, false))));
+        HeartbeatCodec.Reply reply = new HeartbeatCodec.Reply(List.of(), 8, HostReport.NONE, heap);
+        Bytes golden = hex("00 08 01", "00 00 00 00 00", "64 05", "02 0a0702 020901");
+
+        assertThat(HeartbeatCodec.encode(reply)).isEqualTo(golden);
+        assertThat(HeartbeatCodec.reply(golden)).isEqualTo(reply);
     }
 
     private static Bytes hex(String... parts) {

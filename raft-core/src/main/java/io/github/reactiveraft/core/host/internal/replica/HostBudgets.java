@@ -1,5 +1,7 @@
 package io.github.reactiveraft.core.host.internal.replica;
 
+import io.github.reactiveraft.core.runtime.internal.group.HeapAccount;
+import io.github.reactiveraft.core.runtime.internal.group.ProcessHeap;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -20,25 +22,24 @@ public final class HostBudgets {
 
     private static final int MIN_BUFFER_BYTES = 64 * 1024;
 
-    /** For the states of all groups. The rest is for buffers, snapshots, the application and the garbage collector. */
-    private static final long MAX_STATE_BYTES = Runtime.getRuntime().maxMemory() / 5 * 2;
-
-    /** For buffers, and as much again for the changes that watchers may need. */
-    private final long halfBytes;
-
+    private final long memoryBytes;
+    private final ProcessHeap heap;
     private final Scheduler loop;
     private final Deque<Sinks.Empty<Void>> fetches = new ArrayDeque<>();
     private volatile int bufferBytes = Integer.MAX_VALUE;
     private volatile int backgroundCount;
     private volatile int applyingCount;
-    private long stateBytes;
 
-    public HostBudgets(long memoryBytes, Scheduler loop) {
-        this.halfBytes = memoryBytes / 2;
+    public HostBudgets(long memoryBytes, ProcessHeap heap, Scheduler loop) {
+        this.memoryBytes = memoryBytes;
+        this.heap = heap;
         this.loop = loop;
     }
 
     public void divide(Collection<HostedReplica> replicas) {
+        // For buffers, and as much again for the changes that watchers may need.
+        long halfBytes = (heap.usedBytes() == 0 ? memoryBytes : Math.min(memoryBytes, heap.bufferBytes())) / 2;
+        long keptBytes = 0;
         // Those that keep less than this use a quarter of the memory at most; the others share another quarter.
         long fewChanges = halfBytes / 2 / Math.max(1, replicas.size());
         int awake = 0;
@@ -49,6 +50,7 @@ public final class HostBudgets {
             awake += replica.idle().isIdle() ? 0 : 1;
             background += replica.sampleBackgroundWork() ? 1 : 0;
             applying += replica.sampleApplying() ? 1 : 0;
+            keptBytes += replica.keptBytes();
             watched += replica.keptBytes() > fewChanges / 4 ? 1 : 0;
         }
         bufferBytes = Math.max(MIN_BUFFER_BYTES, share(halfBytes / BUFFERS_PER_GROUP, awake));
@@ -56,13 +58,13 @@ public final class HostBudgets {
         applyingCount = applying;
         int watchBytes = Integer.highestOneBit(share(halfBytes / 2, watched));
         replicas.forEach(replica -> replica.limitChanges(watchBytes));
-        stateBytes = replicas.stream().mapToLong(HostedReplica::heapBytes).sum();
-        replicas.forEach(replica -> replica.allowGrowth(MAX_STATE_BYTES - stateBytes));
+        if (keptBytes > halfBytes) {
+            replicas.forEach(HostedReplica::dropExcessChanges);
+        }
     }
 
-    /** Whether the states have taken almost all the heap that they may; on the host's loop. */
-    public boolean isHeapFull() {
-        return stateBytes > MAX_STATE_BYTES - MAX_STATE_BYTES / 20;
+    HeapAccount newAccount() {
+        return new HeapAccount(heap);
     }
 
     private static int share(long bytes, int count) {

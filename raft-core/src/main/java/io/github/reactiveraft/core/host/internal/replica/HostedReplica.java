@@ -2,11 +2,13 @@ package io.github.reactiveraft.core.host.internal.replica;
 
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.FileStateMachine;
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.RaftTiming;
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.LocalReplica;
 import io.github.reactiveraft.api.spi.HostTransport;
@@ -20,7 +22,9 @@ import io.github.reactiveraft.core.runtime.RunningNode;
 import io.github.reactiveraft.core.runtime.StepObserver;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
 import io.github.reactiveraft.core.runtime.internal.group.GroupHost;
+import io.github.reactiveraft.core.runtime.internal.group.HeapAccount;
 import io.github.reactiveraft.core.runtime.internal.group.OneWayPeers;
+import io.github.reactiveraft.core.runtime.internal.group.ProcessHeap;
 import io.github.reactiveraft.core.runtime.internal.node.GroupControl;
 import java.time.Duration;
 import java.util.Optional;
@@ -45,12 +49,16 @@ public final class HostedReplica implements LocalReplica, GroupHost {
     private final GroupTransport transport;
     private final HostBudgets budgets;
     private final OneWayPeers oneWay;
+    private final HeapAccount heap;
     private final AtomicInteger backgroundTicks = new AtomicInteger();
 
     private volatile boolean isApplying;
     private long seenApplied;
     private long keptBytes;
     private int watchBytes = Integer.MAX_VALUE;
+    private long arrivingBytes;
+    private boolean isNeeded;
+    private boolean reportsOwnSize;
     private volatile String moveRefusal = "";
     private volatile @Nullable LeaderExecution execution;
 
@@ -67,6 +75,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
         this.loop = loop;
         this.budgets = budgets;
         this.oneWay = oneWay;
+        this.heap = budgets.newAccount();
         this.pause = new ReplicaPause(loop, observer);
         this.idle = new IdleTracker(group.number(), loop, pause, timing);
         this.transport = new GroupTransport(host, group, loop);
@@ -74,6 +83,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
 
     public void started(RunningNode<?, ?, ?> running) {
         pause.started(running);
+        reportsOwnSize = heap.isUsed();
     }
 
     @Override
@@ -126,9 +136,28 @@ public final class HostedReplica implements LocalReplica, GroupHost {
         moveRefusal = reason;
     }
 
-    /** Before the start, and only if the leader executes the commands. */
-    public void executesWith(LeaderExecution leaderExecution) {
-        execution = leaderExecution;
+    /** Before the start: the replica is new on this host, and its group has a state of this size. */
+    public void arrivesWith(long bytes, boolean replacesAnother) {
+        arrivingBytes = bytes;
+        isNeeded = replacesAnother;
+    }
+
+    /** During the start. Throws if the state has no room here, so that the planner chooses another host. */
+    public void admit(StateMachine<?, ?, ?> machine) {
+        execution = machine.leaderExecution().orElse(null);
+        if (arrivingBytes > 0 && !(machine instanceof FileStateMachine) && !heap.tryExpect(arrivingBytes, isNeeded)) {
+            throw new IllegalStateException(
+                    "its state does not fit into the memory budget of this host: add hosts, " + HeapAccount.REMEDY);
+        }
+    }
+
+    public HeapAccount heap() {
+        return heap;
+    }
+
+    @Override
+    public HeapAccount heapAccount(ProcessHeap ofProcess) {
+        return heap;
     }
 
     public HostReport.Replica report() {
@@ -182,7 +211,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
         long applied = idle.isIdle() ? seenApplied : node().status().lastApplied();
         isApplying = applied != seenApplied;
         seenApplied = applied;
-        if (isApplying) {
+        if (isApplying || keptBytes > watchBytes) {
             keptBytes = control().watches().keptBytes();
         }
         return isApplying;
@@ -190,19 +219,24 @@ public final class HostedReplica implements LocalReplica, GroupHost {
 
     /** Of the changes that watchers may need, as of the last sample. */
     long keptBytes() {
-        return Math.min(keptBytes, watchBytes);
+        return keptBytes;
     }
 
-    long heapBytes() {
-        LeaderExecution own = execution;
-        return own == null ? 0 : own.heapBytes();
-    }
-
-    void allowGrowth(long bytes) {
-        LeaderExecution own = execution;
-        if (own != null) {
-            own.limitHeap(own.heapBytes() + Math.max(0, bytes));
+    /** The changes of the last command stay whatever their size, until the host is short of memory. */
+    void dropExcessChanges() {
+        if (keptBytes > watchBytes && !isApplying && heap.isUsed()) {
+            control().loop().execute(control().watches()::dropExcess);
         }
+    }
+
+    /** Keeps the account for a {@link LeaderExecution} that does not draw on the budget itself. */
+    HeapAccount sampleHeap() {
+        LeaderExecution own = execution;
+        if (own != null && !reportsOwnSize) {
+            heap.resize(own.heapBytes());
+            own.limitHeap(own.heapBytes() + Math.max(0, heap.room()));
+        }
+        return heap;
     }
 
     void limitChanges(int bytes) {

@@ -160,6 +160,12 @@ public final class ChangeRing<R> {
         trim();
     }
 
+    void dropExcess() {
+        while (bytes > maxBytes) {
+            dropOldest();
+        }
+    }
+
     private void trim() {
         while (bytes > maxBytes && at(firstPlace).index() < at(endPlace() - 1).index()) {
             dropOldest();

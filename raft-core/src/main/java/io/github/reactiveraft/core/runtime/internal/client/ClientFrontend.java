@@ -86,6 +86,9 @@ public final class ClientFrontend<C, Q, R> {
         this.unshared = result -> PayloadCodec.unshared(resultCodec, result);
         this.payloads = new PayloadCodec(settings.limits().entryBytes());
         this.admission = new CommandAdmission(group, this::refusal);
+        if (machine.leaderExecution().isEmpty()) {
+            group.heap().countWaiting(admission.withoutReserve());
+        }
         this.validator = new CommandValidator<>(settings.node(), machine, payloads, loop);
         this.leaders = new LeaderLookup(settings, loop, publisher, this::refusal);
         this.proposals = new ProposalQueue<>(loop, settings.node(), settings.limits(), logTime);

@@ -26,6 +26,9 @@ import reactor.core.publisher.Mono;
  */
 final class ExecutionBatch implements LeaderExecution.Context {
 
+    /** Each entry is copied whole for the disk and for each follower, so large writes go in small parts. */
+    private static final int PART_BYTES = 120 << 10;
+
     private final GroupContext group;
     private final Plan plan;
     private final boolean[] isSkipped;
@@ -98,13 +101,21 @@ final class ExecutionBatch implements LeaderExecution.Context {
             ByteBuffer writes = isSkipped[position]
                     ? batch.skip()
                     : batch.execute(request.payload().buffer(), this);
-            return new Executed(
-                    CommandParts.of(
-                            request, Bytes.copyOf(writes), group.limits().entryBytes()),
-                    null);
+            return new Executed(CommandParts.of(request, owned(writes), partBytes()), null);
         } catch (RaftException.Rejected rejection) {
             return new Executed(List.of(), rejection);
         }
+    }
+
+    /** Only a state machine that holds memory for its writes gives their buffer away. */
+    private Bytes owned(ByteBuffer writes) {
+        return group.heap().isHolding() && writes.hasArray() && writes.remaining() > PART_BYTES
+                ? Bytes.of(writes.array()).slice(writes.arrayOffset() + writes.position(), writes.remaining())
+                : Bytes.copyOf(writes);
+    }
+
+    private int partBytes() {
+        return Math.min(PART_BYTES, group.limits().entryBytes());
     }
 
     @Override
@@ -124,7 +135,7 @@ final class ExecutionBatch implements LeaderExecution.Context {
 
     @Override
     public long applyIndex(int byteCount) {
-        return index + CommandParts.countBeforeLast(byteCount, group.limits().entryBytes());
+        return index + CommandParts.countBeforeLast(byteCount, partBytes());
     }
 
     @Override

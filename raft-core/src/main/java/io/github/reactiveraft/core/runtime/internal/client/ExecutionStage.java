@@ -134,6 +134,9 @@ public final class ExecutionStage<R> {
                 step.request.pending.rejected(step.position, rejection);
             }
         }
+        if (entries.isEmpty()) {
+            group.heap().release();
+        }
         queue.offer(entries);
         return true;
     }
@@ -181,6 +184,7 @@ public final class ExecutionStage<R> {
         final int position;
         final Proposal asked;
         private List<Proposal> logged = List.of();
+        private int count;
         private boolean isAwaited;
 
         Step(Request request, int position, Proposal asked) {
@@ -191,6 +195,7 @@ public final class ExecutionStage<R> {
 
         Step as(List<Proposal> entries, boolean holdsUpOthers) {
             logged = entries;
+            count = entries.size();
             isAwaited = holdsUpOthers;
             awaitedCount += isAwaited ? 1 : 0;
             return this;
@@ -198,7 +203,7 @@ public final class ExecutionStage<R> {
 
         @Override
         int count() {
-            return logged.size();
+            return count;
         }
 
         @Override
@@ -209,6 +214,8 @@ public final class ExecutionStage<R> {
         @Override
         void addTo(List<Proposal> proposals) {
             proposals.addAll(logged);
+            // The log has its own copy, and the writes may be large.
+            logged = List.of();
         }
 
         @Override
@@ -234,6 +241,7 @@ public final class ExecutionStage<R> {
 
         private void answered() {
             if (isAwaited && --awaitedCount == 0) {
+                group.heap().release();
                 wake();
             }
         }

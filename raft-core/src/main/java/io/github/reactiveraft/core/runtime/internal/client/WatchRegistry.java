@@ -242,6 +242,12 @@ public final class WatchRegistry<R> {
         keptBytes = ring.bytes();
     }
 
+    /** Drops the changes of the newest command too, if they exceed the limit. */
+    public void dropExcess() {
+        ring.dropExcess();
+        limit(ring.maxBytes());
+    }
+
     /** The size of the kept changes; from any thread. */
     public long keptBytes() {
         return keptBytes;

@@ -26,6 +26,7 @@ import reactor.core.scheduler.Scheduler;
  * @param handlers where a leader executes commands; a task that is disposed may be interrupted, and may never end
  * @param failing what keeps failing in the background
  * @param oneWay the peers with a connection in one direction only
+ * @param heap its part of the memory budget
  */
 public record GroupContext(
         RaftSettings settings,
@@ -39,14 +40,26 @@ public record GroupContext(
         MachineUse use,
         Scheduler handlers,
         FailingTasks failing,
-        OneWayPeers oneWay) {
+        OneWayPeers oneWay,
+        HeapAccount heap) {
 
     public static GroupContext of(NodeParts parts, MachineThreads threads) {
-        return of(parts, threads, GroupHost.ALONE, new MachineUse(), HandlerThreads.within(parts));
+        return of(
+                parts,
+                threads,
+                GroupHost.ALONE,
+                new MachineUse(),
+                HandlerThreads.within(parts),
+                ProcessHeap.simulated());
     }
 
     public static GroupContext of(
-            NodeParts parts, MachineThreads threads, GroupHost host, MachineUse use, Scheduler handlers) {
+            NodeParts parts,
+            MachineThreads threads,
+            GroupHost host,
+            MachineUse use,
+            Scheduler handlers,
+            ProcessHeap heap) {
         return new GroupContext(
                 parts.settings(),
                 parts.loop(),
@@ -59,7 +72,8 @@ public record GroupContext(
                 use,
                 handlers,
                 new FailingTasks(logName(parts.settings(), host), parts.time()),
-                host.oneWayPeers());
+                host.oneWayPeers(),
+                host.heapAccount(heap));
     }
 
     /**
@@ -81,7 +95,8 @@ public record GroupContext(
 
     public GroupContext with(Scheduler otherLoop, NodeTime otherTime) {
         return new GroupContext(
-                settings, otherLoop, otherTime, random, observer, threads, files, host, use, handlers, failing, oneWay);
+                settings, otherLoop, otherTime, random, observer, threads, files, host, use, handlers, failing, oneWay,
+                heap);
     }
 
     /** A new limit for waiting requests. On a host, the objects around a request count as 256 bytes of its memory. */

@@ -52,6 +52,11 @@ public interface GroupHost {
         return new OneWayPeers();
     }
 
+    /** Called once. A host has opened the account already. */
+    default HeapAccount heapAccount(ProcessHeap heap) {
+        return new HeapAccount(heap);
+    }
+
     /** The present limit for each of: waiting commands, the cached end of the log, and entries in flight to a peer. */
     default int bufferBytes() {
         return Integer.MAX_VALUE;

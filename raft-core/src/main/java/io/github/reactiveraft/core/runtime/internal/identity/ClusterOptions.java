@@ -10,7 +10,7 @@ public final class ClusterOptions {
     public static final int LEVEL_WITH_ID = 1;
 
     /** The feature level of this release. What it adds is switched on by the command versions of state machines. */
-    public static final int FEATURE_LEVEL = 2;
+    public static final int FEATURE_LEVEL = 3;
 
     /** A majority of the initial members bootstraps the cluster, and all features are switched on. */
     public static final ClusterOptions DEFAULTS = new ClusterOptions(false, FEATURE_LEVEL);

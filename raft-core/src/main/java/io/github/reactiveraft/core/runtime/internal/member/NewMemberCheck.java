@@ -12,7 +12,9 @@ import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.protocol.ClusterBindingState;
 import io.github.reactiveraft.core.protocol.Handshake;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.group.HeapAccount;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
+import io.github.reactiveraft.core.runtime.internal.peer.MemberHeaps;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import java.time.Duration;
@@ -61,7 +63,18 @@ final class NewMemberCheck {
                                 + (failure instanceof TimeoutException ? "no answer in time" : failure.getMessage())
                                 + "): start it, with the setting to join"))
                 .doOnNext(reply -> requireUsable(node, reply))
+                .delayUntil(reply -> requireRoom(node))
                 .flatMap(reply -> versions.ofNewcomer(node).map(version -> new Newcomer(reply.from(), version)));
+    }
+
+    private Mono<Void> requireRoom(NodeId node) {
+        return new MemberHeaps(group, peers)
+                .isTooSmall(node)
+                .filter(yes -> yes)
+                .flatMap(yes -> Mono.error(refusal(
+                        node,
+                        "the state of " + (group.heap().stateBytes() >> 20) + " MiB does not fit into its heap: "
+                                + HeapAccount.REMEDY)));
     }
 
     private void requireUsable(NodeId node, PeerReply reply) {

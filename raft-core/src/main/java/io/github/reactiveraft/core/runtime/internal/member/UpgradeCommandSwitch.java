@@ -1,5 +1,7 @@
 package io.github.reactiveraft.core.runtime.internal.member;
 
+import io.github.reactiveraft.api.Health;
+import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.Role;
@@ -15,12 +17,14 @@ import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
@@ -31,6 +35,12 @@ import reactor.core.publisher.Sinks;
 public final class UpgradeCommandSwitch<C> {
 
     private static final Logger LOG = LoggerFactory.getLogger(UpgradeCommandSwitch.class);
+
+    /** With this payload, the question asks the leader to try at once, and is answered afterwards. */
+    private static final Bytes TRY_NOW = Bytes.of(new byte[] {1});
+
+    /** Other upgrade commands may come before that of a rollback. */
+    private static final int ROLLBACK_ATTEMPTS = 3;
 
     private final GroupContext group;
     private final RaftLoop loop;
@@ -44,6 +54,8 @@ public final class UpgradeCommandSwitch<C> {
     private Optional<C> command = Optional.empty();
     private Bytes payload = Bytes.empty();
     private volatile Bytes offer = Bytes.empty();
+    private final @Nullable LeaderExecution execution;
+    private volatile boolean hasAnnouncedRollback;
     private Set<NodeId> awaited = new TreeSet<>();
 
     /** @param isHeld whether this node must not agree yet; asked on any thread */
@@ -61,12 +73,13 @@ public final class UpgradeCommandSwitch<C> {
         this.upgradeCommand = group.threads().afterChange(machine::upgradeCommand);
         this.proposals = proposals;
         this.isHeld = isHeld;
+        this.execution = machine.leaderExecution().orElse(null);
     }
 
     /** Entries were applied, or a snapshot was restored. */
     public void applied() {
         Optional<C> next = upgradeCommand.get();
-        if (next.equals(command)) {
+        if (next.equals(command) && !isRollingBack()) {
             return;
         }
         command = next;
@@ -82,21 +95,72 @@ public final class UpgradeCommandSwitch<C> {
     }
 
     /** The answer to {@link MessageType#UPGRADE_COMMAND}; from any thread. */
-    public Bytes offer() {
-        return isHeld.getAsBoolean() ? Bytes.empty() : offer;
+    public Mono<Bytes> answer(Bytes question) {
+        Mono<Bytes> own = Mono.fromSupplier(() -> isHeld.getAsBoolean() ? Bytes.empty() : offer);
+        return question.equals(TRY_NOW)
+                ? loop.call(this::attempt).flatMap(tried -> tried).then(own)
+                : own;
     }
 
-    /** Never ends. It tries after each election timeout while this node has a command, and has no timer otherwise. */
-    public Flux<Long> run() {
-        Mono<Long> attempt = Mono.delay(group.timing().electionTimeoutMax(), group.loop())
-                .filter(waited -> loop.view().role() == Role.LEADER && !isHeld.getAsBoolean())
-                .flatMap(waited -> attempt(offer))
-                .onErrorResume(RaftException.class, refused -> {
-                    LOG.debug(
-                            "node={} cannot submit the upgrade command now: {}", group.logName(), refused.getMessage());
-                    return Mono.empty();
-                });
-        return hasCommand.asFlux().distinctUntilChanged().switchMap(has -> has ? attempt.repeat() : Flux.empty());
+    /**
+     * Never ends. It tries after each election timeout while this node has a command, and has no timer otherwise.
+     *
+     * @param caughtUp completes on the loop when the state has all that is committed
+     */
+    public Flux<Long> run(Mono<Void> caughtUp) {
+        Flux<Long> attempts = Mono.delay(group.timing().electionTimeoutMax(), group.loop())
+                .flatMap(waited -> attempt())
+                .repeat();
+        Mono<Long> rollback = hasCommand
+                .asFlux()
+                .any(has -> isRollingBack())
+                .then(caughtUp.onErrorComplete(RaftException.class))
+                .then(announceRollback(caughtUp));
+        return hasCommand
+                .asFlux()
+                .distinctUntilChanged()
+                .switchMap(has -> has ? attempts : Flux.empty())
+                .mergeWith(rollback);
+    }
+
+    /** So a rollback is complete when its last member is ready, and the next deploy cannot overtake it. */
+    private Mono<Long> announceRollback(Mono<Void> caughtUp) {
+        Duration timeout = group.timing().electionTimeoutMax();
+        return Mono.defer(() -> Mono.justOrEmpty(loop.view().leader()))
+                .filter(leader -> isRollingBack())
+                .flatMap(leader -> leader.equals(group.self())
+                        ? attempt()
+                        : peers.client(leader).ask(MessageType.UPGRADE_COMMAND.message(TRY_NOW), timeout))
+                .then(caughtUp.onErrorComplete(RaftException.class))
+                .then(Mono.delay(group.timing().heartbeat(), group.loop()))
+                .repeat(ROLLBACK_ATTEMPTS - 1, this::isRollingBack)
+                .ignoreElements()
+                .take(timeout, group.loop())
+                .doOnSuccess(none -> hasAnnouncedRollback = true);
+    }
+
+    /** From any thread. */
+    public boolean isRollingBack() {
+        return !hasAnnouncedRollback && execution != null && execution.isRolledBack();
+    }
+
+    public Health conclude(Health health) {
+        return health.isReady() && isRollingBack()
+                ? new Health(
+                        Health.Readiness.CATCHING_UP,
+                        health.isLive(),
+                        group.self() + " tells the leader that its release was rolled back")
+                : health;
+    }
+
+    private Mono<Long> attempt() {
+        if (loop.view().role() != Role.LEADER || isHeld.getAsBoolean() || command.isEmpty()) {
+            return Mono.empty();
+        }
+        return attempt(offer).onErrorResume(RaftException.class, refused -> {
+            LOG.debug("node={} cannot submit the upgrade command now: {}", group.logName(), refused.getMessage());
+            return Mono.empty();
+        });
     }
 
     private Mono<Long> attempt(Bytes own) {

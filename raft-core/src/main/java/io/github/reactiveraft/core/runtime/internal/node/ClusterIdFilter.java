@@ -54,8 +54,7 @@ record ClusterIdFilter(
         if (type == MessageType.HANDSHAKE) {
             return UserCodeGuard.around(handshaker.answer(from, message));
         }
-        // A leader asks for the version before it admits a node.
-        Refused refusal = type == MessageType.UNDERSTOOD_VERSION ? null : refusal(from);
+        Refused refusal = MessageType.isForNewcomers(message) ? null : refusal(from);
         return refusal == null ? members.receive(from, message) : Mono.just(refusal);
     }
 

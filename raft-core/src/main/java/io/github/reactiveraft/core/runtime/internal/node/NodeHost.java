@@ -83,6 +83,7 @@ public final class NodeHost<C, Q, R> {
         Mono<Void> rest =
                 Mono.defer(transport::stop).then(context.files().close()).then(storage.runOnIo(storage.log()::close));
         return (context.threads() instanceof BlockingThreads ? machineIdle().then(rest) : rest)
+                .doFirst(context.heap()::close)
                 .doOnTerminate(context.use()::end);
     }
 

@@ -36,6 +36,7 @@ import io.github.reactiveraft.core.runtime.internal.monitor.NodeHealth;
 import io.github.reactiveraft.core.runtime.internal.monitor.NodeMeters;
 import io.github.reactiveraft.core.runtime.internal.peer.ConnectionCheck;
 import io.github.reactiveraft.core.runtime.internal.peer.LogRepair;
+import io.github.reactiveraft.core.runtime.internal.peer.MemberHeaps;
 import io.github.reactiveraft.core.runtime.internal.peer.MissingTailProbe;
 import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
 import io.github.reactiveraft.core.runtime.internal.peer.RepairEntrySource;
@@ -147,6 +148,7 @@ public final class NodeRuntime<C, Q, R> {
                 loop,
                 roles.electionTimer(),
                 roles.connections(),
+                group.heap(),
                 members.answers(),
                 upgrades,
                 admin.operators,
@@ -204,7 +206,7 @@ public final class NodeRuntime<C, Q, R> {
             frontend.reads().waiters().adopted(snapshot);
         }
         loop.follow(frontend.wakeups().run(members.firstVersion()), never -> {});
-        loop.follow(upgrades.run(), submitted -> {});
+        loop.follow(upgrades.run(frontend.reads().caughtUp()), submitted -> {});
         state.run(this::applied);
         loop.follow(log.fetcher.staged(), loop::emit);
         loop.follow(log.fetcher.withoutRoom(), log.disk::full);
@@ -214,6 +216,8 @@ public final class NodeRuntime<C, Q, R> {
         loop.follow(new MissingTailProbe(group, storage, peers::members, loop::view).answers(), loop::emit);
         loop.follow(roles.events(), this::onRoleEvent);
         loop.follow(roles.connections().run(loop.milestones()), checked -> {});
+        loop.follow(new MemberHeaps(group, peers).run(loop.milestones()), asked -> {});
+        group.failing().monitor(group.heap()::problem);
         loop.follow(members.run(identity::offerId).flux(), never -> {});
         loop.follow(identity.events(), loop::emit);
         loop.follow(admin.diagnosis.reports(), report -> {});
@@ -336,11 +340,12 @@ public final class NodeRuntime<C, Q, R> {
     }
 
     public Health health() {
-        return state.conclude(health.conclude(publisher.status(), loop.view(), diagnosis(), log.disk.sinceCheck()));
+        return upgrades.conclude(
+                state.conclude(health.conclude(publisher.status(), loop.view(), diagnosis(), log.disk.sinceCheck())));
     }
 
     private boolean isReady() {
-        return health.isReady(publisher.status(), loop.view(), log.disk.sinceCheck());
+        return !upgrades.isRollingBack() && health.isReady(publisher.status(), loop.view(), log.disk.sinceCheck());
     }
 
     public NodeMeters meters() {

@@ -17,11 +17,13 @@ import io.github.reactiveraft.core.runtime.internal.admin.OperatorRequests;
 import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
 import io.github.reactiveraft.core.runtime.internal.client.LeaderForwarding;
 import io.github.reactiveraft.core.runtime.internal.compat.MissedReadmissionCheck;
+import io.github.reactiveraft.core.runtime.internal.group.HeapAccount;
 import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
 import io.github.reactiveraft.core.runtime.internal.member.MembershipRequestHandler;
 import io.github.reactiveraft.core.runtime.internal.member.UpgradeCommandSwitch;
 import io.github.reactiveraft.core.runtime.internal.monitor.NodeMeters;
 import io.github.reactiveraft.core.runtime.internal.peer.ConnectionCheck;
+import io.github.reactiveraft.core.runtime.internal.peer.MemberHeaps;
 import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
 import io.github.reactiveraft.core.runtime.internal.peer.RepairEntrySource;
 import io.github.reactiveraft.core.runtime.internal.role.ElectionTimer;
@@ -34,6 +36,7 @@ record RequestRouter(
         RaftLoop loop,
         ElectionTimer electionTimer,
         ConnectionCheck connections,
+        HeapAccount heap,
         MembershipRequestHandler memberships,
         UpgradeCommandSwitch<?> upgrades,
         OperatorRequests operators,
@@ -80,8 +83,9 @@ record RequestRouter(
             case COMMITTED_MEMBERS -> Mono.just(MissedReadmissionCheck.answer(loop.view()));
             case UNDERSTOOD_VERSION -> memberships.understoodVersion(message.payload());
             case VERSIONS_IN_FORCE -> memberships.versionsInForce();
-            case UPGRADE_COMMAND -> Mono.fromSupplier(upgrades::offer);
+            case UPGRADE_COMMAND -> upgrades.answer(message.payload());
             case CHECK_CHANGE -> memberships.check(message.payload());
+            case HEAP -> Mono.just(MemberHeaps.answer(heap));
             case PING -> Mono.just(Bytes.empty());
             case CALL_BACK -> connections.callBack(from);
             case CAN_LEAD -> connections.answerCanLead(from, message.payload());

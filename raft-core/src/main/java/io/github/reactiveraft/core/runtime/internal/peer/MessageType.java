@@ -33,6 +33,9 @@ public enum MessageType {
     CALL_BACK(8),
     /** Asks a voter whether it could lead a majority of the voters. */
     CAN_LEAD(9),
+
+    /** Asks any node for its memory budget, and for how much of that is in use. */
+    HEAP(10),
     /** Asks the leader to hand over, perhaps to a member that the payload names. */
     TRANSFER('T');
 
@@ -53,6 +56,11 @@ public enum MessageType {
     /** Whether the receiver of a message calls other members before it answers. */
     static boolean isAboutConnections(PeerMessage message) {
         return message.type() == CALL_BACK.code || message.type() == CAN_LEAD.code;
+    }
+
+    /** Whether a leader asks this of a node that it has not admitted yet. The answer says nothing about any cluster. */
+    public static boolean isForNewcomers(PeerMessage message) {
+        return message.type() == UNDERSTOOD_VERSION.code || message.type() == HEAP.code;
     }
 
     public PeerMessage message() {

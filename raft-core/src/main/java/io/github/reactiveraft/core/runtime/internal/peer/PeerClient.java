@@ -94,10 +94,7 @@ public final class PeerClient implements RaftPeer {
 
     @Override
     public Mono<PeerReply> send(PeerMessage message) {
-        // A leader asks this of a node that it has not admitted yet, and the answer says nothing about any cluster.
-        return MessageType.of(message) == MessageType.UNDERSTOOD_VERSION
-                ? sendUnchecked(message)
-                : afterHandshake(sendUnchecked(message));
+        return MessageType.isForNewcomers(message) ? sendUnchecked(message) : afterHandshake(sendUnchecked(message));
     }
 
     /** Fails if no answer comes in time; answers on the loop. */

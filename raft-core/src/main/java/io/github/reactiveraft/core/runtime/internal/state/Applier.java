@@ -27,6 +27,7 @@ public final class Applier<C, R> {
     private static final int SLICE_COUNT = 256;
     private static final long SLICE_NANOS = Duration.ofMillis(1).toNanos();
     private static final int CLOCK_EVERY = 16;
+    private static final Duration JOIN_PAUSE = Duration.ofMillis(2);
 
     private final GroupContext group;
     private final LogCache log;
@@ -108,6 +109,7 @@ public final class Applier<C, R> {
     /** This snapshot replaces the log: nothing is applied until it is adopted and restored; on the loop only. */
     public void suspend(SnapshotMeta snapshot) {
         resetIndex = snapshot.index();
+        endJoinIfOver();
     }
 
     /** The snapshot replaces the state if it is later; on the loop only. */
@@ -119,10 +121,12 @@ public final class Applier<C, R> {
     /** Applies entries, and emits each slice. Fails if the log cannot be read or the state machine throws. */
     public Flux<Slice> applied() {
         return drain.rounds(this::slice, this::hasMore).doOnNext(slice -> {
+            endJoinIfOver();
             appliedAt = group.time().nanos();
             isSilent = false;
             silences.wake();
             sessionCount = replica.sessionCount();
+            group.heap().keepsReplies(replica.replyBytes());
             loaded = loaded.lastIndex() > lastApplied ? loaded : EntryBatch.empty();
         });
     }
@@ -151,9 +155,11 @@ public final class Applier<C, R> {
     }
 
     private Mono<Slice> slice() {
+        endJoinIfOver();
         SnapshotMeta snapshot = snapshots.newest();
         if (snapshot != null && snapshot.index() > lastApplied) {
             digests.forget();
+            group.heap().endJoin();
             return snapshots
                     .restore(snapshot, replica)
                     .then(group.threads().change(snapshot::index))
@@ -162,9 +168,18 @@ public final class Applier<C, R> {
         if (!hasMore()) {
             return isSilent ? digestOfSilence() : Mono.empty();
         }
+        if (replica.isWithinCommand() && !group.heap().tryJoin()) {
+            return Mono.delay(JOIN_PAUSE, group.loop()).then(Mono.empty());
+        }
         return group.threads() instanceof BlockingThreads
                 ? available().flatMap(this::applyBlocking)
                 : available().map(entries -> stopwatch.time(() -> apply(entries)));
+    }
+
+    private void endJoinIfOver() {
+        if (!replica.isWithinCommand() || !hasMore()) {
+            group.heap().endJoin();
+        }
     }
 
     private Mono<Slice> digestOfSilence() {
@@ -212,7 +227,9 @@ public final class Applier<C, R> {
         }
         // Later entries may be replaced before the batch arrives here, because they are not committed yet.
         long committed = commitIndex;
-        return log.fromDisk(next, log.windowBytes(group.limits()))
+        // The parts of a command are committed a few at a time.
+        return log.fromDisk(
+                        next, replica.isWithinCommand() ? group.limits().batchBytes() : log.windowBytes(group.limits()))
                 .map(batch -> batch.upTo(committed))
                 .doOnNext(batch -> loaded = batch);
     }

@@ -3,6 +3,7 @@ package io.github.reactiveraft.core.host.internal.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.reactiveraft.api.spi.NodeTime;
+import io.github.reactiveraft.core.runtime.internal.group.ProcessHeap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +81,7 @@ class SharedThreadsTest {
 
     @Test
     void fourSnapshotsAreFetchedAtATime() {
-        HostBudgets budgets = new HostBudgets(1 << 20, pool);
+        HostBudgets budgets = new HostBudgets(1 << 20, ProcessHeap.simulated(), pool);
         List<Integer> begun = new ArrayList<>();
         List<Disposable> fetches = IntStream.range(0, 7)
                 .mapToObj(i -> budgets.admitFetch(Mono.never().doOnSubscribe(any -> begun.add(i)), loop)

@@ -7,8 +7,10 @@ import io.github.reactiveraft.core.runtime.Adder;
 import io.github.reactiveraft.core.runtime.Bench;
 import io.github.reactiveraft.core.runtime.LabLoop;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.group.HeapAccount;
 import io.github.reactiveraft.core.runtime.internal.group.MachineUse;
 import io.github.reactiveraft.core.runtime.internal.group.OneWayPeers;
+import io.github.reactiveraft.core.runtime.internal.group.ProcessHeap;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,7 +69,8 @@ class FrontendFixture {
                 new MachineUse(),
                 Schedulers.immediate(),
                 given.failing(),
-                new OneWayPeers());
+                new OneWayPeers(),
+                new HeapAccount(ProcessHeap.simulated()));
         ClientFrontend<Long, Long, Long> frontend = new ClientFrontend<>(
                 lab.loop,
                 machine,
