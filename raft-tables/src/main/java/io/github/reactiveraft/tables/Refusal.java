@@ -35,8 +35,8 @@ public final class Refusal extends RuntimeException {
     public record Duplicate(String index) {}
 
     /**
-     * The reason if a command would make the state larger than the {@link ServiceBuilder#quota quota}, or than the heap
-     * of its host allows.
+     * The reason if a command would make the state larger than the {@link ServiceBuilder#quota quota}, or if it does
+     * not fit into the memory budget of a member. The {@link #json} then has a {@code remedy} too.
      */
     @StoredAs("raft-QuotaExceeded")
     public record QuotaExceeded(long quotaBytes) {}

@@ -208,9 +208,10 @@ public final class ServiceBuilder {
     }
 
     /**
-     * Limits the size of all rows, timers, undelivered events, failed work and idempotency keys; 256 MiB by default.
-     * Each counts as its key, its JSON and 120 bytes. A command that would grow the state beyond it is refused with
-     * {@link Refusal.QuotaExceeded}.
+     * Limits the size of all rows, timers, undelivered events and idempotency keys; 256 MiB by default. Each counts as
+     * its key, its JSON and 120 bytes. A command that would grow the state beyond it is refused with
+     * {@link Refusal.QuotaExceeded}. Commands that remove rows, and those of consumers, may use a reserve beyond it. A
+     * changed quota applies once all members run with it.
      */
     public ServiceBuilder quota(long bytes) {
         declarations.quota(bytes);
@@ -227,7 +228,10 @@ public final class ServiceBuilder {
         return this;
     }
 
-    /** How long an {@link ServiceClient#submit(Command, String) idempotency key} is kept; 24 hours by default. */
+    /**
+     * How long an {@link ServiceClient#submit(Command, String) idempotency key} is kept; 24 hours by default. A change
+     * also applies to the keys that have been kept since feature level 3.
+     */
     public ServiceBuilder idempotencyKeyRetention(Duration retention) {
         declarations.keyRetention(retention);
         return this;

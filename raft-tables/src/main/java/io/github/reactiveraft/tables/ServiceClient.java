@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.tables.internal.client.Calls;
+import io.github.reactiveraft.tables.internal.client.ConsumerWorker;
 import io.github.reactiveraft.tables.internal.client.ShardRouter;
 import java.util.Objects;
 import java.util.Optional;
@@ -194,6 +195,30 @@ public final class ServiceClient {
      * @return runs until it is cancelled, and completes when the node or client is closed
      */
     public <E> Mono<Void> consume(DurableConsumer<E> consumer, Function<Delivery<E>, ? extends Publisher<?>> effect) {
-        return UserCodeGuard.around(Mono.defer(() -> router.consume(consumer, effect)));
+        return UserCodeGuard.around(Mono.defer(() -> router.consume(consumer, null, effect)));
+    }
+
+    /**
+     * Like {@link #consume(DurableConsumer, Function)}, but runs several effects at a time. Events with equal ordering
+     * keys run one after the other, in their order. An event that fails holds up only those with its key, until 10,000
+     * events have followed it, or 16 MiB of them wait in this process. Below feature level 3, it runs one effect at a
+     * time.
+     *
+     * <pre>{@code
+     * shop.consume(PAYMENTS, 64, Charge::customer, delivery -> provider.charge(delivery.event(), delivery.id()))
+     * }</pre>
+     *
+     * @param concurrency the most effects at a time for each shard, from 1 to 10,000
+     * @param orderingKey gives a value with {@code equals} and {@code hashCode}, such as the id of a customer. If it
+     *     throws, the event is listed as failed work, and all later ones wait
+     * @throws IllegalArgumentException if the concurrency is outside its range
+     */
+    public <E> Mono<Void> consume(
+            DurableConsumer<E> consumer,
+            int concurrency,
+            Function<? super E, ?> orderingKey,
+            Function<Delivery<E>, ? extends Publisher<?>> effect) {
+        ConsumerWorker.Parallelism<E> parallelism = new ConsumerWorker.Parallelism<>(concurrency, orderingKey);
+        return UserCodeGuard.around(Mono.defer(() -> router.consume(consumer, parallelism, effect)));
     }
 }

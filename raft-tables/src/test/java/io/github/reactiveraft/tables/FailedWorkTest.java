@@ -68,15 +68,15 @@ class FailedWorkTest {
         BuiltIn.Failed failed = member.failed().get(0);
         assertThat(failed.id()).startsWith("timer/t@");
         assertThat(failed.cause()).contains("ArithmeticException");
-        assertThatThrownBy(() -> member.submit(new BuiltIn.RetryFailed(failed.id())))
+        assertThatThrownBy(() -> member.submit(new BuiltIn.RetryFailed(failed.id(), false)))
                 .hasMessageContaining("failed again");
 
         divisor = 2;
         member.advance(Duration.ofDays(1));
         assertThat(member.rows(NUMBERS)).isEqualTo("[]");
 
-        assertThat(member.submit(new BuiltIn.RetryFailed(failed.id()))).isTrue();
-        assertThat(member.submit(new BuiltIn.RetryFailed(failed.id()))).isFalse();
+        assertThat(member.submit(new BuiltIn.RetryFailed(failed.id(), false))).isTrue();
+        assertThat(member.submit(new BuiltIn.RetryFailed(failed.id(), false))).isFalse();
         assertThat(member.rows(NUMBERS)).contains("'value':5");
     }
 
@@ -101,7 +101,7 @@ class FailedWorkTest {
 
         assertThat(ids())
                 .hasSize(2)
-                .allSatisfy(id -> assertThatThrownBy(() -> member.submit(new BuiltIn.RetryFailed(id)))
+                .allSatisfy(id -> assertThatThrownBy(() -> member.submit(new BuiltIn.RetryFailed(id, false)))
                         .hasMessageContaining("cancelled"));
     }
 
@@ -194,9 +194,9 @@ class FailedWorkTest {
         run(tx -> tx.put(NUMBERS, "a", 4L));
         divisor = 2;
 
-        assertThatThrownBy(() -> member.submit(new BuiltIn.RetryFailed(ids.get(0))))
+        assertThatThrownBy(() -> member.submit(new BuiltIn.RetryFailed(ids.get(0), false)))
                 .hasMessageContaining("written or removed since");
-        assertThat(member.submit(new BuiltIn.RetryFailed(ids.get(1)))).isTrue();
+        assertThat(member.submit(new BuiltIn.RetryFailed(ids.get(1), false))).isTrue();
 
         assertThat(member.rows(NUMBERS)).isEqualTo("[{'key':'a','value':4},{'key':'b/c','value':5}]");
     }
@@ -216,10 +216,10 @@ class FailedWorkTest {
         List<String> ids = ids();
         divisor = 2;
         assertThat(member.status().schema()).containsKey("table notes");
-        assertThatThrownBy(() -> member.submit(new BuiltIn.RetryFailed(ids.get(1))))
+        assertThatThrownBy(() -> member.submit(new BuiltIn.RetryFailed(ids.get(1), false)))
                 .hasMessageContaining("retry or discard that first");
 
-        ids.forEach(id -> member.submit(new BuiltIn.RetryFailed(id)));
+        ids.forEach(id -> member.submit(new BuiltIn.RetryFailed(id, false)));
 
         assertThat(member.rows(NUMBERS)).isEqualTo("[{'key':'a','value':4}]");
         assertThat(member.upgrade().status().schema()).doesNotContainKey("table notes");

@@ -56,10 +56,11 @@ final class Member {
         machine = machines.get();
         twin = (ServiceMachine) machines.get();
         twin.storedState().open(store);
-        Stream.of(machine, twin)
-                .map(each -> each.leaderExecution().orElseThrow())
-                .filter(any -> logsWrites)
-                .forEach(LeaderExecution::switchedOn);
+        executions().filter(any -> logsWrites).forEach(each -> each.switchedOn(machine.commandVersion()));
+    }
+
+    Stream<LeaderExecution> executions() {
+        return Stream.of(machine, twin).map(each -> each.leaderExecution().orElseThrow());
     }
 
     /** The leader of a new cluster. */

@@ -36,6 +36,8 @@ class MigrationTest {
         IntStream.range(0, 2_500).forEach(id -> old.submit(new Add("" + id, "ann")));
         Member next = old.restartedAs(moving().quota(1).build());
 
+        // The quota, and then the schema.
+        next.apply(next.machine.upgradeCommand().orElseThrow());
         next.apply(next.machine.upgradeCommand().orElseThrow());
         assertThatThrownBy(() -> next.submit(new Add("x", "bob"))).isInstanceOf(RaftException.Unavailable.class);
         assertThat(next.apply(Signature.message(new Add("x", "bob")))).isEqualTo(Outcomes.BUSY);

@@ -65,7 +65,7 @@ final class ServiceReplica {
         this.release = release;
         this.machine = (ServiceMachine) release.machine();
         this.execution = machine.leaderExecution().orElseThrow();
-        execution.switchedOn();
+        execution.switchedOn(machine.commandVersion());
         machine.inspectWith(inspector);
         if (base != null) {
             await(machine.restore(Flux.just(ByteBuffer.wrap(base))));

@@ -41,6 +41,11 @@ public final class FailedCommand extends ServiceCommand {
     @Option(names = "--discard", description = "Give it up for good.")
     private boolean isDiscardWanted;
 
+    @Option(
+            names = "--unsafe-overwrite",
+            description = "With --retry: let a migration change rows that commands have written since it failed.")
+    private boolean mayOverwrite;
+
     private record Work(String id, String since, String cause, String work) {}
 
     private record Handled(String id, boolean done, String message) {}
@@ -52,6 +57,9 @@ public final class FailedCommand extends ServiceCommand {
         }
         if (isRetryWanted && isDiscardWanted) {
             throw new IllegalArgumentException("Give either --retry or --discard");
+        }
+        if (mayOverwrite && !isRetryWanted) {
+            throw new IllegalArgumentException("--unsafe-overwrite needs --retry");
         }
         boolean isChange = isRetryWanted || isDiscardWanted;
         // An empty prefix may come from a variable that is not set.
@@ -102,7 +110,9 @@ public final class FailedCommand extends ServiceCommand {
 
     /** Returns false if the work stays listed. */
     private boolean change(String work, RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> client) {
-        ServiceMessage command = request(isRetryWanted ? "raft-retry" : "raft-discard", "id", work);
+        ServiceMessage command = mayOverwrite
+                ? ServiceMessage.of(Json.line(Map.of("raft-retry", Map.of("id", work, "unsafeOverwrite", true))))
+                : request(isRetryWanted ? "raft-retry" : "raft-discard", "id", work);
         Map.Entry<String, JsonText> outcome = send(() -> client.submit(command));
         boolean isDone = !outcome.getKey().equals("refused");
         String message;

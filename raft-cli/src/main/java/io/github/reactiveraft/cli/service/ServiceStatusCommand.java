@@ -1,10 +1,15 @@
 package io.github.reactiveraft.cli.service;
 
+import io.github.reactiveraft.cli.json.Json;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.cli.report.TextTable;
 import io.github.reactiveraft.cli.terminal.DisplayFormat;
+import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -20,13 +25,42 @@ public final class ServiceStatusCommand extends ServiceCommand {
     @Option(names = "--schema", description = "List the schema in force instead: all types, fields and tables.")
     private boolean isSchemaWanted;
 
+    @Option(
+            names = "--unsafe-drop",
+            paramLabel = "ELEMENT",
+            description =
+                    "First delete for good what is kept for a release that was rolled back: 'table NAME', 'consumer NAME', or the timers of 'command NAME'.")
+    private @Nullable String dropped;
+
     private record Element(String element, String description) {}
 
     @Override
     protected int run() {
         List<String> shards = shardsOfGroup();
-        (shards.isEmpty() ? List.of(group()) : shards).forEach(this::show);
-        return ExitCodes.DONE;
+        int exitCode = ExitCodes.DONE;
+        for (String group : shards.isEmpty() ? List.of(group()) : shards) {
+            if (dropped != null && drop(group, dropped) != ExitCodes.DONE) {
+                exitCode = ExitCodes.REFUSED;
+            }
+            show(group);
+        }
+        return exitCode;
+    }
+
+    private int drop(String group, String element) {
+        ServiceMessage command = ServiceMessage.of(Json.line(Map.of("raft-drop", Map.of("element", element))));
+        return withService(group, (client, status) -> {
+            Map.Entry<String, JsonText> outcome;
+            do {
+                outcome = send(() -> client.submit(command));
+                if (outcome.getKey().equals("refused")) {
+                    tell(PrintableText.of(describeRefusal(outcome.getValue())));
+                    return ExitCodes.REFUSED;
+                }
+            } while (!result(outcome).text().equals("true"));
+            tell(PrintableText.of("Dropped " + element));
+            return ExitCodes.DONE;
+        });
     }
 
     private void show(String group) {

@@ -146,4 +146,15 @@ final class Library {
         // end
         return worker;
     }
+
+    static Mono<Void> mailInParallel(ServiceClient library, BiFunction<String, String, Mono<Void>> send) {
+        // snippet: parallel
+        Mono<Void> working = library.consume(
+                MAILER,
+                64,
+                Overdue::reader,
+                delivery -> send.apply(delivery.event().reader(), delivery.id()));
+        // end
+        return working;
+    }
 }

@@ -195,7 +195,7 @@ class MoneyBetweenShardsTest {
         hosts.advance(SECOND.multipliedBy(20));
 
         StepVerifier.create(hosts.drive(ShardedBank.credit(client, seen.get(0))))
-                .verifyError(RaftException.Rejected.class);
+                .verifyComplete();
         assertReads(hosts, client, new ShardedBank.Count("from 0"), 250);
         assertReads(hosts, client, new ShardedBank.Total(), 0);
         next.dispose();
@@ -216,7 +216,9 @@ class MoneyBetweenShardsTest {
                 .verifyComplete();
         StepVerifier.create(client.submit(new ShardedBank.Deposit("a", 2), id))
                 .verifyError(RaftException.Rejected.class);
-        StepVerifier.create(client.submit(new ShardedBank.Deposit("b".repeat(1_000), 1), id + "-b"))
+        StepVerifier.create(Flux.range(0, 300)
+                        .concatMap(n -> client.submit(new ShardedBank.Deposit("b".repeat(4_000) + n, 1), id + "-" + n))
+                        .then())
                 .verifyError(RaftException.Rejected.class);
     }
 

@@ -50,7 +50,7 @@ class NewServiceTest {
                     .map(CommandVersions::inForce)
                     .toFuture();
             cluster.advance(LIMIT);
-            assertThat(versions).isCompletedWithValue(2);
+            assertThat(versions).isCompletedWithValue(3);
         }
     }
 }

@@ -37,6 +37,8 @@ class HostUpgradeIT {
 
     private static final String[] HELD = {"--hosting", "true", "--store", "heap", "--max-feature-level", "1"};
 
+    private static final String[] HELD_AT_TWO = {"--hosting", "true", "--store", "heap", "--max-feature-level", "2"};
+
     private final List<BankClients> groups = new ArrayList<>();
     private final AtomicBoolean isOver = new AtomicBoolean();
 
@@ -81,6 +83,7 @@ class HostUpgradeIT {
         replace(0, PRESENT, HOSTING);
         kill(1);
         replace(1, PRESENT, HOSTING);
+        replace(2, PRESENT, HELD_AT_TWO);
         takeSnapshots(1);
         replace(1, released, HOSTING);
         hosts.roll(PRESENT, HOSTING);

@@ -12,9 +12,11 @@ import io.github.reactiveraft.tables.internal.json.JsonType;
 import io.github.reactiveraft.tables.internal.json.TypeMapper;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,10 +32,10 @@ public final class ConsumerWorker<E> {
     private static final Logger LOG = LoggerFactory.getLogger(ConsumerWorker.class);
 
     // Two calls and the pause between them are shorter than the lease. So work stops before another worker may begin.
-    private static final Duration CALL_TIMEOUT = BuiltIn.LEASE.multipliedBy(3).dividedBy(10);
-    private static final Duration RENEWAL = BuiltIn.LEASE.dividedBy(5);
+    static final Duration CALL_TIMEOUT = BuiltIn.LEASE.multipliedBy(3).dividedBy(10);
+    static final Duration RENEWAL = BuiltIn.LEASE.dividedBy(5);
 
-    private static final Duration POLL = Duration.ofSeconds(1);
+    static final Duration POLL = Duration.ofSeconds(1);
 
     /**
      * After so many, the worker pauses for the time of a lease: the fault may be its own, and another one may succeed.
@@ -43,18 +45,36 @@ public final class ConsumerWorker<E> {
     /** An effect that takes longer is listed as failed work, but goes on. */
     private static final Duration SLOW_EFFECT = Duration.ofMinutes(1);
 
-    private final Calls calls;
+    final Calls calls;
     private final LostErrors lostErrors;
-    private final DurableConsumer<E> consumer;
+    final DurableConsumer<E> consumer;
+    private final @Nullable Parallelism<E> parallelism;
     private final JsonType type;
     private final Function<Delivery<E>, ? extends Publisher<?>> effect;
     private volatile String lastProblem = "";
+    private volatile boolean hasToldLevel;
 
+    /** How many effects may run at a time, and which events must stay in their order. */
+    public record Parallelism<E>(int concurrency, Function<? super E, ?> orderingKey) {
+        public Parallelism {
+            Objects.requireNonNull(orderingKey, "orderingKey");
+            if (concurrency < 1 || concurrency > BuiltIn.DELIVERY_WINDOW) {
+                throw new IllegalArgumentException(
+                        "The concurrency must be 1 to " + BuiltIn.DELIVERY_WINDOW + ", but is " + concurrency);
+            }
+        }
+    }
+
+    /** @param parallelism null for one event after the other */
     public ConsumerWorker(
-            Calls calls, DurableConsumer<E> consumer, Function<Delivery<E>, ? extends Publisher<?>> effect) {
+            Calls calls,
+            DurableConsumer<E> consumer,
+            @Nullable Parallelism<E> parallelism,
+            Function<Delivery<E>, ? extends Publisher<?>> effect) {
         this.calls = calls;
         this.lostErrors = new LostErrors(calls.timers);
         this.consumer = consumer;
+        this.parallelism = parallelism;
         this.type = TypeMapper.of(consumer.eventType());
         this.effect = effect;
     }
@@ -65,7 +85,9 @@ public final class ConsumerWorker<E> {
 
     private Mono<Void> work() {
         return calls.read(new BuiltIn.GetBacklog(consumer.name()), ReadMode.LINEARIZABLE)
-                .flatMap(backlog -> backlog.waiting() == 0 ? awaitEvent(backlog) : backlog.leased() ? pause() : claim())
+                .flatMap(backlog -> backlog.waiting() == 0
+                        ? awaitEvent(backlog)
+                        : backlog.leased() ? pause() : claim(backlog.canSettle()))
                 .onErrorResume(
                         ConsumerWorker::mayPass,
                         problem ->
@@ -104,10 +126,17 @@ public final class ConsumerWorker<E> {
         return Mono.firstWithSignal(event, pause());
     }
 
-    private Mono<Void> claim() {
+    private Mono<Void> claim(boolean canSettle) {
+        if (parallelism != null && !canSettle && !hasToldLevel) {
+            hasToldLevel = true;
+            LOG.warn("consumer={} runs one effect at a time until the cluster is at feature level 3", consumer.name());
+        }
         return calls.submit(new BuiltIn.Claim(consumer.name()))
                 .timeout(CALL_TIMEOUT, calls.timers)
-                .flatMap(this::process);
+                .flatMap(batch -> parallelism != null && canSettle
+                        ? new ParallelDeliveries<>(this, parallelism, batch).run()
+                        : process(batch))
+                .onErrorMap(InvalidValueException.class, Calls::unreadable);
     }
 
     private Mono<Void> process(BuiltIn.Batch batch) {
@@ -121,15 +150,11 @@ public final class ConsumerWorker<E> {
                 .takeWhile(isHeld -> isHeld)
                 .then();
         // Also if it is cancelled, or cannot read an event: another worker then continues at once, with the next event.
-        Mono<Void> release = Mono.defer(() -> acknowledge(batch, done.get(), true))
-                .doOnError(this::report)
-                .onErrorComplete(failure -> failure instanceof RaftException || failure instanceof TimeoutException)
-                .then();
+        Mono<Void> release = ifPossible(Mono.defer(() -> acknowledge(batch, done.get(), true)));
         return Mono.usingWhen(Mono.just(batch), held -> Mono.firstWithSignal(lost, work), held -> release)
                 .onErrorResume(
                         Exceptions::isRetryExhausted,
-                        logged -> Mono.delay(BuiltIn.LEASE, calls.timers).then())
-                .onErrorMap(InvalidValueException.class, Calls::unreadable);
+                        logged -> Mono.delay(BuiltIn.LEASE, calls.timers).then());
     }
 
     private Mono<Boolean> acknowledge(BuiltIn.Batch batch, long upTo, boolean isRelease) {
@@ -137,17 +162,9 @@ public final class ConsumerWorker<E> {
                 .timeout(CALL_TIMEOUT, calls.timers);
     }
 
-    /** Workers of all releases must compute the same id. Members recognize it among idempotency keys. */
     private Mono<Void> deliver(BuiltIn.Batch batch, BuiltIn.Waiting event) {
-        String id = consumer.name() + "-" + event.time() + "-" + event.index() + "-" + event.number()
-                + calls.deliverySuffix;
-        Mono<Void> slow = Mono.delay(SLOW_EFFECT, calls.timers)
-                .then(Mono.defer(
-                        () -> tell(batch, event, "The effect has not ended within " + SLOW_EFFECT.toSeconds() + " s")))
-                .then(Mono.never());
-        return Mono.fromSupplier(() ->
-                        new Delivery<>(id, consumer.eventType().cast(type.decode(Json.utf8(event.json())))))
-                .flatMap(delivery -> Mono.firstWithSignal(attempt(delivery), slow)
+        return Mono.fromSupplier(() -> deliveryOf(event))
+                .flatMap(delivery -> attempt(batch, event, delivery)
                         .retryWhen(Retry.backoff(EFFECT_RETRIES, Calls.PAUSE)
                                 .jitter(0)
                                 .scheduler(calls.timers)))
@@ -157,10 +174,21 @@ public final class ConsumerWorker<E> {
                 });
     }
 
-    private Mono<Void> attempt(Delivery<E> delivery) {
+    /** Workers of all releases must compute the same id. Members recognize it among idempotency keys. */
+    Delivery<E> deliveryOf(BuiltIn.Waiting event) {
+        String id = consumer.name() + "-" + event.time() + "-" + event.index() + "-" + event.number()
+                + calls.deliverySuffix;
+        return new Delivery<>(id, consumer.eventType().cast(type.decode(Json.utf8(event.json()))));
+    }
+
+    Mono<Void> attempt(BuiltIn.Batch batch, BuiltIn.Waiting event, Delivery<E> delivery) {
+        Mono<Void> slow = Mono.delay(SLOW_EFFECT, calls.timers)
+                .then(Mono.defer(
+                        () -> tell(batch, event, "The effect has not ended within " + SLOW_EFFECT.toSeconds() + " s")))
+                .then(Mono.never());
         Mono<Void> ended = UserCodeGuard.from(Flux.defer(() -> SubscriberHooks.withheldFrom(effect.apply(delivery))))
                 .then();
-        return Mono.firstWithSignal(lostErrors.next(), ended)
+        return Mono.firstWithSignal(lostErrors.next(), ended, slow)
                 .doOnError(failure -> LOG.warn(
                         "consumer={} id={} the effect has failed, and will be tried again",
                         consumer.name(),
@@ -169,11 +197,16 @@ public final class ConsumerWorker<E> {
     }
 
     /** Lists the event as failed work. The next failure tries again if this does not get through. */
-    private Mono<Void> tell(BuiltIn.Batch batch, BuiltIn.Waiting event, String cause) {
-        return calls.submit(new BuiltIn.Report(
+    Mono<Void> tell(BuiltIn.Batch batch, BuiltIn.Waiting event, String cause) {
+        return ifPossible(calls.submit(new BuiltIn.Report(
                         consumer.name(), batch.lease(), event.number(), BuiltIn.Failed.shortened(cause)))
-                .timeout(CALL_TIMEOUT, calls.timers)
-                .doOnError(this::report)
-                .onErrorComplete(failure -> failure instanceof RaftException || failure instanceof TimeoutException);
+                .timeout(CALL_TIMEOUT, calls.timers));
+    }
+
+    /** For a call that only saves time, or that is made again anyway. */
+    Mono<Void> ifPossible(Mono<?> call) {
+        return call.doOnError(this::report)
+                .onErrorComplete(failure -> failure instanceof RaftException || failure instanceof TimeoutException)
+                .then();
     }
 }

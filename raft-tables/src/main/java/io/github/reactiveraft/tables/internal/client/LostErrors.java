@@ -1,6 +1,8 @@
 package io.github.reactiveraft.tables.internal.client;
 
 import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import reactor.core.Exceptions;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -17,7 +19,7 @@ final class LostErrors {
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     private final Scheduler timers;
-    private volatile Sinks.One<Throwable> thrown = Sinks.one();
+    private final AtomicReference<Sinks.One<Throwable>> thrown = new AtomicReference<>(Sinks.one());
 
     LostErrors(Scheduler timers) {
         this.timers = timers;
@@ -37,20 +39,15 @@ final class LostErrors {
 
     private void onError(Throwable error) {
         if (Exceptions.isJvmFatal(error)) {
-            // The result does not matter, because only the first error counts.
-            thrown.tryEmitValue(error);
+            Objects.requireNonNull(thrown.getAndSet(Sinks.one())).emitValue(error, Sinks.EmitFailureHandler.FAIL_FAST);
         }
     }
 
-    /** Fails some seconds after the next such error. For one effect at a time. */
+    /** Fails some seconds after the next such error. */
     Mono<Void> next() {
-        return Mono.defer(() -> {
-            Sinks.One<Throwable> fresh = Sinks.one();
-            thrown = fresh;
-            return fresh.asMono()
-                    .delayElement(GRACE, timers)
-                    .flatMap(error -> Mono.error(new IllegalStateException(
-                            "The effect has not ended since a scheduler's task threw " + error, error)));
-        });
+        return Mono.defer(() -> Objects.requireNonNull(thrown.get()).asMono())
+                .delayElement(GRACE, timers)
+                .flatMap(error -> Mono.error(new IllegalStateException(
+                        "The effect has not ended since a scheduler's task threw " + error, error)));
     }
 }

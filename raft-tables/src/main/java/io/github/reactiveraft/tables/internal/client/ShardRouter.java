@@ -189,8 +189,12 @@ public final class ShardRouter {
                 });
     }
 
-    public <E> Mono<Void> consume(DurableConsumer<E> consumer, Function<Delivery<E>, ? extends Publisher<?>> effect) {
-        return FromShard.<Void>merge(count(), shard -> new ConsumerWorker<>(shards.get(shard), consumer, effect).run())
+    public <E> Mono<Void> consume(
+            DurableConsumer<E> consumer,
+            ConsumerWorker.@Nullable Parallelism<E> parallelism,
+            Function<Delivery<E>, ? extends Publisher<?>> effect) {
+        return FromShard.<Void>merge(
+                        count(), shard -> new ConsumerWorker<>(shards.get(shard), consumer, parallelism, effect).run())
                 .then();
     }
 }

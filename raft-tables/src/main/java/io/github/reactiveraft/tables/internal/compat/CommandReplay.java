@@ -23,6 +23,7 @@ import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.Handler;
+import io.github.reactiveraft.tables.internal.schema.OwnTables;
 import io.github.reactiveraft.tables.internal.schema.Schema;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.KeyRange;
@@ -113,9 +114,8 @@ public final class CommandReplay {
             if (name.equals(SET_SCHEMA.name())) {
                 return new Request(name, null, SET_SCHEMA.read(message, Scope.LENIENT));
             }
-            Handler<Transaction> handler = name.equals(ConsumerCommands.REPORT_NAME)
-                    ? null
-                    : ConsumerCommands.orUsers(name, state.definition());
+            Handler<Transaction> handler =
+                    ConsumerCommands.versionOf(name) > 1 ? null : ConsumerCommands.orUsers(name, state.definition());
             if (handler == null || !state.binding().schema().has(handler.element())) {
                 return new Request(name, null, null);
             }
@@ -151,7 +151,7 @@ public final class CommandReplay {
                 }
                 // A full cluster must still deliver its events, which frees space.
                 if (!handler.element().equals(Schema.SERVICE)) {
-                    commit.requireWithinQuota(Long.MAX_VALUE);
+                    commit.requireWithinQuota();
                 }
                 return outcome;
             });
@@ -241,7 +241,8 @@ public final class CommandReplay {
 
     private void expire() {
         for (int count = 0; count < PORTION && portionBytes < PORTION_BYTES; count++) {
-            TableDefinition table = state.firstToExpire(state.position().time());
+            String due = state.firstToExpire(state.position().time());
+            TableDefinition table = due == null ? null : state.definition().table(due);
             if (table == null) {
                 return;
             }
@@ -251,7 +252,7 @@ public final class CommandReplay {
             if (topic != null) {
                 byte[] key = table.keys().toJson(row.key());
                 watchers.accept(state.change(topic, key, null, null, true));
-            } else if (table.table().equals(Definition.TIMERS)) {
+            } else if (table.table().equals(OwnTables.TIMERS)) {
                 portionBytes += row.byteCount();
                 fire(table, row);
             }

@@ -100,6 +100,14 @@ final class Scalars {
         return ALL.stream().filter(scalar -> scalar.type == boxed).findFirst().orElse(null);
     }
 
+    /** By its name in a schema. */
+    static TextualType named(String name) {
+        return ALL.stream()
+                .filter(scalar -> scalar.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
     private static <T> Scalar<T> time(Class<T> type, Function<String, T> parse) {
         return text(type.getSimpleName(), type, parse, Object::toString);
     }

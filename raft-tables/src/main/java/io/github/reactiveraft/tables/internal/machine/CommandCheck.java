@@ -27,8 +27,7 @@ record CommandCheck(Binding binding, boolean logsWrites) {
             KeyedCommand keyed = KeyedCommand.read(message);
             String name = Json.tagOf(keyed.command());
             Signature ofOperator = CommandRunner.OF_OPERATORS.get(name);
-            if (!logsWrites
-                    && (keyed.key() != null || ofOperator != null || name.equals(ConsumerCommands.REPORT_NAME))) {
+            if (!logsWrites && (keyed.key() != null || ofOperator != null || ConsumerCommands.versionOf(name) > 1)) {
                 throw new RaftException.NewerVersion("The cluster is not at feature level " + ServiceExecution.VERSION
                         + ", so it has no idempotency keys, no failed work and no holds" + Outcomes.NOT_YET_TEXT);
             }

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Transaction;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Json;
@@ -23,11 +24,21 @@ import org.jspecify.annotations.Nullable;
 /** Makes one entry on the leader: first what is due by its time, and then its command, each as a transaction. */
 final class CommandRunner {
 
-    private static final Map<String, Signature> OF_LEADER =
-            signatures(BuiltIn.Tick.class, BuiltIn.SetSchema.class, BuiltIn.Compacted.class);
+    private static final Map<String, Signature> OF_LEADER = signatures(
+            BuiltIn.Tick.class,
+            BuiltIn.SetSchema.class,
+            BuiltIn.Compacted.class,
+            BuiltIn.SetLimits.class,
+            BuiltIn.Suspend.class);
 
     static final Map<String, Signature> OF_OPERATORS = signatures(
-            BuiltIn.RetryFailed.class, BuiltIn.DiscardFailed.class, BuiltIn.Hold.class, BuiltIn.Release.class);
+            BuiltIn.RetryFailed.class,
+            BuiltIn.DiscardFailed.class,
+            BuiltIn.Hold.class,
+            BuiltIn.Release.class,
+            BuiltIn.Drop.class);
+
+    private static final String COMMAND = "command ";
 
     private final Draft draft;
     private final ServiceState state;
@@ -62,6 +73,13 @@ final class CommandRunner {
         } catch (InvalidValueException malformed) {
             throw new RaftException.Rejected(String.valueOf(malformed.getMessage()), malformed);
         }
+        if (draft.version
+                < (builtIn instanceof BuiltIn.Drop
+                        ? ServiceExecution.THIRD_VERSION
+                        : ConsumerCommands.versionOf(name))) {
+            throw new RaftException.NewerVersion(
+                    "The cluster is not at feature level " + ServiceExecution.THIRD_VERSION + Outcomes.NOT_YET_TEXT);
+        }
         boolean isBusy = state.binding().schema().revision() == 0 || state.isMigratingAll();
         if (builtIn == null && keyed.key() == null && !isBusy) {
             handlers.validate(name, message);
@@ -80,15 +98,43 @@ final class CommandRunner {
             return Outcomes.BUSY;
         }
         timers.runDue();
-        if (builtIn instanceof BuiltIn.Hold) {
-            return holds.hold();
-        } else if (builtIn instanceof BuiltIn.RetryFailed retry) {
-            return new FailedWork(draft, timers, migrations).retry(retry.id());
-        } else if (builtIn instanceof BuiltIn.DiscardFailed discard) {
-            return new FailedWork(draft, timers, migrations).discard(discard.id());
+        if (builtIn != null) {
+            return operate(builtIn, holds);
         }
         String key = keyed.key();
         return key == null ? run(name, keyed.command()) : new KeyedRun(draft, handlers, key, keyed.command()).outcome();
+    }
+
+    private JsonMessage operate(Object command, Holds holds) {
+        if (command instanceof BuiltIn.RetryFailed retry) {
+            return new FailedWork(draft, timers, migrations).retry(retry.id(), retry.unsafeOverwrite());
+        } else if (command instanceof BuiltIn.DiscardFailed discard) {
+            return new FailedWork(draft, timers, migrations).discard(discard.id());
+        } else if (command instanceof BuiltIn.Drop drop) {
+            return drop(drop.element());
+        }
+        return holds.hold();
+    }
+
+    private JsonMessage drop(String element) {
+        if (!state.binding().isLeftOver(element)
+                || !(Schema.tableOf(element).isPresent() || element.startsWith(COMMAND))) {
+            return Outcomes.refused(
+                    new Refusal(
+                            InvalidValueException.quoted(element)
+                                    + " is not dropped. Name something that is only kept for another release, as 'raft service' does, such as 'consumer mailer'"));
+        }
+        String name = element.substring(element.indexOf(' ') + 1);
+        boolean isDone = !element.startsWith(COMMAND) || timers.cancelAll(name);
+        if (element.startsWith("consumer ")) {
+            new FailedWork(draft, timers, migrations).unlistEvents(name);
+        }
+        if (isDone) {
+            draft.bind(state.binding().schema().withoutAddition(element));
+            draft.compactLogs();
+            draft.context.endBatch();
+        }
+        return Outcomes.result(Json.utf8(String.valueOf(isDone)));
     }
 
     /** The first writes end the logged commands. And no member may get a row before it knows of its table. */
@@ -102,6 +148,13 @@ final class CommandRunner {
         if (!isNew && !binding.additions().isEmpty()) {
             draft.bind(binding.schema().withAdditions(binding.additions()));
         }
+        Schema schema = state.binding().schema();
+        if (!isNew
+                && draft.version >= ServiceExecution.THIRD_VERSION
+                && schema.keyRetentionMillis().isEmpty()) {
+            draft.bind(schema.withLimits(
+                    schema.quota(), Optional.of(state.definition().keyRetentionMillis())));
+        }
     }
 
     private void maintain(@Nullable Object command) {
@@ -111,17 +164,26 @@ final class CommandRunner {
         if (command instanceof BuiltIn.Compacted compacted && compacted.index() == log.compactUpTo()) {
             draft.log(new ServiceState.LogState(
                     log.compactUpTo(), true, log.handlersMayChangeFrom().or(() -> Optional.of(draft.index()))));
-        } else if (command instanceof BuiltIn.SetSchema next && draft.switchTo(next) && outdates(former, next)) {
-            draft.log(new ServiceState.LogState(draft.index(), false, log.handlersMayChangeFrom()));
+        } else if (command instanceof BuiltIn.SetLimits limits) {
+            draft.bind(former.withLimits(
+                    limits.quota(), former.keyRetentionMillis().map(any -> limits.keyRetentionMillis())));
+        } else if (command instanceof BuiltIn.Suspend suspend && suspend.revision() == former.revision() + 1) {
+            draft.bind(former.suspending(suspend.elements()));
+            draft.compactLogs();
+        } else if (command instanceof BuiltIn.SetSchema next && draft.switchTo(next)) {
+            if (outdates(former, next)) {
+                draft.compactLogs();
+            }
+            timers.wakeWaiting();
         }
         if (state.isMigrating()) {
             migrations.runPortion();
         }
         if (wasMigrating && !state.isMigrating()) {
             // The next release may lack the function, so it must not start from the middle of the migration.
-            draft.log(new ServiceState.LogState(draft.index(), false, log.handlersMayChangeFrom()));
+            draft.compactLogs();
         }
-        if (command instanceof BuiltIn.Tick && !state.isMigratingAll()) {
+        if (command instanceof BuiltIn.Tick && (!state.isMigratingAll() || Migrations.waitsForMemory(state))) {
             timers.runDue();
         }
     }
@@ -136,7 +198,7 @@ final class CommandRunner {
 
     private JsonMessage run(String name, byte[] json) {
         Handler<Transaction> handler = Objects.requireNonNull(ConsumerCommands.orUsers(name, state.definition()));
-        return handlers.attemptForCaller(
+        JsonMessage outcome = handlers.attemptForCaller(
                         name,
                         json,
                         () -> handlers.command(
@@ -144,5 +206,9 @@ final class CommandRunner {
                                 handler.signature().read(json, state.binding().stored()),
                                 null))
                 .outcome();
+        if (handler.element().equals(Schema.SERVICE)) {
+            state.definition().outboxes().keySet().forEach(new KeptKeys(draft)::unpinAcknowledged);
+        }
+        return outcome;
     }
 }

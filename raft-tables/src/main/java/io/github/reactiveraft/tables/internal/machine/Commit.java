@@ -15,6 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /** The effects of a transaction that has ended, and the tables after them. */
 public final class Commit {
@@ -36,7 +38,8 @@ public final class Commit {
                 tables.put(write.table().name(), data.replace(data.get(write.keyBytes()), write.row()));
             } else if (effect instanceof PendingTransaction.Emission event) {
                 String topic = event.type().topic();
-                keepForConsumers(event, state.topic(topic).number() + eventCounts.merge(topic, 1L, Long::sum));
+                keepForConsumers(
+                        transaction, event, state.topic(topic).number() + eventCounts.merge(topic, 1L, Long::sum));
             }
         }
     }
@@ -45,7 +48,7 @@ public final class Commit {
         return tables.getOrDefault(table.name(), state.data(table));
     }
 
-    private void keepForConsumers(PendingTransaction.Emission event, long number) {
+    private void keepForConsumers(PendingTransaction transaction, PendingTransaction.Emission event, long number) {
         for (Definition.Outbox outbox : state.definition().outboxes().values()) {
             if (outbox.event().equals(event.type()) && !state.scope().hides(outbox.element())) {
                 TableDefinition table = state.definition().table(outbox.table());
@@ -53,19 +56,17 @@ public final class Commit {
                         number, state.position().index(), DeliveryKeys.stampOf(state, number), Json.text(event.json()));
                 byte[] key = table.keys().encode(number);
                 StoredRow row = table.row(key, table.values().encode(waiting, Scope.LENIENT), SortedRows.NEVER);
+                transaction.takeMemory(row.heapBytes());
                 tables.put(table.name(), data(table).with(row));
                 effects.add(new PendingTransaction.Write(table, key, key, row));
             }
         }
     }
 
-    /** A command that does not grow the state always passes, so that a full cluster can be emptied. */
-    public void requireWithinQuota(long heapLimit) {
-        long growth = 0;
-        for (Map.Entry<String, TableData> table : tables.entrySet()) {
-            growth += table.getValue().byteCount() - state.data(table.getKey()).byteCount();
-        }
-        long quota = Math.min(heapLimit, state.binding().schema().quota());
+    /** For a logged command. One that does not grow the state always passes, so that a full cluster can be emptied. */
+    public void requireWithinQuota() {
+        long growth = growth(table -> true, TableData::byteCount);
+        long quota = state.binding().schema().quota();
         if (growth > 0 && state.byteCount() + growth > quota) {
             throw new Refusal(new Refusal.QuotaExceeded(quota));
         }
@@ -92,6 +93,17 @@ public final class Commit {
                         "In the table that it reads, a migration may write only the row that it was called for. To change keys, move the rows to a new table");
             }
         }
+    }
+
+    /** By how much some of the tables grow. */
+    long growth(Predicate<String> isCounted, ToLongFunction<TableData> size) {
+        long growth = 0;
+        for (Map.Entry<String, TableData> table : tables.entrySet()) {
+            if (isCounted.test(table.getKey())) {
+                growth += size.applyAsLong(table.getValue()) - size.applyAsLong(state.data(table.getKey()));
+            }
+        }
+        return growth;
     }
 
     /** The changed tables, by name. */

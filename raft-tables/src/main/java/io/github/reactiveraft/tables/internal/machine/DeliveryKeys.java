@@ -1,20 +1,12 @@
 package io.github.reactiveraft.tables.internal.machine;
 
 import io.github.reactiveraft.api.ClusterId;
-import io.github.reactiveraft.tables.Range;
-import io.github.reactiveraft.tables.Transaction;
-import io.github.reactiveraft.tables.View;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
-import io.github.reactiveraft.tables.internal.schema.Definition;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Keeps the idempotency keys that are ids of deliveries for as long as their events can be delivered again, even after
- * an outage that is longer than the retention of keys. A worker has one batch of events at a time, so an event shows
- * that all which are a batch older have been acknowledged.
- */
+/** Makes and recognises the ids of deliveries, which consumers use as idempotency keys. */
 final class DeliveryKeys {
 
     /** A stamp has 19 digits, and so differs from any time in milliseconds. */
@@ -35,9 +27,17 @@ final class DeliveryKeys {
         if (state.log().isEmpty() || history.isEmpty()) {
             return state.position().time();
         }
-        long source =
-                FIRST_SOURCE + Long.remainderUnsigned(ClusterId.parse(history).low(), FIRST_SOURCE);
-        return 100 * source + Long.toString(number).length();
+        return 100 * numberOf(history) + Long.toString(number).length();
+    }
+
+    /** Of the ids of the events that this group emits for a consumer. */
+    static String sourceOf(ServiceState state, String consumer) {
+        String history = state.position().history();
+        return history.isEmpty() ? "" : consumer + "-" + numberOf(history);
+    }
+
+    private static long numberOf(String history) {
+        return FIRST_SOURCE + Long.remainderUnsigned(ClusterId.parse(history).low(), FIRST_SOURCE);
     }
 
     /** Null for any other key. */
@@ -48,22 +48,5 @@ final class DeliveryKeys {
         }
         return new BuiltIn.DeliveryKey(
                 id.group(1), Long.parseLong(id.group(3).substring(0, Integer.parseInt(id.group(2)))), key);
-    }
-
-    /** Whether its outcome may have been dropped. Only a worker that has lost its lease can still send it. */
-    static boolean isAcknowledged(BuiltIn.DeliveryKey key, View view) {
-        return view.scan(
-                        Definition.DELIVERED,
-                        Range.prefix(key.source()).from(key.number() + ConsumerCommands.BATCH_EVENTS))
-                .findFirst()
-                .isPresent();
-    }
-
-    static void keep(BuiltIn.DeliveryKey key, BuiltIn.KeptOutcome outcome, Transaction tx) {
-        tx.scan(Definition.DELIVERED, Range.prefix(key.source()).upTo(key.number() - ConsumerCommands.BATCH_EVENTS))
-                .limit(ConsumerCommands.BATCH_EVENTS)
-                .toList()
-                .forEach(acknowledged -> tx.remove(Definition.DELIVERED, acknowledged.key()));
-        tx.put(Definition.DELIVERED, key, outcome);
     }
 }

@@ -23,13 +23,16 @@ final class Draft {
     final ServiceState state;
     final LeaderExecution.Context context;
 
-    /** The size beyond which the state must not grow, whatever its quota. */
-    final long heapLimit;
+    final Capacity capacity;
+
+    /** The command version in force. */
+    final int version;
 
     private final Writes writes;
 
-    Draft(ServiceState state, LeaderExecution.Context context, long heapLimit) {
-        this.heapLimit = heapLimit;
+    Draft(ServiceState state, LeaderExecution.Context context, Capacity capacity, int version) {
+        this.capacity = capacity;
+        this.version = version;
         this.state = state;
         this.context = context;
         ServiceState.Position before = state.position();
@@ -53,6 +56,7 @@ final class Draft {
 
     void commit(Commit commit) {
         commit.tables().forEach(state::install);
+        writes.expect(commit.effects());
         for (PendingTransaction.Effect effect : commit.effects()) {
             if (effect instanceof PendingTransaction.Write write) {
                 writes.write(write.table(), write.keyBytes(), write.keyJson(), write.row());
@@ -63,9 +67,9 @@ final class Draft {
         }
     }
 
-    void expire(TableDefinition table, StoredRow row) {
-        state.install(table.name(), state.data(table).replace(row, null));
-        writes.expire(table, row.key());
+    void expire(String table, StoredRow row) {
+        state.install(table, state.data(table).replace(row, null));
+        writes.expire(table, row.key(), state.binding().keyJson(table, row.key()));
     }
 
     /** Reads a row of one of the framework's tables. */
@@ -76,7 +80,11 @@ final class Draft {
     /** Writes a row of one of the framework's tables, whatever its size and the quota. */
     <K, V> void put(Table<K, V> table, K key, V value, long expiresAt) {
         TableDefinition types = state.definition().table(table);
-        StoredRow row = types.row(types.keys().encode(key), types.values().encode(value, Scope.LENIENT), expiresAt);
+        put(table, types.row(types.keys().encode(key), types.values().encode(value, Scope.LENIENT), expiresAt));
+    }
+
+    void put(Table<?, ?> table, StoredRow row) {
+        TableDefinition types = state.definition().table(table);
         state.install(types.name(), state.data(types).with(row));
         writes.write(types, row.key(), row.key(), row);
     }
@@ -85,7 +93,7 @@ final class Draft {
         TableDefinition types = state.definition().table(table);
         StoredRow row = state.data(types).get(types.keys().encode(key));
         if (row != null) {
-            expire(types, row);
+            expire(types.name(), row);
         }
     }
 
@@ -112,6 +120,11 @@ final class Draft {
     void log(ServiceState.LogState log) {
         state.log(log);
         writes.log(log);
+    }
+
+    /** Has all members drop their logs up to here, because the next release may not be able to start from those. */
+    void compactLogs() {
+        log(new ServiceState.LogState(index(), false, state.log().orElseThrow().handlersMayChangeFrom()));
     }
 
     ByteBuffer finish(JsonMessage outcome) {

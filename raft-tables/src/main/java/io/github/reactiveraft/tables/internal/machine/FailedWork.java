@@ -1,5 +1,6 @@
 package io.github.reactiveraft.tables.internal.machine;
 
+import io.github.reactiveraft.tables.Range;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.json.KeyType;
@@ -8,6 +9,7 @@ import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.schema.Definition;
+import io.github.reactiveraft.tables.internal.schema.OwnTables;
 import org.jspecify.annotations.Nullable;
 
 /** What an operator can do with a timer, an event or a row of a migration that is listed as failed. */
@@ -37,14 +39,14 @@ record FailedWork(Draft draft, Timers timers, Migrations migrations) {
     }
 
     /** An event, and a timer that waits for another release, are listed again if their next attempt fails. */
-    JsonMessage retry(String id) {
-        BuiltIn.Failed failed = draft.get(Definition.FAILED, id).orElse(null);
+    JsonMessage retry(String id, boolean mayOverwrite) {
+        BuiltIn.Failed failed = draft.get(OwnTables.FAILED, id).orElse(null);
         if (failed == null) {
             return NOT_FOUND;
         }
         try {
             if (id.startsWith(MIGRATION)) {
-                requireDone(migrations.retry(failed));
+                requireDone(migrations.retry(failed, mayOverwrite));
             } else if (id.startsWith(EVENT)) {
                 stopWorker(consumerOf(id));
             } else if (timers.isWaiting(failed)) {
@@ -58,22 +60,22 @@ record FailedWork(Draft draft, Timers timers, Migrations migrations) {
         } catch (Refusal refusal) {
             return Outcomes.refused(refusal);
         }
-        draft.remove(Definition.FAILED, id);
-        return FOUND;
+        return unlist(id);
     }
 
     private static void requireDone(HandlerRunner.@Nullable Ended ended) {
         if (ended == null) {
             throw new Refusal("The leader's release does not know this command, or has retired it");
         } else if (ended.kind() == HandlerRunner.Kind.HELD_UP) {
-            throw new Refusal("A migration is running: try again when it is over");
+            throw new Refusal("A migration is running, or other transactions have the memory: try again later");
         } else if (ended.kind() != HandlerRunner.Kind.DONE) {
-            throw new Refusal("It has failed again, and stays listed: " + ended.describeCause());
+            throw new Refusal("It has failed again, and stays listed: "
+                    + (ended.cause() instanceof Refusal refusal ? refusal.getMessage() : ended.describeCause()));
         }
     }
 
     JsonMessage discard(String id) {
-        BuiltIn.Failed failed = draft.get(Definition.FAILED, id).orElse(null);
+        BuiltIn.Failed failed = draft.get(OwnTables.FAILED, id).orElse(null);
         if (failed == null) {
             return NOT_FOUND;
         }
@@ -87,14 +89,26 @@ record FailedWork(Draft draft, Timers timers, Migrations migrations) {
         } else if (id.startsWith(TIMER) && timers.isWaiting(failed)) {
             timers.endWait(failed, false);
         }
-        draft.remove(Definition.FAILED, id);
+        return unlist(id);
+    }
+
+    private JsonMessage unlist(String id) {
+        draft.remove(OwnTables.FAILED, id);
+        new WrittenRows(draft).endUnlessNeeded();
         return FOUND;
+    }
+
+    void unlistEvents(String consumer) {
+        new StateView(draft.state, true)
+                .values(OwnTables.FAILED, Range.all().startingWith(eventPrefix(consumer)))
+                .toList()
+                .forEach(failed -> draft.remove(OwnTables.FAILED, failed.id()));
     }
 
     /** The lease passes to nobody, so that the worker has given up its effect before another one begins. */
     private void stopWorker(String consumer) {
-        if (draft.get(Definition.LEASES, consumer).isPresent()) {
-            draft.put(Definition.LEASES, consumer, draft.index(), draft.time() + BuiltIn.LEASE.toMillis());
+        if (draft.get(OwnTables.LEASES, consumer).isPresent()) {
+            draft.put(OwnTables.LEASES, consumer, draft.index(), draft.time() + BuiltIn.LEASE.toMillis());
         }
     }
 }

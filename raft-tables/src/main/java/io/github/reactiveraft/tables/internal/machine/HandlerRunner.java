@@ -14,7 +14,6 @@ import io.github.reactiveraft.tables.internal.schema.Handler;
 import io.github.reactiveraft.tables.internal.schema.Schema;
 import io.github.reactiveraft.tables.internal.schema.ShardScope;
 import io.github.reactiveraft.tables.internal.store.BrokenStoreError;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,10 +37,14 @@ final class HandlerRunner {
     enum Kind {
         DONE,
         REFUSED,
-        /** It would exceed the quota. */
+        /** It would exceed the quota or the memory budget. */
         FULL,
-        /** It has to wait for a migration. */
+        /** It writes more at once than the memory budget holds. */
+        TOO_LARGE,
+        /** It has to wait for a migration, or for the transactions of other groups. */
         HELD_UP,
+        /** It has to wait until a deploy is over, or for a leader with a later release. */
+        MISMATCH,
         /** The handler is not run before a restart. A caller gets a failure, and other work waits. */
         DISABLED,
         FAILED
@@ -61,6 +64,11 @@ final class HandlerRunner {
 
         static Ended done(JsonMessage outcome, @Nullable Commit commit) {
             return new Ended(Kind.DONE, outcome, commit, null);
+        }
+
+        /** @param full null if there is room for the commit */
+        Ended unless(@Nullable Refusal full) {
+            return full == null ? this : new Ended(Kind.FULL, Outcomes.refused(full), null, full);
         }
 
         /** For the list of failed work. */
@@ -105,13 +113,45 @@ final class HandlerRunner {
             }
             ended = failed(name, thrown);
         }
-        if (latest != null && latest.isHeldUp()) {
-            return new Ended(Kind.HELD_UP, Outcomes.BUSY, null, null);
+        PendingTransaction transaction = latest;
+        Obstacle obstacle = transaction == null ? null : transaction.obstacle();
+        if (obstacle != null) {
+            return hindered(name, obstacle);
         }
-        if (ended.commit() != null) {
+        if (ended.commit() != null && transaction != null) {
             draft.commit(ended.commit());
+            draft.capacity.committed(transaction.heapBytes());
+            if (!transaction.seesMigrations) {
+                new WrittenRows(draft).note(ended.commit().effects());
+                new WrittenRows(draft).note(transaction.idleRemovals);
+            }
         }
         return ended;
+    }
+
+    private Ended hindered(String name, Obstacle obstacle) {
+        RuntimeException cause = obstacle.cause();
+        return switch (obstacle.kind()) {
+            case MIGRATION -> new Ended(Kind.HELD_UP, Migrations.busy(state), null, null);
+            case MEMORY_IN_USE -> new Ended(Kind.HELD_UP, Outcomes.BUSY, null, null);
+            case TOO_LARGE -> new Ended(Kind.TOO_LARGE, Outcomes.refused((Refusal) cause), null, cause);
+            case NOT_IN_FORCE ->
+                new Ended(
+                        Kind.MISMATCH,
+                        Outcomes.rejected(
+                                "The " + name + " leaves a field empty that is not optional in the cluster's schema"
+                                        + Outcomes.NOT_YET_TEXT),
+                        null,
+                        cause);
+            case LATER_INDEX -> new Ended(Kind.MISMATCH, Outcomes.refused((Refusal) cause), null, cause);
+            case LATER_DATA ->
+                new Ended(
+                        Kind.MISMATCH,
+                        Outcomes.failed("The " + name
+                                + " needs data that only a later release can handle, and has changed nothing"),
+                        null,
+                        cause);
+        };
     }
 
     /** Runs the constructors and validators of a command, before anything is changed. Throws its rejection. */
@@ -134,7 +174,7 @@ final class HandlerRunner {
     /** Like {@link #attempt}, for a client's command, of which only a failure is logged. */
     Ended attemptForCaller(String command, byte[] input, Supplier<Ended> work) {
         Ended ended = attempt("command " + command, input, work);
-        if (ended.hasFailed()) {
+        if (ended.hasFailed() || ended.kind() == Kind.MISMATCH) {
             log("command " + command, ended);
         }
         return ended;
@@ -170,9 +210,9 @@ final class HandlerRunner {
     /**
      * Within {@link #attempt}: runs the handler of a command.
      *
-     * @param keep adds to the transaction of a result or a refusal; null for nothing
+     * @param key is kept with a result or a refusal; null for none
      */
-    Ended command(Handler<Transaction> handler, Object command, @Nullable BiConsumer<JsonMessage, Transaction> keep) {
+    Ended command(Handler<Transaction> handler, Object command, @Nullable KeyedRun key) {
         String name = "command " + handler.name();
         // A full cluster must still deliver its events, which frees space.
         boolean hasQuota = !handler.element().equals(Schema.SERVICE);
@@ -181,22 +221,26 @@ final class HandlerRunner {
         PendingTransaction transaction =
                 begin(name, handler.source(), tx -> handler.code().run(command, tx), false);
         transaction.shard = state.definition().scopeOf(command);
+        transaction.capacity = hasQuota ? draft.capacity : null;
         try {
+            Object result = handler.code().run(command, transaction);
             JsonMessage outcome = Outcomes.result(
-                    handler.signature().encodeResult(handler.code().run(command, transaction), state.scope()));
+                    transaction.inForce(() -> handler.signature().encodeResult(result, state.scope())));
             if (JsonMessage.bytesOf(outcome).length > RaftLimits.MOST_ENTRY_BYTES) {
                 throw new IllegalArgumentException(
                         "The result takes more than " + RaftLimits.MOST_ENTRY_BYTES + " bytes");
             }
-            return withinQuota(Ended.done(outcome, end(transaction, outcome, keep)), hasQuota);
+            transaction.takeMemory(outcome.length());
+            Ended done = Ended.done(outcome, end(transaction, outcome, key));
+            return hasQuota ? ifItFits(done, key) : done;
         } catch (Refusal refusal) {
-            refused = refused(refusal);
+            refused = transaction.inForce(() -> refused(refusal));
             cause = refusal;
         } finally {
             transaction.end();
         }
-        Commit kept = keep == null ? null : end(new PendingTransaction(state, 0, true), refused, keep);
-        return withinQuota(new Ended(Kind.REFUSED, refused, kept, cause), hasQuota);
+        Commit kept = key == null ? null : end(new PendingTransaction(state, 0, true), refused, key);
+        return ifItFits(new Ended(Kind.REFUSED, refused, kept, cause), key);
     }
 
     /** Within {@link #attempt}: a transaction for a handler, which the test kit tries first. */
@@ -215,23 +259,15 @@ final class HandlerRunner {
         return transaction;
     }
 
-    private static Commit end(
-            PendingTransaction transaction, JsonMessage outcome, @Nullable BiConsumer<JsonMessage, Transaction> keep) {
-        if (keep != null) {
-            keep.accept(outcome, transaction);
+    private static Commit end(PendingTransaction transaction, JsonMessage outcome, @Nullable KeyedRun key) {
+        if (key != null) {
+            key.keep(outcome, transaction);
         }
         return new Commit(transaction);
     }
 
-    private Ended withinQuota(Ended ended, boolean hasQuota) {
-        try {
-            if (hasQuota && ended.commit() != null) {
-                ended.commit().requireWithinQuota(draft.heapLimit);
-            }
-            return ended;
-        } catch (Refusal full) {
-            return new Ended(Kind.FULL, refused(full), null, full);
-        }
+    private Ended ifItFits(Ended ended, @Nullable KeyedRun key) {
+        return ended.commit() == null ? ended : ended.unless(draft.capacity.refusalOf(ended.commit(), key));
     }
 
     private JsonMessage refused(Refusal refusal) {

@@ -4,7 +4,7 @@ import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
-import io.github.reactiveraft.tables.internal.schema.Definition;
+import io.github.reactiveraft.tables.internal.schema.OwnTables;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -16,9 +16,9 @@ record Holds(Draft draft) {
 
     /** When the hold ends by itself; empty if there is none. */
     static Optional<Instant> endOf(ServiceState state) {
-        return state.data(Definition.LEASES.name()).size() == 0
+        return state.data(OwnTables.LEASES.name()).size() == 0
                 ? Optional.empty()
-                : new StateView(state, true).expiry(Definition.LEASES, lease(state));
+                : new StateView(state, true).expiry(OwnTables.LEASES, lease(state));
     }
 
     boolean isHeld() {
@@ -34,15 +34,15 @@ record Holds(Draft draft) {
         if (draft.state.isMigrating()) {
             return Outcomes.BUSY;
         }
-        draft.put(Definition.LEASES, lease(draft.state), draft.index(), draft.time() + BuiltIn.HOLD.toMillis());
+        draft.put(OwnTables.LEASES, lease(draft.state), draft.index(), draft.time() + BuiltIn.HOLD.toMillis());
         return ownIndex();
     }
 
     JsonMessage release(long hold) {
-        if (!draft.get(Definition.LEASES, lease(draft.state)).equals(Optional.of(hold))) {
+        if (!draft.get(OwnTables.LEASES, lease(draft.state)).equals(Optional.of(hold))) {
             return HandlerRunner.NO_RESULT;
         }
-        draft.remove(Definition.LEASES, lease(draft.state));
+        draft.remove(OwnTables.LEASES, lease(draft.state));
         return ownIndex();
     }
 

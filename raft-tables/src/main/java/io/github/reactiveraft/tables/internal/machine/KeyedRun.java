@@ -10,10 +10,8 @@ import io.github.reactiveraft.tables.internal.json.Scope;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
-import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.Handler;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +29,8 @@ final class KeyedRun {
     private final HandlerRunner handlers;
     private final String key;
     private final BuiltIn.@Nullable DeliveryKey delivery;
+    private final KeptKeys keys;
+    private final byte[] rowKey;
     private final byte[] json;
     private final String textHash;
     private String valueHash = "";
@@ -41,18 +41,20 @@ final class KeyedRun {
         this.handlers = handlers;
         this.key = key;
         this.delivery = DeliveryKeys.parse(key);
+        this.keys = new KeptKeys(draft);
+        this.rowKey = KeptKeys.rowKey(key, delivery);
         this.json = json;
         this.textHash = Hashes.of(json);
     }
 
     JsonMessage outcome() {
         String name = Json.tagOf(json);
-        BuiltIn.KeptOutcome kept = draft.get(Definition.OUTCOMES, key)
-                .or(() -> Optional.ofNullable(delivery).flatMap(id -> draft.get(Definition.DELIVERED, id)))
+        BuiltIn.KeptOutcome kept = keys.find(rowKey)
+                .or(() -> LegacyKeys.find(draft, key, delivery))
                 .orElse(null);
         if (kept != null) {
             JsonMessage first = new JsonMessage(Json.utf8(kept.json()));
-            return kept.text().equals(textHash)
+            return textHash.startsWith(kept.text())
                     ? first
                     : handlers.attemptForCaller(
                                     name,
@@ -64,25 +66,38 @@ final class KeyedRun {
         if (delivery != null && Restores.mayFormerWorkersRun(draft)) {
             return Outcomes.BUSY;
         }
-        if (delivery != null && DeliveryKeys.isAcknowledged(delivery, new StateView(state, true))) {
+        if (delivery != null
+                && (keys.has(rowKey)
+                        || keys.mayHaveForgotten(rowKey)
+                        || LegacyKeys.mayHaveForgotten(draft, delivery))) {
             return Outcomes.rejected(
                     "This key is the id of an event that its consumer has passed long ago, so the command may have run before. If the event waits again after a restore, check that, and discard it with 'raft failed'");
         }
-        HandlerRunner.Ended ended = handlers.attemptForCaller(name, json, () -> execute(name));
-        if (delivery != null && ended.kind() == HandlerRunner.Kind.FULL) {
-            return Outcomes.rejected("The service is full: raise its quota or its host's heap, or remove rows");
+        if (delivery != null) {
+            keys.unpinBefore(delivery);
+            keys.thinOutBefore(delivery);
+        }
+        return conclude(name, handlers.attemptForCaller(name, json, () -> execute(name)));
+    }
+
+    /** Whatever a repetition may get past must not look like a final outcome. */
+    private JsonMessage conclude(String name, HandlerRunner.Ended ended) {
+        if (ended.kind() == HandlerRunner.Kind.MISMATCH) {
+            return Outcomes.rejected(
+                    "The command " + name + " needs a release that not all members run" + Outcomes.NOT_YET_TEXT);
+        }
+        if (delivery != null
+                && (ended.kind() == HandlerRunner.Kind.FULL || ended.kind() == HandlerRunner.Kind.TOO_LARGE)) {
+            return Outcomes.rejected(
+                    "The service is full: raise the quota or the heaps of its members, or remove rows. "
+                            + Objects.requireNonNull(ended.cause()).getMessage());
         }
         // The caller may have acted on a failure, as by paying in another way. So a repetition must not succeed.
         // But an event is delivered until it succeeds, which it could not do even after a fix.
-        if (ended.hasFailed()
-                && delivery == null
-                && state.byteCount() < state.binding().schema().quota()) {
-            draft.put(
-                    Definition.OUTCOMES,
-                    key,
-                    kept(ended.outcome()),
-                    new PendingTransaction(state, 0, true)
-                            .after(state.definition().keyRetention()));
+        if (ended.hasFailed() && delivery == null && draft.capacity.hasRoom()) {
+            PendingTransaction onlyKey = new PendingTransaction(state, 0, true);
+            keep(ended.outcome(), onlyKey);
+            draft.commit(new Commit(onlyKey));
         }
         return ended.outcome();
     }
@@ -98,7 +113,9 @@ final class KeyedRun {
         Handler<Transaction> handler = state.definition().commands().get(name);
         try {
             return handler != null
-                    && hash.equals(hashOf(handler, handler.signature().read(json, Scope.STRICT)));
+                    && !hash.isEmpty()
+                    && hashOf(handler, handler.signature().read(json, Scope.STRICT))
+                            .startsWith(hash);
         } catch (InvalidValueException anotherCommand) {
             return false;
         }
@@ -119,19 +136,29 @@ final class KeyedRun {
                 Objects.requireNonNull(state.definition().commands().get(name));
         Object command = handler.signature().read(json, state.binding().stored());
         valueHash = hashOf(handler, command);
-        return handlers.command(handler, command, (outcome, tx) -> {
-            if (JsonMessage.bytesOf(outcome).length > MAX_OUTCOME_BYTES) {
-                throw new IllegalArgumentException(
-                        "The result of a command with an idempotency key may take " + MAX_OUTCOME_BYTES + " bytes");
-            }
-            tx.put(Definition.OUTCOMES, key, kept(outcome), state.definition().keyRetention());
-            if (delivery != null) {
-                DeliveryKeys.keep(delivery, kept(outcome), tx);
-            }
-        });
+        return handlers.command(handler, command, this);
     }
 
-    private BuiltIn.KeptOutcome kept(JsonMessage outcome) {
-        return new BuiltIn.KeptOutcome(valueHash, textHash, outcome.json());
+    boolean isDelivery() {
+        return delivery != null;
+    }
+
+    /** Whether the key is the id of an event that waits in this group. */
+    boolean isOfWaitingEvent() {
+        return delivery != null && keys.isWaiting(delivery);
+    }
+
+    /** Adds the key with this outcome to a transaction. */
+    void keep(JsonMessage outcome, PendingTransaction tx) {
+        if (outcome.length() > MAX_OUTCOME_BYTES) {
+            throw new IllegalArgumentException(
+                    "The result of a command with an idempotency key may take " + MAX_OUTCOME_BYTES + " bytes");
+        }
+        BuiltIn.KeptOutcome kept = new BuiltIn.KeptOutcome(valueHash, textHash, outcome.json());
+        if (draft.version < ServiceExecution.THIRD_VERSION) {
+            LegacyKeys.keep(key, delivery, kept, tx);
+        } else {
+            keys.keep(rowKey, delivery, kept, tx);
+        }
     }
 }

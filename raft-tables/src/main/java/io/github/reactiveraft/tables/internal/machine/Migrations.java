@@ -6,7 +6,10 @@ import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
+import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.schema.Definition;
+import io.github.reactiveraft.tables.internal.schema.OwnTables;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.KeyRange;
 import io.github.reactiveraft.tables.internal.store.SortedRows;
@@ -23,6 +26,12 @@ final class Migrations {
     /** So many failed rows of a migration are always listed; more only while they leave half of the quota free. */
     private static final int LISTED_ROWS = 10_000;
 
+    static final String NO_MEMORY_TEXT =
+            "A migration cannot go on, because the heap of a member is full: " + Capacity.HEAP_REMEDY;
+
+    /** The key of a lease that says so. No consumer has such a name. */
+    private static final String NO_MEMORY = "migration without memory";
+
     private final Draft draft;
     private final ServiceState state;
     private final HandlerRunner handlers;
@@ -36,13 +45,29 @@ final class Migrations {
     }
 
     static boolean hasFailedRows(ServiceState state) {
+        return hasFailedRows(state, "");
+    }
+
+    static boolean hasFailedRows(ServiceState state, String prefix) {
         return new StateView(state, true)
-                .scan(Definition.FAILED, Range.all().startingWith(FailedWork.MIGRATION))
+                .scan(OwnTables.FAILED, Range.all().startingWith(FailedWork.MIGRATION + prefix))
                 .findFirst()
                 .isPresent();
     }
 
+    /** Whether the migration that is running has no room on the heaps. It goes on when there is some. */
+    static boolean waitsForMemory(ServiceState state) {
+        return state.isMigrating()
+                && new StateView(state, true).get(OwnTables.LEASES, NO_MEMORY).isPresent();
+    }
+
+    /** For a command that has to wait for a migration. It does not wait for an operator. */
+    static JsonMessage busy(ServiceState state) {
+        return waitsForMemory(state) ? Outcomes.rejected(NO_MEMORY_TEXT) : Outcomes.BUSY;
+    }
+
     void runPortion() {
+        draft.remove(OwnTables.LEASES, NO_MEMORY);
 
         for (int count = 0; state.isMigrating() && draft.hasRoom(count); count++) {
             if (!runNextRow()) {
@@ -68,7 +93,11 @@ final class Migrations {
             return true;
         }
         StoredRow row = rows.next();
-        HandlerRunner.Ended ended = run(name, migration, row);
+        HandlerRunner.Ended ended = run(name, migration, row, true);
+        if (ended.kind() == HandlerRunner.Kind.FULL) {
+            handlers.log("migration " + name, ended);
+            draft.put(OwnTables.LEASES, NO_MEMORY, draft.index(), draft.time() + BuiltIn.LEASE.toMillis());
+        }
         if (ended.mustWait()) {
             return false;
         }
@@ -81,8 +110,7 @@ final class Migrations {
         return true;
     }
 
-    /** The quota does not apply, because it would fail rows that nothing is wrong with. */
-    private HandlerRunner.Ended run(String name, Definition.Migration migration, StoredRow row) {
+    private HandlerRunner.Ended run(String name, Definition.Migration migration, StoredRow row, boolean mayOverwrite) {
         if (row.expiresAt() <= draft.time()) {
             return HandlerRunner.Ended.done(HandlerRunner.NO_RESULT, null);
         }
@@ -104,18 +132,27 @@ final class Migrations {
             migration.code().accept(table.decode(row, state.binding().stored()), tx);
             return null;
         };
-        return handlers.attempt("migration " + name, row.key(), () -> {
+        HandlerRunner.Ended ended = handlers.attempt("migration " + name, row.key(), () -> {
             PendingTransaction transaction = handlers.begin("migration " + name, migration.source(), call, true);
             transaction.shard = state.definition().scopeOfMigration();
+            transaction.capacity = draft.capacity;
             try {
                 call.run(transaction);
                 Commit commit = new Commit(transaction);
                 commit.requireOnly(migration.table(), row.key(), migration.tables());
-                return HandlerRunner.Ended.done(HandlerRunner.NO_RESULT, commit);
+                if (!mayOverwrite) {
+                    new WrittenRows(draft).requireNoneIn(commit, migration.table());
+                }
+                return HandlerRunner.Ended.done(HandlerRunner.NO_RESULT, commit)
+                        .unless(draft.capacity.refusalOfMigration(commit));
             } finally {
                 transaction.end();
             }
         });
+        if (ended.commit() != null) {
+            new WrittenRows(draft).noteMigration(name, ended.commit(), migration.table());
+        }
+        return ended;
     }
 
     /** The names of the migrations that read the same table, in their order. */
@@ -131,7 +168,7 @@ final class Migrations {
                         state.definition().migrations().get(name))
                 .table();
         return draft.get(
-                Definition.FAILED,
+                OwnTables.FAILED,
                 FailedWork.MIGRATION + name + "/"
                         + Json.text(state.definition().table(table).keys().toJson(row.key())));
     }
@@ -141,7 +178,7 @@ final class Migrations {
         handlers.logRow("migration " + name, key, ended);
         String id = FailedWork.MIGRATION + name + "/";
         BuiltIn.Failed failed = state.migrating().failedCount() < LISTED_ROWS
-                        || state.byteCount() < state.binding().schema().quota() / 2
+                        || (state.byteCount() < state.binding().schema().quota() / 2 && draft.capacity.hasHeapRoom())
                 ? new BuiltIn.Failed(id + key, draft.time(), ended.describeCause(), key, row.key(), row.hash())
                 : new BuiltIn.Failed(
                         id,
@@ -150,11 +187,12 @@ final class Migrations {
                         key,
                         new byte[0],
                         0);
-        draft.put(Definition.FAILED, failed.id(), failed, SortedRows.NEVER);
+        new WrittenRows(draft).begin();
+        draft.put(OwnTables.FAILED, failed.id(), failed, SortedRows.NEVER);
     }
 
     /** Throws a {@link Refusal} if the row cannot be migrated any more. */
-    HandlerRunner.Ended retry(BuiltIn.Failed failed) {
+    HandlerRunner.Ended retry(BuiltIn.Failed failed, boolean mayOverwrite) {
         String name = failed.id().split("/", -1)[1];
         Definition.Migration migration = state.definition().migrations().get(name);
         if (migration == null || failed.key().length == 0) {
@@ -170,7 +208,7 @@ final class Migrations {
             throw new Refusal(
                     "The row has been written or removed since, so it may be migrated already: check it, and then discard this");
         }
-        HandlerRunner.Ended ended = run(name, migration, row);
+        HandlerRunner.Ended ended = run(name, migration, row, mayOverwrite);
         StoredRow migrated = state.data(migration.table().name()).get(failed.key());
         // The later migrations that have waited for this one go on from what it has written.
         if (migrated != null) {
@@ -178,7 +216,7 @@ final class Migrations {
                     .flatMap(other -> listed(other, row).stream())
                     .filter(waiting -> waiting.hash() == row.hash())
                     .forEach(waiting -> draft.put(
-                            Definition.FAILED,
+                            OwnTables.FAILED,
                             waiting.id(),
                             new BuiltIn.Failed(
                                     waiting.id(),

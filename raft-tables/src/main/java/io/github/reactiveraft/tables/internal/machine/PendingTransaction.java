@@ -13,6 +13,7 @@ import io.github.reactiveraft.tables.internal.json.UnknownFields;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.Handler;
+import io.github.reactiveraft.tables.internal.schema.OwnTables;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.KeyRange;
 import io.github.reactiveraft.tables.internal.store.SortedRows;
@@ -41,6 +42,9 @@ public final class PendingTransaction extends StateView implements Transaction {
 
     static final long MAX_BYTES = 64L << 20;
 
+    /** What a removal or an event takes on the heap beside its own bytes, in each of its copies. */
+    private static final int CHANGE_BYTES = 64;
+
     /** Far enough that no log time gets there, and near enough that no sum overflows. */
     private static final Instant LATEST = Instant.parse("9999-12-31T00:00:00Z");
 
@@ -48,7 +52,16 @@ public final class PendingTransaction extends StateView implements Transaction {
     private final Scope scope;
     private final Map<String, TableData> touched = new HashMap<>(2);
     private final List<Effect> effects = new ArrayList<>(2);
+    /** Removals of rows that were not there, while {@link WrittenRows} needs them. */
+    final List<Write> idleRemovals = new ArrayList<>(0);
+
     private long effectBytes;
+    private long heapBytes;
+
+    /** Set before the handler runs, unless the transaction is a trial or a replay. */
+    @Nullable
+    Capacity capacity;
+
     private @Nullable RandomGenerator random;
     private @Nullable RuntimeException mismatch;
     private volatile boolean isOver;
@@ -86,8 +99,16 @@ public final class PendingTransaction extends StateView implements Transaction {
             return decoder.get();
         } catch (InvalidValueException unreadable) {
             mismatch = state.binding().isAhead() ? unreadable : mismatch;
-            throw unreadable;
+            throw ofStoredData(unreadable);
         }
+    }
+
+    /** The release that has written a row could read it, so only a constructor can be at fault otherwise. */
+    private RuntimeException ofStoredData(InvalidValueException invalid) {
+        return invalid.kind() == InvalidValueException.Kind.MALFORMED
+                        && state.binding().hasUnknown()
+                ? meet(Obstacle.Kind.LATER_DATA, invalid)
+                : invalid;
     }
 
     /** Encodes a value under the schema in force. */
@@ -102,12 +123,15 @@ public final class PendingTransaction extends StateView implements Transaction {
         return json;
     }
 
-    private byte[] inForce(Supplier<byte[]> encoder) {
+    <T> T inForce(Supplier<T> encoder) {
         try {
             return encoder.get();
         } catch (InvalidValueException invalid) {
-            mismatch = invalid.kind() == InvalidValueException.Kind.NOT_IN_FORCE ? invalid : mismatch;
-            throw invalid;
+            if (invalid.kind() != InvalidValueException.Kind.NOT_IN_FORCE) {
+                throw invalid;
+            }
+            mismatch = invalid;
+            throw state.binding().isAhead() ? meet(Obstacle.Kind.NOT_IN_FORCE, invalid) : invalid;
         }
     }
 
@@ -170,10 +194,14 @@ public final class PendingTransaction extends StateView implements Transaction {
     }
 
     private byte[] withUnknownFields(TableDefinition table, @Nullable StoredRow old, byte[] json) {
-        return old != null && state.binding().hasUnknown() && isLive(old)
-                ? UnknownFields.carryOver(
-                        table.values(), old.value(), json, state.binding().known())
-                : json;
+        try {
+            return old != null && state.binding().hasUnknown() && isLive(old)
+                    ? UnknownFields.carryOver(
+                            table.values(), old.value(), json, state.binding().known())
+                    : json;
+        } catch (InvalidValueException wouldBeLost) {
+            throw ofStoredData(wouldBeLost);
+        }
     }
 
     /** The handler reads back the hidden fields that it has written, though they are not kept. */
@@ -196,6 +224,7 @@ public final class PendingTransaction extends StateView implements Transaction {
                 new Write(table, keyBytes, keyJson, row),
                 table.element(),
                 row == null ? keyBytes.length : row.byteCount());
+        takeMemory(keyJson.length + (row == null ? CHANGE_BYTES + keyBytes.length : row.heapBytes()));
     }
 
     /** Rows that had equal fields before the index was declared unique may keep them. */
@@ -209,7 +238,10 @@ public final class PendingTransaction extends StateView implements Transaction {
             }
             KeyRange equal = KeyRange.ALL.withPrefix(Arrays.copyOf(entry, entry.length - row.key().length));
             if (data.select(i, equal, false).stream().anyMatch(this::isLive)) {
-                throw new Refusal(new Refusal.Duplicate(index.name()));
+                Refusal duplicate = new Refusal(new Refusal.Duplicate(index.name()));
+                throw state.definition().all().containsKey(index.element())
+                        ? duplicate
+                        : meet(Obstacle.Kind.LATER_INDEX, duplicate);
             }
         }
     }
@@ -217,13 +249,17 @@ public final class PendingTransaction extends StateView implements Transaction {
     @Override
     public <K> boolean remove(Table<K, ?> table, K key) {
         TableDefinition types = state.definition().table(table);
-        StoredRow old = row(data(types), types.keys().encode(key));
+        byte[] keyBytes = types.keys().encode(key);
+        StoredRow old = row(data(types), keyBytes);
         // A row that got into the wrong shard before its table declared a shard key can still be removed.
         if (old == null) {
             shard.requireRow(types, key);
         }
         // A timer that is due has not run yet, so it can still be cancelled.
-        if (old == null || !(isLive(old) || table.equals(Definition.TIMERS))) {
+        if (old == null || !(isLive(old) || table.equals(OwnTables.TIMERS))) {
+            if (WrittenRows.isKept(state) && idleRemovals.size() < MAX_EFFECTS) {
+                idleRemovals.add(new Write(types, keyBytes, keyBytes, null));
+            }
             return false;
         }
         write(types, key, old.key(), null);
@@ -248,6 +284,7 @@ public final class PendingTransaction extends StateView implements Transaction {
                         + TableDefinition.MAX_VALUE_BYTES);
             }
             record(new Emission(type, json), type.element(), json.length);
+            takeMemory((long) CHANGE_BYTES + json.length);
         }
     }
 
@@ -265,7 +302,7 @@ public final class PendingTransaction extends StateView implements Transaction {
             state.definition().requireOwnShard(command);
             cancelFailed(timer);
             put(
-                    Definition.TIMERS,
+                    OwnTables.TIMERS,
                     timer,
                     Json.text(Json.tagged(
                             handler.name(), encodeReadable(handler.signature().request(), command))),
@@ -276,11 +313,11 @@ public final class PendingTransaction extends StateView implements Transaction {
     @Override
     public boolean cancel(String timer) {
         cancelFailed(timer);
-        return remove(Definition.TIMERS, timer);
+        return remove(OwnTables.TIMERS, timer);
     }
 
     private void cancelFailed(String timer) {
-        if (data(state.definition().table(Definition.FAILED)).size() > 0) {
+        if (data(state.definition().table(OwnTables.FAILED)).size() > 0) {
             Timers.cancelFailed(timer, this);
         }
     }
@@ -315,6 +352,25 @@ public final class PendingTransaction extends StateView implements Transaction {
         state.touch();
         effectBytes += byteCount;
         effects.add(effect);
+    }
+
+    /** Throws if the memory budget does not hold so much more. */
+    void takeMemory(long bytes) {
+        heapBytes += bytes;
+        if (capacity != null) {
+            capacity.hold(this, heapBytes);
+        }
+    }
+
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    /** Writes a row of plain bytes to one of the framework's tables. */
+    void putOwn(Table<?, ?> table, StoredRow row) {
+        TableDefinition types = state.definition().table(table);
+        effects.add(new Write(types, row.key(), row.key(), row));
+        touched.put(types.name(), data(types).with(row));
     }
 
     /** Ends the handler's access, and returns what it has done. */

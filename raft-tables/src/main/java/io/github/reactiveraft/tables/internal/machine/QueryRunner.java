@@ -3,7 +3,6 @@ package io.github.reactiveraft.tables.internal.machine;
 import io.github.reactiveraft.tables.Range;
 import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Row;
-import io.github.reactiveraft.tables.Table;
 import io.github.reactiveraft.tables.Transaction;
 import io.github.reactiveraft.tables.View;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
@@ -18,7 +17,7 @@ import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.Handler;
-import io.github.reactiveraft.tables.internal.schema.Schema;
+import io.github.reactiveraft.tables.internal.schema.OwnTables;
 import io.github.reactiveraft.tables.internal.schema.ShardScope;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.BrokenStoreError;
@@ -29,11 +28,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.StringJoiner;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,19 +48,14 @@ final class QueryRunner {
 
     private final ServiceState state;
     private final FailureLog failures;
-    private final Supplier<String> whyCommandsAreLogged;
+    private final ServiceStatus status;
     private final long capturedIndex;
     private final @Nullable HandlerInspector inspector;
 
-    QueryRunner(
-            ServiceState state,
-            FailureLog failures,
-            @Nullable HandlerInspector inspector,
-            Supplier<String> whyCommandsAreLogged,
-            long capturedIndex) {
+    QueryRunner(ServiceStatus status, FailureLog failures, @Nullable HandlerInspector inspector, long capturedIndex) {
+        this.status = status;
+        this.state = status.state();
         this.capturedIndex = capturedIndex;
-        this.whyCommandsAreLogged = whyCommandsAreLogged;
-        this.state = state;
         this.failures = failures;
         this.inspector = inspector;
     }
@@ -84,7 +75,7 @@ final class QueryRunner {
         try {
             Object query = signature(Json.tagOf(message)).read(message, Scope.STRICT);
             if (query instanceof BuiltIn.GetStatus) {
-                return result(status());
+                return result(status.status());
             }
             if (query instanceof BuiltIn.GetShard asked) {
                 return Outcomes.result(Json.utf8(shardOf(Json.utf8(asked.request()))));
@@ -100,7 +91,7 @@ final class QueryRunner {
             } else if (query instanceof BuiltIn.GetRows asked) {
                 return rows(asked);
             } else if (query instanceof BuiltIn.GetBacklog asked) {
-                return result(backlog(asked.consumer()));
+                return result(status.backlog(asked.consumer()));
             }
             state.definition().requireOwnShard(query);
             return run(query);
@@ -244,64 +235,9 @@ final class QueryRunner {
     private JsonMessage failed(String after) {
         Range range = after.isEmpty() ? Range.all() : Range.all().from(after + '\0');
         List<BuiltIn.Failed> page = new StateView(state, true)
-                .page(Definition.FAILED, range, FAILED_PAGE).rows().stream()
+                .page(OwnTables.FAILED, range, FAILED_PAGE).rows().stream()
                         .map(Row::value)
                         .toList();
         return Outcomes.result(Signature.of(BuiltIn.GetFailed.class).encodeResult(page, Scope.LENIENT));
-    }
-
-    private BuiltIn.Backlog backlog(String consumer) {
-        Definition.Outbox outbox = state.definition().outboxes().get(consumer);
-        if (outbox == null) {
-            throw unknown("consumer", consumer, state.definition().outboxes().keySet());
-        }
-        boolean isLeased =
-                new StateView(state, true).get(Definition.LEASES, consumer).isPresent();
-        return new BuiltIn.Backlog(outbox.event().topic(), state.position().index(), size(outbox.table()), isLeased);
-    }
-
-    private long size(Table<?, ?> table) {
-        return state.data(table.name()).size();
-    }
-
-    private BuiltIn.Status status() {
-        Definition definition = state.definition();
-        Schema schema = state.binding().schema();
-        List<String> pending = Stream.of(
-                        definition.wanted().keySet().stream()
-                                .filter(name -> !schema.has(name))
-                                .map(name -> "add " + name),
-                        schema.stored().keySet().stream()
-                                .filter(name -> !definition.wanted().containsKey(name))
-                                .map(name -> (definition.all().containsKey(name) ? "retire " : "keep unknown ") + name),
-                        Stream.of(state.log()).filter(Optional::isEmpty).map(none -> whyCommandsAreLogged.get()),
-                        state
-                                .log()
-                                .filter(log -> !log.isCompacted())
-                                .map(log -> "compact the logs of all members up to index " + log.compactUpTo())
-                                .stream(),
-                        state.migrating().names().stream().map(name -> "run migration " + name),
-                        Stream.of("retry or discard the failed rows of migrations")
-                                .filter(any -> Migrations.hasFailedRows(state)),
-                        Stream.of("end holdUpgrade").filter(held -> definition.isHeld()))
-                .flatMap(names -> names)
-                .toList();
-        return new BuiltIn.Status(
-                definition.name(),
-                schema.revision(),
-                schema.elements(),
-                pending,
-                List.copyOf(definition.queries().keySet()),
-                usersTables().collect(Collectors.toMap(TableDefinition::name, table -> size(table.table()))),
-                definition.outboxes().entrySet().stream()
-                        .collect(Collectors.toMap(
-                                Map.Entry::getKey,
-                                outbox -> size(outbox.getValue().table()))),
-                size(Definition.TIMERS),
-                state.byteCount(),
-                schema.quota(),
-                size(Definition.FAILED),
-                state.log().flatMap(ServiceState.LogState::handlersMayChangeFrom),
-                Optional.of(definition.sharding().tables().warnings()).filter(warnings -> !warnings.isEmpty()));
     }
 }

@@ -4,7 +4,7 @@ import io.github.reactiveraft.tables.internal.json.Scope;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
-import io.github.reactiveraft.tables.internal.schema.Definition;
+import io.github.reactiveraft.tables.internal.schema.OwnTables;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.KeyRange;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
@@ -31,7 +31,7 @@ final class Restores {
     static JsonMessage begin(ServiceState state, String history, long timestamp) {
         long time = Math.max(state.position().time(), timestamp);
         state.moveTo(new ServiceState.Position(history, state.position().index(), time));
-        TableDefinition leases = state.definition().table(Definition.LEASES);
+        TableDefinition leases = state.definition().table(OwnTables.LEASES);
         for (StoredRow lease : state.data(leases).select(KeyRange.ALL).stream().toList()) {
             state.install(leases.name(), state.data(leases).replace(lease, null));
         }
@@ -44,6 +44,6 @@ final class Restores {
     }
 
     static boolean mayFormerWorkersRun(Draft draft) {
-        return draft.get(Definition.LEASES, FORMER_WORKERS).isPresent();
+        return draft.get(OwnTables.LEASES, FORMER_WORKERS).isPresent();
     }
 }

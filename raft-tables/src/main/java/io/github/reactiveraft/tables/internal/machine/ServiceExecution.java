@@ -1,8 +1,11 @@
 package io.github.reactiveraft.tables.internal.machine;
 
+import io.github.reactiveraft.api.HeapBudget;
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
+import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.schema.Definition;
+import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.TableData;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -18,6 +21,12 @@ final class ServiceExecution implements LeaderExecution {
     /** The command version from which on the log holds writes, and the feature level that allows it. */
     static final int VERSION = 2;
 
+    /** Likewise for small idempotency keys, consumers that work in parallel, and the suspension after a rollback. */
+    static final int THIRD_VERSION = 3;
+
+    static final String TOO_LARGE_TEXT =
+            "The request or its answer is too large for the heap of a member: send or ask for less at once, or raise -Xmx on the members";
+
     private final Supplier<ServiceState> state;
     private final FailureLog failures;
     private final Function<ServiceState, QueryRunner> queries;
@@ -25,7 +34,9 @@ final class ServiceExecution implements LeaderExecution {
     private final HandlerWatch queryWatch;
     private final boolean holdsSwitch;
     private @Nullable HandlerInspector inspector;
-    private volatile boolean isSwitchedOn;
+    private volatile int version = 1;
+    private volatile boolean isRolledBack;
+    private volatile HeapBudget budget = HeapBudget.UNLIMITED;
     private volatile boolean isNew = true;
     private volatile long compactionIndex;
     private volatile long byteCount;
@@ -50,7 +61,9 @@ final class ServiceExecution implements LeaderExecution {
 
     /** Lets other threads see what has changed. */
     void publish(ServiceState present) {
-        byteCount = present.byteCount();
+        byteCount = present.heapBytes();
+        budget.resize(byteCount);
+        isRolledBack = present.binding().isRolledBack();
         isNew = present.binding().schema().revision() == 0;
         compactionIndex = present.log()
                 .filter(log -> !log.isCompacted())
@@ -58,8 +71,22 @@ final class ServiceExecution implements LeaderExecution {
                 .orElse(0L);
     }
 
+    /** A request or an answer is copied about as often as a transaction. */
+    boolean isTooLarge(int messageBytes) {
+        return messageBytes > TableDefinition.MAX_VALUE_BYTES && messageBytes > budget.transactionLimit();
+    }
+
     boolean isSwitchedOn() {
-        return isSwitchedOn;
+        return version >= VERSION;
+    }
+
+    /** The command version in force. */
+    int version() {
+        return version;
+    }
+
+    HeapBudget budget() {
+        return budget;
     }
 
     @Override
@@ -69,7 +96,23 @@ final class ServiceExecution implements LeaderExecution {
 
     @Override
     public void switchedOn() {
-        isSwitchedOn = true;
+        switchedOn(VERSION);
+    }
+
+    @Override
+    public void switchedOn(int inForce) {
+        version = inForce;
+    }
+
+    @Override
+    public void drawOn(HeapBudget heap) {
+        budget = heap;
+        heap.resize(byteCount);
+    }
+
+    @Override
+    public boolean isRolledBack() {
+        return isRolledBack && version >= THIRD_VERSION;
     }
 
     @Override
@@ -115,24 +158,32 @@ final class ServiceExecution implements LeaderExecution {
     private final class DraftBatch implements Batch {
 
         private final ServiceState drafted;
+        private final Capacity capacity;
+        private final int inForce = version;
         private final HandlerWatch.OfBatch runs = commandWatch.new OfBatch();
         private final HandlerWatch.OfBatch reads = queryWatch.new OfBatch();
 
         DraftBatch(ServiceState drafted) {
             this.drafted = drafted;
+            this.capacity = new Capacity(drafted, budget, heapLimit);
         }
 
         @Override
         public ByteBuffer execute(ByteBuffer command, Context context) {
 
-            Draft draft = new Draft(drafted, context, heapLimit);
+            Draft draft = new Draft(drafted, context, capacity, inForce);
             HandlerRunner handlers = new HandlerRunner(draft, runs, failures, inspector);
             return draft.finish(new CommandRunner(draft, handlers, failures).execute(bytesOf(command)));
         }
 
         @Override
         public ByteBuffer query(ByteBuffer query) {
-            return ByteBuffer.wrap(JsonMessage.bytesOf(queries.apply(drafted).answer(bytesOf(query), reads)));
+            JsonMessage answer = isTooLarge(query.remaining())
+                    ? null
+                    : queries.apply(drafted).answer(bytesOf(query), reads);
+            return ByteBuffer.wrap(
+                    (answer == null || isTooLarge(answer.length()) ? Outcomes.rejected(TOO_LARGE_TEXT) : answer)
+                            .bytes());
         }
 
         private static byte[] bytesOf(ByteBuffer message) {
@@ -154,6 +205,7 @@ final class ServiceExecution implements LeaderExecution {
 
         @Override
         public void close() {
+            capacity.close();
             runs.close();
             reads.close();
         }

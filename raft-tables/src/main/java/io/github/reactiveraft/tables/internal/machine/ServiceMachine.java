@@ -12,13 +12,12 @@ import io.github.reactiveraft.tables.Transaction;
 import io.github.reactiveraft.tables.internal.json.RecordType;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
+import io.github.reactiveraft.tables.internal.protocol.KeyedCommand;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.protocol.Signature;
 import io.github.reactiveraft.tables.internal.schema.Binding;
 import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.Schema;
-import io.github.reactiveraft.tables.internal.schema.TableDefinition;
-import io.github.reactiveraft.tables.internal.store.HeapTable;
 import io.github.reactiveraft.tables.internal.store.SortedRows;
 import io.github.reactiveraft.tables.internal.store.StoredState;
 import java.nio.ByteBuffer;
@@ -63,6 +62,7 @@ public final class ServiceMachine
     /** What {@link #validate} checks against; null while the service takes no commands. */
     private volatile @Nullable Binding accepting;
 
+    private volatile boolean lacksMemory;
     private volatile boolean logsWrites;
 
     /** Whether the node has seen {@link #leaderExecution}. */
@@ -123,12 +123,19 @@ public final class ServiceMachine
     public void validate(ServiceMessage message) {
         Binding binding = accepting;
         if (binding == null) {
-            throw new RaftException.Unavailable(Outcomes.BUSY_TEXT);
+            throw new RaftException.Unavailable(lacksMemory ? Migrations.NO_MEMORY_TEXT : Outcomes.BUSY_TEXT);
         }
         if (logsWrites && !execution.isSwitchedOn()) {
             throw new RaftException.Rejected(HIDDEN_BY_WRAPPER, null);
         }
-        new CommandCheck(binding, execution.isSwitchedOn()).validate(JsonMessage.bytesOf(message));
+        byte[] json = JsonMessage.bytesOf(message);
+        if (execution.isTooLarge(json.length)) {
+            // A rejection would say that the command has never run, but one with a key may have.
+            throw KeyedCommand.hasKey(json)
+                    ? new RaftException.Unavailable(ServiceExecution.TOO_LARGE_TEXT)
+                    : new RaftException.Rejected(ServiceExecution.TOO_LARGE_TEXT, null);
+        }
+        new CommandCheck(binding, execution.isSwitchedOn()).validate(json);
     }
 
     @Override
@@ -185,12 +192,12 @@ public final class ServiceMachine
 
     @Override
     public int commandVersion() {
-        return ServiceExecution.VERSION;
+        return ServiceExecution.THIRD_VERSION;
     }
 
     @Override
     public int commandVersionAt(int featureLevel) {
-        return featureLevel >= ServiceExecution.VERSION ? ServiceExecution.VERSION : 1;
+        return Math.max(1, Math.min(featureLevel, commandVersion()));
     }
 
     @Override
@@ -212,6 +219,7 @@ public final class ServiceMachine
             }
         }
         logsWrites = state.log().isPresent();
+        lacksMemory = Migrations.waitsForMemory(state);
         execution.publish(state);
         accepting = schema.revision() == 0 || (logsWrites ? state.isMigratingAll() : state.isMigrating())
                 ? null
@@ -225,14 +233,6 @@ public final class ServiceMachine
                 definition.logName(),
                 state.position().index(),
                 schema.revision());
-        long heap = Runtime.getRuntime().maxMemory();
-        if (schema.quota() > heap / 2 && state.data(Definition.TIMERS.name()) instanceof HeapTable) {
-            LOG.warn(
-                    "service={} has a quota of {} MiB, but the heap is only {} MiB: raise -Xmx to three times the quota, lower the quota, or set store=rocksdb",
-                    definition.logName(),
-                    schema.quota() >> 20,
-                    heap >> 20);
-        }
     }
 
     @Override
@@ -245,7 +245,11 @@ public final class ServiceMachine
     }
 
     private QueryRunner queriesOn(ServiceState from) {
-        return new QueryRunner(from, failures, inspector, this::whyCommandsAreLogged, capturedIndex);
+        return new QueryRunner(
+                new ServiceStatus(from, execution.version(), this::whyCommandsAreLogged),
+                failures,
+                inspector,
+                capturedIndex);
     }
 
     private String whyCommandsAreLogged() {
@@ -275,21 +279,29 @@ public final class ServiceMachine
             return Optional.of(new Wakeup<>(heldUntil.get().plusMillis(TICK_MILLIS), TICK));
         }
         if (state.isMigrating() || execution.isSwitchedOn() != logsWrites) {
-            // A migration whose handler is disabled gets nowhere, and must not fill the log.
-            long pause = execution.restartReason().isPresent() ? 1_000 : 0;
+            // A migration without memory, or whose handler is disabled, gets nowhere, and must not fill the log.
+            long pause = execution.restartReason().isPresent() || Migrations.waitsForMemory(state) ? 1_000 : 0;
             return Optional.of(
                     new Wakeup<>(Instant.ofEpochMilli(state.position().time() + pause), TICK));
         }
-        TableDefinition first = state.firstToExpire(SortedRows.NEVER - 1);
+        String first = state.firstToExpire(SortedRows.NEVER - 1);
         if (first == null) {
             return NOTHING_DUE;
         }
-        long due = Math.max(state.data(first).nextExpiry(), state.position().time());
+        long due = Math.max(state.nextExpiry(first), state.position().time());
         return Optional.of(new Wakeup<>(Instant.ofEpochMilli((due / TICK_MILLIS + 1) * TICK_MILLIS), TICK));
     }
 
     @Override
     public Optional<ServiceMessage> upgradeCommand() {
+        // The limits come first, so that they apply even if the members agree on nothing else.
+        Optional<BuiltIn.SetLimits> limits = state.binding().limits();
+        if (limits.isPresent() && logsWrites && !execution.isNew()) {
+            return limits.map(Signature::message);
+        }
+        if (execution.isRolledBack()) {
+            return state.binding().suspension().map(Signature::message);
+        }
         if (execution.compactionIndex() > 0) {
             return Optional.of(
                     Signature.message(new BuiltIn.Compacted(execution.compactionIndex(), state.replayedDigest())));
@@ -321,7 +333,10 @@ public final class ServiceMachine
     public Mono<Void> restore(Flux<ByteBuffer> chunks) {
         // The old state goes first, because the heap may not hold two. A failed restore stops the node.
         return chunks.doFirst(() -> become(empty()))
-                .reduceWith(() -> new SnapshotReader(definition, TablePlace.HEAP), SnapshotReader::read)
+                .reduceWith(() -> new SnapshotReader(definition, TablePlace.HEAP), (reader, chunk) -> {
+                    execution.budget().restored(reader.heapBytes());
+                    return reader.read(chunk);
+                })
                 .doOnNext(reader -> become(reader.finish()))
                 .then();
     }

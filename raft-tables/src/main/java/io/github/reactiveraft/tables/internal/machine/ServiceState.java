@@ -6,8 +6,10 @@ import io.github.reactiveraft.tables.internal.protocol.Changes;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.schema.Binding;
 import io.github.reactiveraft.tables.internal.schema.Definition;
+import io.github.reactiveraft.tables.internal.schema.OwnTables;
 import io.github.reactiveraft.tables.internal.schema.Schema;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
+import io.github.reactiveraft.tables.internal.store.SortedRows;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
 import io.github.reactiveraft.tables.internal.store.TableData;
 import java.util.HashMap;
@@ -15,10 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +37,10 @@ public final class ServiceState {
      * members differ here, after a leader has computed them from a wrong state.
      */
     private long replayedDigest;
+
+    // The sums over all tables.
+    private long byteCount;
+    private long heapBytes;
 
     private volatile boolean isTouched;
 
@@ -103,22 +107,18 @@ public final class ServiceState {
         log = other.log;
         replayedDigest = other.replayedDigest;
         topics.putAll(other.topics);
+        byteCount = other.byteCount;
+        heapBytes = other.heapBytes;
         other.tables.forEach((name, data) -> tables.put(name, copy.apply(data)));
     }
 
     /** Also those of other releases, whose rows are kept as they are. */
     private void openTables(Definition before) {
-        Set<String> names = new TreeSet<>();
-        definition().tables().forEach(table -> names.add(table.name()));
-        binding.schema()
-                .stored()
-                .keySet()
-                .forEach(element -> Schema.tableOf(element).ifPresent(names::add));
-        for (String name : names) {
+        for (String name : binding.tableNames()) {
             TableDefinition table = definition().table(name);
             TableData present = tables.get(name);
             if (present == null || !TablePlace.indexesOf(table).equals(TablePlace.indexesOf(before.table(name)))) {
-                tables.put(name, place.open(name, table, present));
+                put(name, place.open(name, table, present));
             }
         }
     }
@@ -224,7 +224,13 @@ public final class ServiceState {
     }
 
     public void install(String table, TableData data) {
-        tables.put(table, isDraft ? data : data.committed());
+        put(table, isDraft ? data : data.committed());
+    }
+
+    private void put(String table, TableData data) {
+        TableData old = tables.put(table, data);
+        byteCount += data.byteCount() - (old == null ? 0 : old.byteCount());
+        heapBytes += data.heapBytes() - (old == null ? 0 : old.heapBytes());
     }
 
     Topic topic(String name) {
@@ -271,42 +277,56 @@ public final class ServiceState {
         return true;
     }
 
-    /** The events that wait for a retired consumer go with it. */
+    /** The events that wait for a retired consumer go with it, and so does what an operator has dropped. */
     void bind(Schema next) {
         Binding before = binding;
         binding = new Binding(before.definition(), next);
         openTables(before.definition());
+        before.schema().stored().keySet().stream()
+                .filter(element -> !next.isStored(element))
+                .forEach(element -> Schema.tableOf(element).ifPresent(table -> clear(element, table)));
+    }
+
+    private void clear(String element, String table) {
+        if (element.startsWith("table ") && data(table).size() > 0) {
+            // The followers of the table notice the gap in its changes, and begin anew.
+            countChange(Changes.tableTopic(table));
+        }
         if (!isDraft) {
-            before.schema().elements().keySet().stream()
-                    .filter(element -> !next.has(element))
-                    .flatMap(element -> Schema.tableOf(element).stream())
-                    .forEach(table -> install(table, data(table).cleared()));
+            install(table, data(table).cleared());
         }
     }
 
     long byteCount() {
-        long sum = 0;
-        for (TableData data : tables.values()) {
-            sum += data.byteCount();
-        }
-        return sum;
+        return byteCount;
     }
 
-    /**
-     * The table whose row expires first, among equals the first by name; null if no row expires by then. The rows of an
-     * unknown table stay until a release leads that can tell its followers their keys.
-     */
-    public @Nullable TableDefinition firstToExpire(long upTo) {
-        TableDefinition first = null;
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    /** The table whose row expires first, among equals the first by name; null if no row expires by then. */
+    public @Nullable String firstToExpire(long upTo) {
+        String first = null;
         long earliest = upTo + 1;
-        for (TableDefinition table : definition().tables()) {
-            long expiry = data(table).nextExpiry();
+        for (String table : binding.tableNames()) {
+            long expiry = nextExpiry(table);
             if (expiry < earliest) {
                 first = table;
                 earliest = expiry;
             }
         }
         return first;
+    }
+
+    long nextExpiry(String table) {
+        long stored = data(table).nextExpiry();
+        if (stored == SortedRows.NEVER
+                || (isMigrating() && table.equals(OwnTables.TIMERS.name()) && isMigratingAll())
+                || (table.equals(OwnTables.WRITTEN.name()) && WrittenRows.isKept(this))) {
+            return SortedRows.NEVER;
+        }
+        return table.equals(OwnTables.KEYS.name()) ? stored + binding.keyRetentionMillis() : stored;
     }
 
     /** Empty tables add nothing, so a release may have more of them. */

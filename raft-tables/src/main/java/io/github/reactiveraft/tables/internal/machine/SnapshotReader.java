@@ -93,6 +93,10 @@ final class SnapshotReader {
         return bytes;
     }
 
+    long heapBytes() {
+        return state == null ? 0 : state.heapBytes();
+    }
+
     /** After the last chunk. */
     ServiceState finish() {
         require(hasEnded && number.position() == 0);

@@ -34,8 +34,8 @@ public class StateView implements View {
     static final int PAGE_BYTES = 1 << 20;
 
     final ServiceState state;
-    private final boolean seesMigrations;
-    private volatile boolean isHeldUp;
+    final boolean seesMigrations;
+    private volatile @Nullable Obstacle obstacle;
 
     /** Set before the handler runs. */
     ShardScope shard = ShardScope.ANY;
@@ -55,15 +55,28 @@ public class StateView implements View {
         this.seesMigrations = seesMigrations;
     }
 
-    /** Whether the handler has met a migration, so that nothing of its run counts, even if it has caught that. */
+    /** What the handler has met first, so that nothing of its run counts, even if it has caught that. */
+    final @Nullable Obstacle obstacle() {
+        return obstacle;
+    }
+
     final boolean isHeldUp() {
-        return isHeldUp;
+        return obstacle != null;
+    }
+
+    /** Returns what to throw at the handler. */
+    final RuntimeException meet(Obstacle.Kind kind, RuntimeException cause) {
+        if (obstacle == null) {
+            obstacle = new Obstacle(kind, cause);
+        }
+        return cause;
     }
 
     private void requireNoMigration(boolean isMigrating) {
         if (isMigrating && !seesMigrations) {
-            isHeldUp = true;
-            throw new IllegalStateException("A migration is not over. The handler will run again afterwards");
+            throw meet(
+                    Obstacle.Kind.MIGRATION,
+                    new IllegalStateException("A migration is not over. The handler will run again afterwards"));
         }
     }
 

@@ -8,12 +8,13 @@ import io.github.reactiveraft.tables.internal.json.KeyType;
 import io.github.reactiveraft.tables.internal.json.TypeMapper;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
-import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.Handler;
-import io.github.reactiveraft.tables.internal.schema.TableDefinition;
+import io.github.reactiveraft.tables.internal.schema.OwnTables;
+import io.github.reactiveraft.tables.internal.store.KeyRange;
 import io.github.reactiveraft.tables.internal.store.SortedRows;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,8 @@ final class Timers {
 
     /** The longest pause of a timer that waits for another release. */
     private static final long LONGEST_PAUSE_MILLIS = 600_000;
+
+    private static final long CANCELLED_BYTES = 1 << 20;
 
     private static final String WAITING = "@waiting";
 
@@ -43,16 +46,22 @@ final class Timers {
     /** One portion, in the order of their times. */
     void runDue() {
         for (int count = 0; draft.hasRoom(count); count++) {
-            TableDefinition table = state.firstToExpire(draft.time());
+            String table = state.firstToExpire(draft.time());
             if (table == null) {
                 return;
             }
             StoredRow row = state.data(table).byExpiry().iterator().next();
             draft.expire(table, row);
-            if (table.table().equals(Definition.TIMERS)) {
-                fire((String) NAMES.decode(row.key()), (String) table.values().decode(row.value()));
+            if (table.equals(OwnTables.TIMERS.name())) {
+                draft.capacity.inPlaceOf(row, () -> fire((String) NAMES.decode(row.key()), commandOf(row)));
+            } else if (table.equals(OwnTables.KEYS.name())) {
+                new KeptKeys(draft).expired(row.key());
             }
         }
+    }
+
+    private static String commandOf(StoredRow timer) {
+        return (String) NAMES.json().decode(timer.value());
     }
 
     /** The entry that removes a timer also has its effects, sets it again, or lists it as failed. */
@@ -62,14 +71,14 @@ final class Timers {
             return;
         }
         HandlerRunner.Ended ended = run(command);
-        if (ended == null) {
+        if (ended == null || ended.kind() == HandlerRunner.Kind.MISMATCH) {
             awaitRelease(timer, command);
             return;
         }
-        draft.remove(Definition.FAILED, FailedWork.TIMER + timer + WAITING);
+        draft.remove(OwnTables.FAILED, FailedWork.TIMER + timer + WAITING);
         handlers.log("timer with the command " + name, ended);
         if (ended.mustWait()) {
-            draft.put(Definition.TIMERS, timer, command, draft.time() + PAUSE_MILLIS);
+            draft.put(OwnTables.TIMERS, timer, command, draft.time() + PAUSE_MILLIS);
         } else if (ended.kind() != HandlerRunner.Kind.DONE) {
             // The name is free again, and its next timer may fail too.
             list(
@@ -118,30 +127,37 @@ final class Timers {
     /** It stays a timer, so that a handler can still cancel it. It is listed until just after its next attempt. */
     private void awaitRelease(String timer, String command) {
         String id = FailedWork.TIMER + timer + WAITING;
-        StoredRow listed = state.data(Definition.FAILED.name()).get(NAMES.encode(id));
+        StoredRow listed = state.data(OwnTables.FAILED.name()).get(NAMES.encode(id));
         long since = listed == null
                 ? draft.time()
                 : ((BuiltIn.Failed) TypeMapper.of(BuiltIn.Failed.class).decode(listed.value())).time();
         long due = draft.time() + Math.min(LONGEST_PAUSE_MILLIS, Math.max(PAUSE_MILLIS, (draft.time() - since) / 2));
-        draft.put(Definition.TIMERS, timer, command, due);
-        list(id, timer, command, since, "It waits for a leader whose release knows its command", due + PAUSE_MILLIS);
+        draft.put(OwnTables.TIMERS, timer, command, due);
+        // The list has a copy of the command, so it may have no room.
+        if (listed == null && !draft.capacity.hasHeapRoom()) {
+            return;
+        }
+        list(
+                id,
+                timer,
+                command,
+                since,
+                "It waits until the members run a release that knows its command and its data",
+                due + PAUSE_MILLIS);
     }
 
     private void list(String id, String timer, String command, long since, String cause, long expiresAt) {
         draft.put(
-                Definition.FAILED,
-                id,
-                new BuiltIn.Failed(id, since, cause, command, NAMES.encode(timer), 0),
-                expiresAt);
+                OwnTables.FAILED, id, new BuiltIn.Failed(id, since, cause, command, NAMES.encode(timer), 0), expiresAt);
     }
 
     /** Its failure stays listed, but a retry would run what a handler has cancelled or replaced. */
     static void cancelFailed(String timer, Transaction tx) {
-        tx.values(Definition.FAILED, Range.all().startingWith(FailedWork.TIMER + timer + "@"))
+        tx.values(OwnTables.FAILED, Range.all().startingWith(FailedWork.TIMER + timer + "@"))
                 .filter(failed -> !failed.id().endsWith(WAITING) && Arrays.equals(failed.key(), NAMES.encode(timer)))
                 .toList()
                 .forEach(failed -> tx.put(
-                        Definition.FAILED,
+                        OwnTables.FAILED,
                         failed.id(),
                         new BuiltIn.Failed(
                                 failed.id(),
@@ -152,6 +168,35 @@ final class Timers {
                                 0)));
     }
 
+    /** A deploy is over, so the first timers that have waited for it need not sit out their pauses. */
+    void wakeWaiting() {
+        Iterator<BuiltIn.Failed> listed = new StateView(state, true)
+                .values(OwnTables.FAILED, Range.all().startingWith(FailedWork.TIMER))
+                .iterator();
+        for (int count = 0; draft.hasRoom(count) && listed.hasNext(); count++) {
+            BuiltIn.Failed failed = listed.next();
+            if (isWaiting(failed)) {
+                endWait(failed, true);
+            }
+        }
+    }
+
+    /** Cancels the timers with a command, or a portion of them. Returns whether none is left. */
+    boolean cancelAll(String command) {
+        long byteCount = 0;
+        for (StoredRow row : state.data(OwnTables.TIMERS.name()).select(KeyRange.ALL)) {
+            if (Json.tagOf(Json.utf8(commandOf(row))).equals(command)) {
+                if (byteCount > CANCELLED_BYTES) {
+                    return false;
+                }
+                byteCount += StoredRow.OVERHEAD_BYTES + row.key().length;
+                draft.expire(OwnTables.TIMERS.name(), row);
+                draft.remove(OwnTables.FAILED, FailedWork.TIMER + NAMES.decode(row.key()) + WAITING);
+            }
+        }
+        return true;
+    }
+
     /** Whether the failed work is a timer that is still set. */
     boolean isWaiting(BuiltIn.Failed failed) {
         return failed.id().endsWith(WAITING);
@@ -160,10 +205,10 @@ final class Timers {
     /** Makes a waiting timer due at once, or cancels it. It does nothing if a handler has replaced the timer. */
     void endWait(BuiltIn.Failed failed, boolean runs) {
         String timer = (String) NAMES.decode(failed.key());
-        if (draft.get(Definition.TIMERS, timer).equals(Optional.of(failed.work()))) {
-            draft.remove(Definition.TIMERS, timer);
+        if (draft.get(OwnTables.TIMERS, timer).equals(Optional.of(failed.work()))) {
+            draft.remove(OwnTables.TIMERS, timer);
             if (runs) {
-                draft.put(Definition.TIMERS, timer, failed.work(), draft.time() + 1);
+                draft.put(OwnTables.TIMERS, timer, failed.work(), draft.time() + 1);
             }
         }
     }

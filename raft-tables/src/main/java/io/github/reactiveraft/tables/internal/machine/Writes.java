@@ -13,6 +13,7 @@ import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
 import io.github.reactiveraft.tables.internal.store.TableData;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,10 @@ final class Writes {
     private static final byte OUTCOME = 'O';
 
     private static final byte[] NO_TOPIC = {};
+
+    // About what a record takes beside its fields, and what a small outcome takes.
+    private static final int RECORD_BYTES = 32;
+    private static final int OUTCOME_BYTES = 32;
 
     private ByteBuffer out = ByteBuffer.allocate(256);
 
@@ -66,8 +71,29 @@ final class Writes {
         }
     }
 
-    void expire(TableDefinition table, byte[] key) {
-        start(EXPIRE, table, key, table.topic() == null ? key : table.keys().toJson(key));
+    /** @param keyJson empty for a table without a topic */
+    void expire(String table, byte[] key, byte[] keyJson) {
+        put(EXPIRE, Json.utf8(table));
+        put(key);
+        put(keyJson);
+    }
+
+    /** Makes room for the effects of a transaction at once, since growing step by step would copy them many times. */
+    void expect(List<PendingTransaction.Effect> effects) {
+        int byteCount = OUTCOME_BYTES;
+        for (PendingTransaction.Effect effect : effects) {
+            if (effect instanceof PendingTransaction.Write write) {
+                StoredRow row = write.row();
+                byteCount += RECORD_BYTES
+                        + write.table().name().length()
+                        + write.keyBytes().length
+                        + write.keyJson().length
+                        + (row == null ? 0 : row.value().length);
+            } else if (effect instanceof PendingTransaction.Emission event) {
+                byteCount += RECORD_BYTES + event.type().topic().length() + event.json().length;
+            }
+        }
+        room(byteCount);
     }
 
     private void start(byte kind, TableDefinition table, byte[] key, byte[] keyJson) {
@@ -115,7 +141,7 @@ final class Writes {
 
     private ByteBuffer room(int byteCount) {
         if (out.remaining() < byteCount) {
-            out = ByteBuffer.allocate(out.capacity() + out.capacity() / 2 + byteCount)
+            out = ByteBuffer.allocate(out.position() + Math.min(1 << 20, out.capacity() / 2) + byteCount)
                     .put(out.flip());
         }
         return out;

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The commands and queries that every service has. They are in logs and on the wire, so fields can only be added. */
 @SuppressWarnings("ArrayRecordComponent") // The records are only encoded and decoded.
@@ -22,6 +23,12 @@ public final class BuiltIn {
 
     /** After so long, a {@link Hold} ends by itself. */
     public static final Duration HOLD = Duration.ofSeconds(10);
+
+    /**
+     * A worker gets no event that is so many or more after the oldest one that waits. Other services rely on this
+     * number when they forget the keys of deliveries, so it never grows.
+     */
+    public static final int DELIVERY_WINDOW = 10_000;
 
     private BuiltIn() {}
 
@@ -37,6 +44,21 @@ public final class BuiltIn {
     @StoredAs("raft-set-schema")
     public record SetSchema(long revision, Map<String, String> elements, List<String> migrations, long quota)
             implements Command<Void> {}
+
+    /** Puts the quota and the retention of keys in force, whatever the schema is. Only the leader submits it. */
+    @StoredAs("raft-set-limits")
+    public record SetLimits(long quota, long keyRetentionMillis) implements Command<Void> {}
+
+    /** Takes what no member's release declares out of force, and keeps its data. Only the leader submits it. */
+    @StoredAs("raft-suspend")
+    public record Suspend(long revision, Set<String> elements) implements Command<Void> {}
+
+    /**
+     * Deletes the rows of a table, the events of a consumer or the timers of a command, which are kept for another
+     * release. Answers false if more is left.
+     */
+    @StoredAs("raft-drop")
+    public record Drop(String element) implements Command<Boolean> {}
 
     /** Takes the lease of a durable consumer and its first events; null if it has none, or if the lease is taken. */
     @StoredAs("raft-claim")
@@ -70,13 +92,28 @@ public final class BuiltIn {
     @StoredAs("raft-compacted")
     public record Compacted(long index, long replayedDigest) implements Command<Void> {}
 
+    /**
+     * Deletes some events in any order, renews or releases the lease, and answers with further events; with null if the
+     * lease is no longer held.
+     *
+     * @param after the number of the last event that the worker has got
+     * @param limit the most events in the answer
+     */
+    @StoredAs("raft-settle")
+    public record Settle(String consumer, long lease, List<Long> done, long after, int limit, boolean release)
+            implements Command<Batch> {}
+
     /** Reports that the worker with the lease cannot process an event. */
     @StoredAs("raft-report")
     public record Report(String consumer, long lease, long number, String cause) implements Command<Void> {}
 
-    /** Runs failed work again. Answers false if there is none with this id, and is refused if it fails again. */
+    /**
+     * Runs failed work again. Answers false if there is none with this id, and is refused if it fails again.
+     *
+     * @param unsafeOverwrite whether a migration may change rows that commands have written since it failed
+     */
     @StoredAs("raft-retry")
-    public record RetryFailed(String id) implements Command<Boolean> {}
+    public record RetryFailed(String id, @Default("false") boolean unsafeOverwrite) implements Command<Boolean> {}
 
     /** Gives up failed work. Answers false if there is none with this id. */
     @StoredAs("raft-discard")
@@ -217,6 +254,12 @@ public final class BuiltIn {
      *
      * @param topic of the consumer's events
      * @param index of the latest command
+     * @param canSettle whether the cluster takes a {@link Settle}
      */
-    public record Backlog(String topic, long index, long waiting, boolean leased) {}
+    public record Backlog(
+            String topic,
+            long index,
+            long waiting,
+            boolean leased,
+            @Default("false") boolean canSettle) {}
 }

@@ -32,7 +32,7 @@ public record KeyedCommand(@Nullable String key, byte[] command) {
 
     /** Reads a command with or without a key. Throws {@link InvalidValueException}. */
     public static KeyedCommand read(byte[] message) {
-        if (!Json.tagOf(message).equals(NAME)) {
+        if (!hasKey(message)) {
             return new KeyedCommand(null, message);
         }
         Json.read(message, in -> {
@@ -48,6 +48,10 @@ public record KeyedCommand(@Nullable String key, byte[] command) {
             throw new InvalidValueException(NAME + " takes the fields 'key' and 'command', and no others");
         }
         return new KeyedCommand((String) TEXT.decode(key), command);
+    }
+
+    public static boolean hasKey(byte[] message) {
+        return Json.tagOf(message).equals(NAME);
     }
 
     public JsonMessage message() {

@@ -73,7 +73,10 @@ public final class Outcomes {
         }
         throw Json.<RuntimeException>readStart(bytes, in -> switch (Json.openTagged(in)) {
             case "refused" -> refusal(Json.openTagged(in), bytes);
-            case "rejected" -> new RaftException.Rejected(in.getString(), null);
+            case "rejected" ->
+                in.getString().endsWith(NOT_YET_TEXT)
+                        ? new RaftException.NewerVersion(in.getString())
+                        : new RaftException.Rejected(in.getString(), null);
             case "failed" -> new HandlerException(in.getString(), null);
             case "unavailable" -> new RaftException.Unavailable(in.getString());
             default -> new InvalidValueException("this is not the answer of a service");

@@ -2,11 +2,13 @@ package io.github.reactiveraft.tables.internal.schema;
 
 import io.github.reactiveraft.tables.internal.json.Elements;
 import io.github.reactiveraft.tables.internal.json.Scope;
+import io.github.reactiveraft.tables.internal.json.StoredKeys;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -15,6 +17,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One release under the cluster's schema. The release may be ahead of the schema in force, during an upgrade, or behind
@@ -30,6 +33,11 @@ public final class Binding {
     private final Scope known;
     private final Map<String, String> additions = new TreeMap<>();
     private final boolean hasUnknown;
+
+    /** What a later release has put in force, and this one lacks. */
+    private final Set<String> rolledBack;
+
+    private final List<String> tableNames;
 
     /** The next schema, by what it retires. That depends on which retired tables are empty. On the loop only. */
     private final Map<Set<String>, Optional<BuiltIn.SetSchema>> next = new HashMap<>();
@@ -51,7 +59,9 @@ public final class Binding {
         // Earlier releases cannot read a row without a field that they require, so that waits for the switch.
         this.storing = new Scope(
                 hidden.stream()
-                        .filter(name -> dropped.contains(name) || makesOptional(name))
+                        .filter(name -> dropped.contains(name)
+                                || makesOptional(name)
+                                || (name.startsWith("unique ") && schema.isSuspended(name)))
                         .collect(Collectors.toUnmodifiableSet()),
                 true);
         additions.putAll(definition.describe(dropped));
@@ -62,6 +72,14 @@ public final class Binding {
                         .collect(Collectors.toUnmodifiableSet()),
                 true);
         this.hasUnknown = !definition.all().keySet().containsAll(schema.stored().keySet());
+        this.rolledBack = new TreeSet<>(schema.elements().keySet());
+        rolledBack.removeAll(definition.all().keySet());
+        this.tableNames = Stream.concat(
+                        this.definition.tables().stream().map(TableDefinition::name),
+                        schema.stored().keySet().stream().flatMap(element -> Schema.tableOf(element).stream()))
+                .distinct()
+                .sorted()
+                .toList();
         List<String> conflicts = conflicts();
         if (!conflicts.isEmpty()) {
             throw new IllegalStateException(
@@ -155,8 +173,49 @@ public final class Binding {
 
     /** Whether the schema in force is that of a later release. */
     public boolean isRolledBack() {
-        return hasUnknown
-                && !definition.all().keySet().containsAll(schema.elements().keySet());
+        return !rolledBack.isEmpty();
+    }
+
+    /** What completes a rollback, once all members ask for the same. */
+    public Optional<BuiltIn.Suspend> suspension() {
+        return isRolledBack() ? Optional.of(new BuiltIn.Suspend(schema.revision() + 1, rolledBack)) : Optional.empty();
+    }
+
+    /** Whether an element is only kept for another release: it is not in force, and this release lacks it. */
+    public boolean isLeftOver(String element) {
+        return schema.isStored(element)
+                && !schema.has(element)
+                && !definition.all().containsKey(element);
+    }
+
+    /** This release's quota and retention, if they are not in force. */
+    public Optional<BuiltIn.SetLimits> limits() {
+        long retention = definition.keyRetentionMillis();
+        return definition.quota() == schema.quota()
+                        && schema.keyRetentionMillis().orElse(retention) == retention
+                ? Optional.empty()
+                : Optional.of(new BuiltIn.SetLimits(definition.quota(), retention));
+    }
+
+    /** A longer retention applies at once, and a shorter one when all members have it. */
+    public long keyRetentionMillis() {
+        return Math.max(
+                definition.keyRetentionMillis(), schema.keyRetentionMillis().orElse(0L));
+    }
+
+    /** In their order, with those of other releases. */
+    public List<String> tableNames() {
+        return tableNames;
+    }
+
+    /** The JSON of a stored key for the followers of any release's table; empty if nobody can follow the table. */
+    public byte[] keyJson(String table, byte[] key) {
+        TableDefinition own = definition.table(table);
+        if (own != null) {
+            return own.topic() == null ? new byte[0] : own.keys().toJson(key);
+        }
+        Map<String, String> described = schema.stored();
+        return StoredKeys.toJson(Objects.requireNonNull(described.get("table " + table)), described, key);
     }
 
     /** For reading new commands: what is in force. */
@@ -181,7 +240,7 @@ public final class Binding {
      * @param hasFailedRows whether a migration has left rows, whose retry may need what is to be retired
      */
     public Optional<BuiltIn.SetSchema> next(Predicate<TableDefinition> hasRows, BooleanSupplier hasFailedRows) {
-        // Only retire() takes elements out, so a release that was rolled back leaves the schema as it is.
+        // Only retire() takes elements out, so a release that was rolled back has to suspend the others first.
         if (isRolledBack()) {
             return Optional.empty();
         }

@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
 public final class Declarations {
 
     private static final long DEFAULT_QUOTA = 256L << 20;
+    private static final Duration FOR_EVER = Duration.ofDays(365_000);
 
     final String name;
     final Map<String, TableDefinition> tables = new TreeMap<>();
@@ -47,7 +48,7 @@ public final class Declarations {
     long quota = DEFAULT_QUOTA;
     Duration handlerTimeout = Duration.ofMinutes(1);
     Duration idleTimeout = Duration.ofSeconds(5);
-    Duration keyRetention = Duration.ofDays(1);
+    long keyRetentionMillis = Duration.ofDays(1).toMillis();
     boolean isHeld;
     Sharding sharding = new Sharding();
 
@@ -55,11 +56,7 @@ public final class Declarations {
 
     public Declarations(String name) {
         this.name = Names.checked(name);
-        own(Definition.TIMERS, Schema.SERVICE);
-        own(Definition.LEASES, Schema.SERVICE);
-        own(Definition.FAILED, Schema.SERVICE);
-        own(Definition.OUTCOMES, Schema.SERVICE);
-        own(Definition.DELIVERED, Schema.SERVICE);
+        OwnTables.ALL.forEach(table -> own(table, Schema.SERVICE));
     }
 
     private void own(Table<?, ?> table, String element) {
@@ -181,7 +178,10 @@ public final class Declarations {
     }
 
     public void keyRetention(Duration retention) {
-        keyRetention = positive(retention, "retention of idempotency keys");
+        keyRetentionMillis =
+                positive(retention, "retention of idempotency keys").compareTo(FOR_EVER) > 0
+                        ? FOR_EVER.toMillis()
+                        : retention.plusNanos(999_999).toMillis();
     }
 
     private static Duration positive(Duration duration, String what) {
@@ -233,7 +233,7 @@ public final class Declarations {
         copy.quota = quota;
         copy.handlerTimeout = handlerTimeout;
         copy.idleTimeout = idleTimeout;
-        copy.keyRetention = keyRetention;
+        copy.keyRetentionMillis = keyRetentionMillis;
         copy.isHeld = isHeld;
         copy.sharding = sharding.build(copy);
         return new Definition(copy, Definition.ALL_SHARDS, name);

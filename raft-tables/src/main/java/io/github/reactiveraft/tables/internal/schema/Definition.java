@@ -26,24 +26,6 @@ import org.jspecify.annotations.Nullable;
 /** What one release of a service declares. It is immutable. */
 public final class Definition {
 
-    /** The timers by name. A value is the JSON of a command, and its expiry is when that is due. */
-    public static final Table<String, String> TIMERS = Table.of("raft-timers", String.class, String.class);
-
-    /** For each durable consumer that somebody works for, the index of the command that took it. */
-    public static final Table<String, Long> LEASES = Table.of("raft-leases", String.class, Long.class);
-
-    /** Work that has failed, by its id. */
-    public static final Table<String, BuiltIn.Failed> FAILED =
-            Table.of("raft-failed", String.class, BuiltIn.Failed.class);
-
-    /** The outcomes of commands by their idempotency keys. */
-    public static final Table<String, BuiltIn.KeptOutcome> OUTCOMES =
-            Table.of("raft-outcomes", String.class, BuiltIn.KeptOutcome.class);
-
-    /** The outcomes for the ids of events that may still be delivered again. They do not expire. */
-    public static final Table<BuiltIn.DeliveryKey, BuiltIn.KeptOutcome> DELIVERED =
-            Table.of("raft-delivered", BuiltIn.DeliveryKey.class, BuiltIn.KeptOutcome.class);
-
     /** In place of a shard's number, for a group that takes all keys. */
     static final int ALL_SHARDS = -1;
 
@@ -119,7 +101,8 @@ public final class Definition {
 
     /**
      * This release with the unique indexes and the consumers of later ones, which its handlers must serve too. An index
-     * counts only once it is in force, because all members of the former release would build it at the same moment.
+     * counts only once it is in force, because all members of the former release would build it at the same moment. For
+     * the same reason, one that is suspended stays as a plain index until the next start.
      */
     Definition honouring(Schema schema) {
         Map<String, TableDefinition> moreTables = new TreeMap<>(declared.tables);
@@ -128,10 +111,10 @@ public final class Definition {
             String name = element.substring(element.indexOf(' ') + 1);
             if (all.containsKey(element)) {
                 return;
-            } else if (element.startsWith("unique ") && schema.has(element)) {
+            } else if (element.startsWith("unique ") && (schema.has(element) || hasIndex(name))) {
                 moreTables.computeIfPresent(
                         name.substring(0, name.indexOf('(')),
-                        (any, table) -> table.withUnique(name, schema.elements()));
+                        (any, table) -> table.withIndex(name, schema.has(element), schema.stored()));
             } else if (element.startsWith("consumer ")) {
                 events().values().stream()
                         .filter(event -> event.type().name().equals(description))
@@ -143,6 +126,12 @@ public final class Definition {
                 .forEach(outbox -> moreTables.computeIfAbsent(
                         outbox.table().name(), absent -> TableDefinition.of(outbox.table(), outbox.element(), null)));
         return new Definition(this, moreTables, moreOutboxes);
+    }
+
+    private boolean hasIndex(String name) {
+        return tables().stream()
+                .flatMap(table -> table.indexes().stream())
+                .anyMatch(index -> index.name().equals(name));
     }
 
     /** Whether an element is declared by itself, such as {@code table seats}, and not as a type or a part of one. */
@@ -305,8 +294,8 @@ public final class Definition {
         return declared.idleTimeout;
     }
 
-    public Duration keyRetention() {
-        return declared.keyRetention;
+    public long keyRetentionMillis() {
+        return declared.keyRetentionMillis;
     }
 
     public boolean isHeld() {

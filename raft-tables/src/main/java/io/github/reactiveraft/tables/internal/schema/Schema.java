@@ -16,6 +16,7 @@ import java.util.TreeSet;
  * @param retired the names of former elements, which must not be used again: old rows may still have such a field
  * @param additions the elements that are not in force yet, but that a leader may have stored
  * @param revocable the elements that have come into force since the last migration or retirement
+ * @param keyRetentionMillis empty below command version 3
  */
 public record Schema(
         long revision,
@@ -23,10 +24,12 @@ public record Schema(
         Set<String> retired,
         long quota,
         Optional<Map<String, String>> additions,
-        Optional<Set<String>> revocable) {
+        Optional<Set<String>> revocable,
+        Optional<Long> keyRetentionMillis) {
 
     /** Of a new cluster. */
-    public static final Schema NONE = new Schema(0, Map.of(), Set.of(), 0, Optional.empty(), Optional.empty());
+    public static final Schema NONE =
+            new Schema(0, Map.of(), Set.of(), 0, Optional.empty(), Optional.empty(), Optional.empty());
 
     /** The element that every schema has. Its description is the name of the service. */
     public static final String SERVICE = "service";
@@ -70,7 +73,7 @@ public record Schema(
     public Schema withAdditions(Map<String, String> more) {
         Map<String, String> all = new TreeMap<>(additions.orElse(Map.of()));
         all.putAll(more);
-        return new Schema(revision, elements, retired, quota, Optional.of(all), revocable);
+        return new Schema(revision, elements, retired, quota, Optional.of(all), revocable, keyRetentionMillis);
     }
 
     /** This schema, if it has only added to the one before it, so that releases without these additions still work. */
@@ -78,7 +81,35 @@ public record Schema(
         Set<String> names = new TreeSet<>(elements.keySet());
         names.removeAll(before.elements.keySet());
         names.addAll(before.revocable.orElse(Set.of()));
-        return new Schema(revision, elements, retired, quota, additions, Optional.of(names));
+        return new Schema(revision, elements, retired, quota, additions, Optional.of(names), keyRetentionMillis);
+    }
+
+    public Schema withLimits(long nextQuota, Optional<Long> nextRetention) {
+        return new Schema(revision, elements, retired, nextQuota, additions, revocable, nextRetention);
+    }
+
+    /** The next schema, in which these elements are additions again, as before their switch. */
+    public Schema suspending(Set<String> names) {
+        Map<String, String> inForce = new TreeMap<>(elements);
+        Map<String, String> added = new TreeMap<>(stored());
+
+        inForce.keySet().removeAll(names);
+        added.keySet().removeAll(inForce.keySet());
+
+        return new Schema(revision + 1, inForce, retired, quota, Optional.of(added), revocable, keyRetentionMillis);
+    }
+
+    /** Whether a rollback has taken an element out of force. */
+    boolean isSuspended(String element) {
+        return !has(element) && isStored(element) && revocable.orElse(Set.of()).contains(element);
+    }
+
+    /** A table takes its unique indexes with it. */
+    public Schema withoutAddition(String name) {
+        Map<String, String> added = new TreeMap<>(additions.orElse(Map.of()));
+        added.remove(name);
+        tableOf(name).ifPresent(table -> added.keySet().removeIf(other -> other.startsWith("unique " + table + "(")));
+        return new Schema(revision, elements, retired, quota, Optional.of(added), revocable, keyRetentionMillis);
     }
 
     /** The next schema, from which there is no way back. */
@@ -94,6 +125,7 @@ public record Schema(
         Map<String, String> added = new TreeMap<>(additions.orElse(Map.of()));
         added.keySet().removeAll(next.elements().keySet());
         Optional<Map<String, String>> rest = added.isEmpty() ? Optional.empty() : Optional.of(added);
-        return new Schema(next.revision(), next.elements(), gone, next.quota(), rest, Optional.empty());
+        return new Schema(
+                next.revision(), next.elements(), gone, next.quota(), rest, Optional.empty(), keyRetentionMillis);
     }
 }

@@ -61,10 +61,10 @@ public record TableDefinition(
     }
 
     /** With an index that only the schema describes, by its name. */
-    TableDefinition withUnique(String index, Map<String, String> schema) {
+    TableDefinition withIndex(String index, boolean isUnique, Map<String, String> schema) {
         List<String> fields = List.of(
                 index.substring(index.indexOf('(') + 1, index.length() - 1).split(",", -1));
-        return with(new IndexDefinition(index, KeyParts.ofSchema(fields, keys.json(), values, schema), true));
+        return with(new IndexDefinition(index, KeyParts.ofSchema(fields, keys.json(), values, schema), isUnique));
     }
 
     private TableDefinition with(IndexDefinition added) {

@@ -211,4 +211,9 @@ public final class DiskTable implements TableData {
     public long digest() {
         return summary.digest();
     }
+
+    @Override
+    public long heapBytes() {
+        return byteCount() + (indexes().isEmpty() ? 0 : size() * StoredRow.INDEX_ENTRY_BYTES);
+    }
 }

@@ -11,13 +11,18 @@ import org.pcollections.TreePMap;
 
 /** A table on the heap, in persistent collections. */
 public record HeapTable(
-        SortedRows<byte[], StoredRow> rows, List<TreePMap<byte[], StoredRow>> indexes, long byteCount, long digest)
+        SortedRows<byte[], StoredRow> rows,
+        List<TreePMap<byte[], StoredRow>> indexes,
+        long byteCount,
+        long heapBytes,
+        long digest)
         implements TableData {
 
     public static HeapTable empty(int indexCount) {
         return new HeapTable(
                 SortedRows.empty(KeyRange.ORDER, StoredRow::key, StoredRow::expiresAt),
                 Collections.nCopies(indexCount, TreePMap.empty(KeyRange.ORDER)),
+                0,
                 0,
                 0);
     }
@@ -75,6 +80,7 @@ public record HeapTable(
                 rows.replace(old, next),
                 changed,
                 byteCount - (old == null ? 0 : old.byteCount()) + (next == null ? 0 : next.byteCount()),
+                heapBytes - (old == null ? 0 : old.heapBytes()) + (next == null ? 0 : next.heapBytes()),
                 digest - (old == null ? 0 : old.hash()) + (next == null ? 0 : next.hash()));
     }
 }

@@ -13,8 +13,36 @@ import java.util.zip.CRC32C;
 public record StoredRow(byte[] key, byte[] value, long expiresAt, byte[][] indexKeys) {
 
     /** About what a row takes on the heap beside its key and value. It decides the quota, so it never changes. */
-    private static final int OVERHEAD_BYTES = 120;
+    public static final int OVERHEAD_BYTES = 120;
 
+    static final int INDEX_ENTRY_BYTES = 70;
+    private static final int EXPIRY_ENTRY_BYTES = 40;
+
+    /** Of the G1 collector in a small heap. No array spans two regions, unless it has them to itself. */
+    private static final int REGION_BYTES = 1 << 20;
+
+    private static final boolean HAS_SMALL_REGIONS = Runtime.getRuntime().maxMemory() <= 2L << 30;
+
+    /** What it takes on the heap, with its entries in the indexes. */
+    public long heapBytes() {
+        long bytes =
+                byteCount() + padding(value.length + 16) + (expiresAt == SortedRows.NEVER ? 0 : EXPIRY_ENTRY_BYTES);
+        for (byte[] entry : indexKeys) {
+            bytes += INDEX_ENTRY_BYTES + entry.length;
+        }
+        return bytes;
+    }
+
+    private static int padding(int arrayBytes) {
+        if (arrayBytes < REGION_BYTES / 8 || !HAS_SMALL_REGIONS) {
+            return 0;
+        }
+        return arrayBytes > REGION_BYTES
+                ? Math.floorMod(-arrayBytes, REGION_BYTES)
+                : REGION_BYTES / (REGION_BYTES / arrayBytes) - arrayBytes;
+    }
+
+    /** What it counts as for the quota. */
     public long byteCount() {
         return (long) OVERHEAD_BYTES + key.length + value.length;
     }

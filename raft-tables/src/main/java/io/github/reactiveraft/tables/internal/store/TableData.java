@@ -32,6 +32,9 @@ public sealed interface TableData permits HeapTable, DiskTable {
 
     long byteCount();
 
+    /** About what the rows and their indexes take on the heap, or would take there. */
+    long heapBytes();
+
     long digest();
 
     /** See {@link SortedRows#replace}. */

@@ -1,0 +1,133 @@
+package io.github.reactiveraft.tables.internal.machine;
+
+import io.github.reactiveraft.tables.Table;
+import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.schema.Definition;
+import io.github.reactiveraft.tables.internal.schema.OwnTables;
+import io.github.reactiveraft.tables.internal.schema.Schema;
+import io.github.reactiveraft.tables.internal.schema.TableDefinition;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Describes a service for its operators and its workers.
+ *
+ * @param version the command version in force
+ */
+record ServiceStatus(ServiceState state, int version, Supplier<String> whyCommandsAreLogged) {
+
+    BuiltIn.Backlog backlog(String consumer) {
+        Definition.Outbox outbox = state.definition().outboxes().get(consumer);
+        if (outbox == null) {
+            throw QueryRunner.unknown(
+                    "consumer", consumer, state.definition().outboxes().keySet());
+        }
+        boolean isLeased =
+                new StateView(state, true).get(OwnTables.LEASES, consumer).isPresent();
+        return new BuiltIn.Backlog(
+                outbox.event().topic(),
+                state.position().index(),
+                size(outbox.table()),
+                isLeased,
+                version >= ServiceExecution.THIRD_VERSION);
+    }
+
+    private long size(Table<?, ?> table) {
+        return state.data(table.name()).size();
+    }
+
+    BuiltIn.Status status() {
+        Definition definition = state.definition();
+        Schema schema = state.binding().schema();
+        List<String> pending = Stream.of(
+                        state.binding().limits().stream()
+                                .map(limits ->
+                                        "set the quota to " + limits.quota() + " bytes and the retention of keys to "
+                                                + Duration.ofMillis(limits.keyRetentionMillis())
+                                                + ", when all members run with these"),
+                        definition.wanted().keySet().stream()
+                                .filter(name -> !schema.has(name))
+                                .map(name -> "add " + name),
+                        schema.stored().keySet().stream()
+                                .filter(name -> !definition.wanted().containsKey(name))
+                                .map(name -> (definition.all().containsKey(name) ? "retire " : "keep unknown ") + name),
+                        Stream.of(state.log()).filter(Optional::isEmpty).map(none -> whyCommandsAreLogged.get()),
+                        state
+                                .log()
+                                .filter(log -> !log.isCompacted())
+                                .map(log -> "compact the logs of all members up to index " + log.compactUpTo())
+                                .stream(),
+                        state.migrating().names().stream().map(name -> "run migration " + name),
+                        Stream.of("retry or discard the failed rows of migrations")
+                                .filter(any -> Migrations.hasFailedRows(state)),
+                        Stream.of("end holdUpgrade").filter(held -> definition.isHeld()))
+                .flatMap(names -> names)
+                .toList();
+        return new BuiltIn.Status(
+                definition.name(),
+                schema.revision(),
+                schema.elements(),
+                pending,
+                List.copyOf(definition.queries().keySet()),
+                definition.tables().stream()
+                        .filter(table -> table.topic() != null)
+                        .collect(Collectors.toMap(TableDefinition::name, table -> size(table.table()))),
+                definition.outboxes().entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey,
+                                outbox -> size(outbox.getValue().table()))),
+                size(OwnTables.TIMERS),
+                Capacity.usedBytes(state),
+                schema.quota(),
+                size(OwnTables.FAILED),
+                state.log().flatMap(ServiceState.LogState::handlersMayChangeFrom),
+                Optional.of(warnings()).filter(warnings -> !warnings.isEmpty()));
+    }
+
+    private List<String> warnings() {
+        List<String> warnings =
+                new ArrayList<>(state.definition().sharding().tables().warnings());
+        long quota = state.binding().schema().quota();
+        if (Capacity.usedBytes(state) > quota - quota / 20) {
+            warnings.add(
+                    "The quota is almost or entirely used up: remove rows, run the consumers with delivery.id() as the key of their commands, keep idempotency keys for less time, or raise it");
+        }
+        if (Migrations.waitsForMemory(state)) {
+            warnings.add(Migrations.NO_MEMORY_TEXT);
+        }
+        if (state.binding().isRolledBack()) {
+            warnings.add(
+                    "The schema of a later release is in force. Its unique indexes and features are suspended when all members run this release, at feature level "
+                            + ServiceExecution.THIRD_VERSION);
+        }
+        state.binding().schema().stored().keySet().stream()
+                .filter(state.binding()::isLeftOver)
+                .forEach(element -> leftOver(element).ifPresent(warnings::add));
+        return warnings;
+    }
+
+    private Optional<String> leftOver(String element) {
+        String drop = ". If that will never run again, delete them with: raft service --unsafe-drop '" + element + "'";
+        long count =
+                Schema.tableOf(element).map(table -> state.data(table).size()).orElse(0L);
+        String text = switch (element.substring(0, element.indexOf(' ') + 1)) {
+            case "unique ", "feature " -> " is suspended until all members run a release that declares it";
+            case "table " ->
+                count == 0 ? null : " keeps " + count + " rows for another release, outside the quota" + drop;
+            case "consumer " ->
+                " keeps " + count + " events and all further ones for another release, within the quota" + drop;
+            case "command " ->
+                size(OwnTables.TIMERS) == 0
+                        ? null
+                        : " may have timers that wait for another release, within the quota" + drop;
+            default -> null;
+        };
+        return Optional.ofNullable(text).map(element::concat);
+    }
+}
