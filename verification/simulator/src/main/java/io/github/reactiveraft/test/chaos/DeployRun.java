@@ -80,7 +80,7 @@ final class DeployRun {
         Nemesis nemesis = new Nemesis(plan, cluster, machines);
         if (beginsAtLevelOne) {
             cluster.maxFeatureLevel(1);
-            later(plan.duration().toMillis() / 5, this::allowLevelTwo);
+            later(plan.duration().toMillis() / 5, this::allowLoggedWrites);
         }
         nemesis.start();
         cluster.startAll();
@@ -107,8 +107,8 @@ final class DeployRun {
         return Optional.empty();
     }
 
-    private void allowLevelTwo() {
-        cluster.maxFeatureLevel(2);
+    private void allowLoggedWrites() {
+        cluster.maxFeatureLevel(2 + Math.floorMod(plan.seed() / 8, 2));
         for (int node = 0; node < cluster.size(); node++) {
             int restarted = node;
             later(random.nextInt(LONGEST_PAUSE_MILLIS), () -> machines.crash(restarted, false));

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 
 /**
  * Decides which kind of run a seed of the sweep stands for: in every fourth, an operator makes mistakes, and in every
- * eighth, releases of a service are deployed.
+ * eighth, releases of a service are deployed. In every sixteenth, a service gets full.
  */
 public final class SweepSeeds {
 
@@ -28,6 +28,11 @@ public final class SweepSeeds {
         return Math.floorMod(seed, DEPLOYS_EVERY) == 3;
     }
 
+    /** Whether the seed's {@link ChaosPlan} is run with a service that gets full, and gets a bad release. */
+    public static boolean hasLimits(long seed) {
+        return Math.floorMod(seed, 2 * DEPLOYS_EVERY) == 15;
+    }
+
     /** The nth seed with mistakes, counted from 0, that is not less than {@code from}. */
     public static long withMistakes(long from, int number) {
         return from + Math.floorMod(1 - from, MISTAKES_EVERY) + (long) number * MISTAKES_EVERY;
@@ -39,6 +44,9 @@ public final class SweepSeeds {
      * @param reproduction how to repeat it, for people: best the command line
      */
     public static ChaosReport run(long seed, String reproduction) {
+        if (hasLimits(seed)) {
+            return new LimitsRun(ChaosPlan.of(seed), reproduction).run();
+        }
         if (hasDeploys(seed)) {
             return new DeployRun(ChaosPlan.of(seed), reproduction).run();
         }
@@ -52,6 +60,11 @@ public final class SweepSeeds {
 
     /** Runs a seed on this thread, and hands over everything that happens, one event a line. */
     public static ChaosReport replay(long seed, String reproduction, Consumer<String> events) {
+        if (hasLimits(seed)) {
+            return new LimitsRun(ChaosPlan.of(seed), reproduction)
+                    .listen(events)
+                    .run();
+        }
         if (hasDeploys(seed)) {
             return new DeployRun(ChaosPlan.of(seed), reproduction)
                     .listen(events)

@@ -38,7 +38,7 @@ final class PlanText {
                 NumberFormats.format(
                         "Seed %d: %d members for %d s, then everything is healed and they have to come back.",
                         plan.seed(), plan.nodeCount(), plan.duration().toSeconds()),
-                SweepSeeds.hasDeploys(plan.seed())
+                SweepSeeds.hasDeploys(plan.seed()) || SweepSeeds.hasLimits(plan.seed())
                         ? "Clients: " + plan.clientCount()
                                 + " of a service, whose releases are deployed and rolled back. Its entries may be smaller than below."
                         : NumberFormats.format(

@@ -1,0 +1,141 @@
+package io.github.reactiveraft.test.chaos;
+
+import io.github.reactiveraft.api.ForwardingStateMachine;
+import io.github.reactiveraft.api.HeapBudget;
+import io.github.reactiveraft.api.StateMachine;
+import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.test.chaos.Orders.Release;
+import io.github.reactiveraft.test.sim.SimCluster;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.reactivestreams.Publisher;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * One run of a plan with {@link Orders} under a small quota or a small memory budget. The consumer has outages, a
+ * migration fails for some rows, which an operator retries, and a bad release comes and is rolled back. After the load
+ * has ended, the service must take commands again by itself.
+ */
+final class LimitsRun {
+
+    private static final long QUOTA = 16_000;
+
+    /** With so many bytes for each real one, the budget of a simulated process holds 32 kB. */
+    private static final long HEAP_SCALE = 1_500_000;
+
+    private static final Duration RECOVERY = Duration.ofMinutes(4);
+
+    private final ChaosPlan plan;
+    private final String reproduction;
+    private final SplittableRandom random;
+    private final boolean hasSmallHeap;
+    private final SimCluster<ServiceMessage, ServiceMessage, ServiceMessage> cluster;
+    private final Machines machines;
+    private final OrderClients clients;
+
+    private Release deployed = Release.FIRST;
+    private boolean isMigrated;
+
+    LimitsRun(ChaosPlan plan, String reproduction) {
+        this.plan = plan;
+        this.reproduction = reproduction;
+        this.random = new SplittableRandom(plan.seed()).split().split();
+        this.hasSmallHeap = random.nextBoolean();
+        this.cluster = ChaosRun.cluster(plan, plan.limits(), this::machine, spec -> spec.reproduction(reproduction));
+        this.machines = new Machines(plan, cluster);
+        this.clients = new OrderClients(cluster);
+    }
+
+    /** Hands over everything that happens, one event a line. */
+    LimitsRun listen(Consumer<String> events) {
+        cluster.simulation().listen(events);
+        return this;
+    }
+
+    ChaosReport run() {
+        return ChaosRun.report(plan, reproduction, cluster, this::act, clients::operationCount);
+    }
+
+    private Optional<String> act() {
+        Nemesis nemesis = new Nemesis(plan, cluster, machines);
+        nemesis.start();
+        cluster.startAll();
+        start(clients.work());
+        Disposable load = start(Flux.merge(
+                clients.load(),
+                Flux.interval(Duration.ofSeconds(1), machines.world()).flatMap(second -> operate())));
+        Duration eighth = plan.duration().dividedBy(8);
+        cluster.advance(eighth);
+        deploy(Release.MIGRATING);
+        for (int step = 0; step < 6; step++) {
+            cluster.advance(eighth);
+            // Together with the migration, it could not be rolled back.
+            if (isMigrated && step < 4) {
+                deploy(Release.BAD);
+            }
+        }
+        deploy(Release.MIGRATING);
+        cluster.advance(eighth);
+        load.dispose();
+        clients.providerIsDown(false);
+        var serving = new ServingPhases<>(cluster, machines, clients::probe);
+        serving.keepFaults(nemesis);
+        nemesis.end();
+        // A member that is lost for good holds the rollback up.
+        await("The recovery", clients.recovery(!isMigrated || machines.trusted().size() == cluster.size()));
+        await("The last charges", clients.judge());
+        serving.addFaults();
+        return Optional.empty();
+    }
+
+    private Mono<?> operate() {
+        if (random.nextInt(5) == 0) {
+            clients.providerIsDown(random.nextBoolean());
+        }
+        return isMigrated
+                ? clients.retry()
+                : clients.status()
+                        .doOnNext(status -> isMigrated |= status.schema().containsKey("feature " + Orders.MIGRATION));
+    }
+
+    private void deploy(Release release) {
+        if (release == deployed) {
+            return;
+        }
+        deployed = release;
+        cluster.simulation().note("The members get the release " + release);
+        for (int node = 0; node < cluster.size(); node++) {
+            int restarted = node;
+            machines.world()
+                    .schedule(
+                            () -> machines.crash(restarted, false),
+                            random.nextLong(plan.duration().toMillis() / 16),
+                            TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private StateMachine<ServiceMessage, ServiceMessage, ServiceMessage> machine() {
+        return new ForwardingStateMachine<>(Orders.release(deployed, hasSmallHeap ? 100 * QUOTA : QUOTA, random.split())
+                .machine()) {
+            @Override
+            public void drawOn(HeapBudget budget) {
+                super.drawOn(hasSmallHeap ? new ScaledBudget(budget, HEAP_SCALE) : budget);
+            }
+        };
+    }
+
+    private Disposable start(Publisher<?> work) {
+        return Flux.from(work).subscribe(none -> {}, cluster.simulation()::fail);
+    }
+
+    private void await(String what, Mono<Void> work) {
+        Finding.unless(
+                cluster.runUntil(start(work)::isDisposed, RECOVERY), () -> what + " did not finish in " + RECOVERY);
+        cluster.advance(Duration.ZERO);
+    }
+}
