@@ -65,7 +65,7 @@ public final class ConsumerWorker<E> {
         }
     }
 
-    /** @param parallelism null for one event after the other */
+    /** Without a parallelism, it runs one effect after the other. */
     public ConsumerWorker(
             Calls calls,
             DurableConsumer<E> consumer,

@@ -86,6 +86,7 @@ final class LimitsRun {
         var serving = new ServingPhases<>(cluster, machines, clients::probe);
         serving.keepFaults(nemesis);
         nemesis.end();
+        new Convergence(cluster, machines, members -> clients.untilServed()).check();
         // A member that is lost for good holds the rollback up.
         await("The recovery", clients.recovery(!isMigrated || machines.trusted().size() == cluster.size()));
         await("The last charges", clients.judge());
@@ -135,7 +136,8 @@ final class LimitsRun {
 
     private void await(String what, Mono<Void> work) {
         Finding.unless(
-                cluster.runUntil(start(work)::isDisposed, RECOVERY), () -> what + " did not finish in " + RECOVERY);
+                cluster.runUntil(start(work)::isDisposed, RECOVERY),
+                () -> what + " did not finish in " + RECOVERY + ". " + clients.lastNews());
         cluster.advance(Duration.ZERO);
     }
 }

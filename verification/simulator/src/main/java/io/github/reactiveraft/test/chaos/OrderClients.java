@@ -35,6 +35,8 @@ final class OrderClients {
     private final SortedMap<Integer, SortedSet<Long>> acknowledged = new TreeMap<>();
 
     private final Simulation simulation;
+    private String lastFailure = "";
+    private String lastStatus = "";
     private int orderCount;
     private boolean isProviderDown;
 
@@ -49,6 +51,10 @@ final class OrderClients {
 
     int operationCount() {
         return orderCount;
+    }
+
+    String lastNews() {
+        return "Last failure: " + lastFailure + ". Last status: " + lastStatus;
     }
 
     void providerIsDown(boolean isDown) {
@@ -110,12 +116,22 @@ final class OrderClients {
     Mono<BuiltIn.Status> status() {
         return Mono.defer(() -> any().read(new BuiltIn.GetStatus()))
                 .onErrorComplete(RaftException.class)
-                .publishOn(world);
+                .publishOn(world)
+                .doOnNext(status ->
+                        lastStatus = List.of(status.pending(), status.tables(), status.consumers(), status.usedBytes())
+                                .toString());
     }
 
     /** Orders and reads once. An order that is refused was served, too. */
     Mono<Void> probe(RaftClient<ServiceMessage, ServiceMessage, ServiceMessage> through) {
-        ServiceClient client = ServiceClient.of(through, world);
+        return probe(ServiceClient.of(through, world));
+    }
+
+    Mono<Void> untilServed() {
+        return until(Mono.defer(() -> probe(any()).thenReturn(true))).then();
+    }
+
+    private Mono<Void> probe(ServiceClient client) {
         return order(client, 0)
                 .onErrorComplete(Refusal.class)
                 .then(client.read(new Orders.GetCounts(0)))
@@ -130,7 +146,8 @@ final class OrderClients {
     }
 
     private <T> Mono<T> until(Mono<T> attempt) {
-        return attempt.onErrorComplete(OrderClients::mayPass)
+        return attempt.doOnError(failure -> lastFailure = failure.toString())
+                .onErrorResume(OrderClients::mayPass, failure -> status().then(Mono.empty()))
                 .repeatWhenEmpty(rounds -> rounds.delayElements(PAUSE, world));
     }
 

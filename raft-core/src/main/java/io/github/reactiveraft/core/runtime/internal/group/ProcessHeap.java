@@ -115,7 +115,11 @@ public final class ProcessHeap {
                     Math.min(transactionBytes, other.transactionBytes));
         }
 
-        /** @param isNeeded whether the replica replaces a lost one, and so may go beyond the reserve */
+        /**
+         * Whether a new replica has room.
+         *
+         * @param isNeeded whether the replica replaces a lost one, and so may go beyond the reserve
+         */
         public boolean fits(long replicaBytes, boolean isNeeded) {
             return replicaBytes <= room + (isNeeded ? 2 * reserve : 0);
         }
