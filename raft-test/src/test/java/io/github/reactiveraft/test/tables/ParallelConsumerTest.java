@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Delivery;
 import io.github.reactiveraft.tables.DurableConsumer;
+import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.Service;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.ServiceMessage;
@@ -19,6 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
+import reactor.test.StepVerifier;
 
 class ParallelConsumerTest {
 
@@ -28,6 +30,7 @@ class ParallelConsumerTest {
 
     private static final DurableConsumer<Charge> PAYMENTS = DurableConsumer.of("payments", Charge.class);
     private static final Service SERVICE = Service.named("shop")
+            .quota(250_000)
             .consumer(PAYMENTS)
             .voidCommand(
                     Order.class,
@@ -165,5 +168,28 @@ class ParallelConsumerTest {
         cluster.advance(Duration.ofSeconds(8));
 
         assertThat(charged).hasSize(21);
+    }
+
+    @Test
+    void effectsWithoutKeysEmitTheirNextStepsInAFullService() {
+        for (int count : List.of(100, 1)) {
+            StepVerifier.create(cluster.drive(Mono.defer(() -> shop.submit(new Order(count, 100)))
+                            .repeat()
+                            .then()))
+                    .verifyError(Refusal.class);
+        }
+        Mono<Void> nextStep = Mono.defer(() -> shop.submit(new Order(1, 1)));
+        AtomicInteger done = new AtomicInteger();
+
+        shop.consume(
+                        PAYMENTS,
+                        delivery ->
+                                done.get() < 5 ? nextStep.doOnSuccess(none -> done.incrementAndGet()) : Mono.empty())
+                .subscribe();
+        cluster.advance(Duration.ofSeconds(5));
+
+        assertThat(cluster.drive(shop.read(new BuiltIn.GetBacklog("payments")).map(BuiltIn.Backlog::waiting))
+                        .block())
+                .isZero();
     }
 }

@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Query;
+import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.JsonType;
@@ -56,6 +57,7 @@ public final class Calls {
             return Mono.error(rejected(invalid));
         }
         JsonType type = Signature.of(command.getClass()).result();
+        AtomicReference<Mono<R>> withKey = new AtomicReference<>();
         return busy.command(command, send(message, new AtomicReference<>(raft.submit(message))))
                 .<R>handle((outcome, sink) -> {
                     try {
@@ -65,7 +67,33 @@ public final class Calls {
                                 "Done, but the result is unreadable: " + unreadable.getMessage(), unreadable));
                     }
                 })
-                .onErrorMap(Calls::typed);
+                .onErrorResume(failure -> key == null
+                                && failure instanceof Refusal refusal
+                                && refusal.reason(Refusal.QuotaExceeded.class).isPresent()
+                        ? withReserve(command, refusal, withKey)
+                        : Mono.error(typed(failure)));
+    }
+
+    /** In the Context of an effect. Each key is new, and begins with the id of the delivery. */
+    interface ReserveKeys {
+        String next();
+    }
+
+    /**
+     * Sends a consumer's command again that a full service has refused, with a key that lets it use the reserve.
+     *
+     * @param withKey is shared by all subscriptions, so that the command is still executed once
+     */
+    private <R> Mono<R> withReserve(Command<R> command, Refusal full, AtomicReference<Mono<R>> withKey) {
+        return Mono.deferContextual(context -> {
+            withKey.compareAndSet(
+                    null,
+                    context.<ReserveKeys>getOrEmpty(ReserveKeys.class)
+                            .map(keys -> submit(command, keys.next())
+                                    .onErrorMap(RaftException.Rejected.class, stillFull -> full))
+                            .orElse(Mono.error(full)));
+            return Objects.requireNonNull(withKey.get());
+        });
     }
 
     /**

@@ -51,6 +51,7 @@ public final class ConsumerWorker<E> {
     private final @Nullable Parallelism<E> parallelism;
     private final JsonType type;
     private final Function<Delivery<E>, ? extends Publisher<?>> effect;
+    private final AtomicLong keyCount = new AtomicLong();
     private volatile String lastProblem = "";
     private volatile boolean hasToldLevel;
 
@@ -186,7 +187,9 @@ public final class ConsumerWorker<E> {
                 .then(Mono.defer(
                         () -> tell(batch, event, "The effect has not ended within " + SLOW_EFFECT.toSeconds() + " s")))
                 .then(Mono.never());
-        Mono<Void> ended = UserCodeGuard.from(Flux.defer(() -> SubscriberHooks.withheldFrom(effect.apply(delivery))))
+        Calls.ReserveKeys keys = () -> delivery.id() + "-reserve-" + batch.lease() + "-" + keyCount.incrementAndGet();
+        Mono<Void> ended = UserCodeGuard.from(Flux.defer(() -> SubscriberHooks.withheldFrom(effect.apply(delivery)))
+                        .contextWrite(context -> context.put(Calls.ReserveKeys.class, keys)))
                 .then();
         return Mono.firstWithSignal(lostErrors.next(), ended, slow)
                 .doOnError(failure -> LOG.warn(

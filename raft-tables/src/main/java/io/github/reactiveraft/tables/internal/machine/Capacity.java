@@ -123,7 +123,7 @@ final class Capacity {
         // The second half is for consumers that only shorten a backlog, so that nothing else can shut them out.
         double share = isDelivery && !emits ? 1 : isDelivery || removes ? 0.5 : 0;
         // These end with the rows or the backlog, so they pass even a quota that was lowered far below the state.
-        boolean isFinite = !emits && (removes || endsAnEvent);
+        boolean isFinite = emits ? removes && waitingBytes() < LEAST_RESERVE_BYTES / 2 : removes || endsAnEvent;
         long leaving = leavingBytes(commit, endsAnEvent ? 1 : 0);
         if (!isFinite
                 && usedBytes(state) - leaving + freedBytes + growth - quota
@@ -160,6 +160,12 @@ final class Capacity {
                 : exceeded(
                         Math.max(0, state.heapBytes() + room),
                         "The heap of a member is full: remove rows, " + HEAP_REMEDY);
+    }
+
+    private long waitingBytes() {
+        return state.definition().outboxes().values().stream()
+                .mapToLong(outbox -> state.data(outbox.table().name()).byteCount())
+                .sum();
     }
 
     private static boolean isUsers(String table) {

@@ -170,6 +170,7 @@ final class CommandRunner {
         } else if (command instanceof BuiltIn.Suspend suspend && suspend.revision() == former.revision() + 1) {
             draft.bind(former.suspending(suspend.elements()));
             draft.compactLogs();
+            timers.wakeWaiting();
         } else if (command instanceof BuiltIn.SetSchema next && draft.switchTo(next)) {
             if (outdates(former, next)) {
                 draft.compactLogs();

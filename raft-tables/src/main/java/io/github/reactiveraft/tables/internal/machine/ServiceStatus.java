@@ -96,7 +96,7 @@ record ServiceStatus(ServiceState state, int version, Supplier<String> whyComman
         long quota = state.binding().schema().quota();
         if (Capacity.usedBytes(state) > quota - quota / 20) {
             warnings.add(
-                    "The quota is almost or entirely used up: remove rows, run the consumers with delivery.id() as the key of their commands, keep idempotency keys for less time, or raise it");
+                    "The quota is almost or entirely used up: remove rows, run the consumers, keep idempotency keys for less time, or raise it");
         }
         if (Migrations.waitsForMemory(state)) {
             warnings.add(Migrations.NO_MEMORY_TEXT);
