@@ -21,7 +21,7 @@ public final class ProcessHeap {
      * A transaction is on the heap about so many times at once: as rows, as writes, in the log and for watchers, with
      * the gaps that large arrays leave.
      */
-    private static final int TRANSACTION_COPIES = 5;
+    private static final int TRANSACTION_COPIES = 6;
 
     /** So much is always allowed, so that a process which is over its budget can still be emptied. */
     static final long LEAST_TRANSACTION_BYTES = 4 * MIB;
