@@ -44,6 +44,7 @@ final class HostOperator {
     private final List<GroupSpec> absent = new ArrayList<>();
     private final Set<NodeId> drained = new TreeSet<>();
     private final Set<SimHost> changing = new LinkedHashSet<>();
+    private final List<SimHost> wiped = new ArrayList<>();
     private int pendingCount;
 
     enum Action {
@@ -160,9 +161,15 @@ final class HostOperator {
                 .then(attempt(admin.moveGroup(placed(spec))));
     }
 
-    /** A removed host runs on, or comes back empty with the same command line. */
+    /**
+     * A removed host runs on, or comes back empty with the same command line. Not all initial hosts do, because they
+     * would rightly bootstrap a second cluster.
+     */
     private void retire(SimHost host) {
-        if (random.nextBoolean() && !machines.reserved.contains(host)) {
+        boolean leavesOne = cluster.hosts().subList(0, machines.initialCount).stream()
+                .anyMatch(other -> !other.equals(host) && !wiped.contains(other));
+        if (random.nextBoolean() && !machines.reserved.contains(host) && leavesOne) {
+            wiped.add(host);
             machines.crash(host, false);
             host.directory().wipe();
         }
