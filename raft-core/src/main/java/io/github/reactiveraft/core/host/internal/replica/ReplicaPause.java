@@ -204,7 +204,8 @@ final class ReplicaPause implements StepObserver {
     public void onStep(Event event, List<Effect> effects, RaftView view) {
         if (event instanceof AppendReceived append && append.request().entries().isEmpty()) {
             lastHeartbeat = append;
-        } else if (event instanceof Event.HandoverAsked) {
+        } else if (event instanceof Event.HandoverAsked && view.role() == Role.LEADER) {
+            // A member that has just lost its office ignores the request, and so no lapse would follow.
             handoverEpoch = view.epoch();
         } else if (event instanceof Event.HandoverLapsed) {
             handoverEpoch = -1;
