@@ -151,12 +151,28 @@ class BadReleaseTest {
 
     private void failToMoveThreeRows() {
         run(tx -> List.of(1, 2, 3).forEach(seat -> tx.put(SEATS, seat, new Seat("old"))));
-        deploy(former().migration("move", SEATS, List.of(MOVED), (row, tx) -> {
+        deploy(moving());
+        hasBug = false;
+    }
+
+    private ServiceBuilder moving() {
+        return former().migration("move", SEATS, List.of(MOVED), (row, tx) -> {
             assertThat(hasBug).isFalse();
             tx.put(MOVED, "s" + row.key(), row.value().holder());
             tx.remove(SEATS, row.key());
-        }));
+        });
+    }
+
+    @Test
+    void retryOfARowThatFailedBeforeRemovalsWereNotedIsRefused() {
+        run(tx -> tx.put(SEATS, 1, new Seat("old")));
+        member = member.restartedAs(moving().build());
+        member.executions().forEach(execution -> execution.switchedOn(2));
+        member.upgrade().executions().forEach(execution -> execution.switchedOn(3));
         hasBug = false;
+        run(tx -> tx.remove(MOVED, "s1"));
+
+        assertThatThrownBy(() -> retry(1, false)).hasMessageContaining("--unsafe-overwrite");
     }
 
     private boolean retry(int seat, boolean mayOverwrite) {

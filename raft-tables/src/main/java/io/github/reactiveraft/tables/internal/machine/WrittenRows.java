@@ -91,9 +91,9 @@ record WrittenRows(Draft draft) {
 
     private boolean mayBeWritten(PendingTransaction.Write write) {
         boolean exists = draft.state.data(write.table()).get(write.keyBytes()) != null;
-        return isKept(draft.state)
-                ? notes().size() >= (exists ? MOST_WRITES : MOST_NOTES) || notes().get(keyOf(write)) != null
-                : exists;
+        return !isKept(draft.state)
+                || notes().size() >= (exists ? MOST_WRITES : MOST_NOTES)
+                || notes().get(keyOf(write)) != null;
     }
 
     private static List<PendingTransaction.Write> usersWrites(List<? extends PendingTransaction.Effect> effects) {
