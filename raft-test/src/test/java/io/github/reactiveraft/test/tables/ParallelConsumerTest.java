@@ -192,4 +192,16 @@ class ParallelConsumerTest {
                         .block())
                 .isZero();
     }
+
+    @Test
+    void keyThatDoesNotCompareByValueIsRefused() {
+        order(5, 1);
+
+        shop.consume(PAYMENTS, 8, charge -> List.of(new int[] {charge.customer()}), this::charge)
+                .subscribe();
+        cluster.advance(Duration.ofSeconds(5));
+
+        assertThat(charged).isEmpty();
+        assertThat(failed()).singleElement().asString().contains("order would be lost");
+    }
 }

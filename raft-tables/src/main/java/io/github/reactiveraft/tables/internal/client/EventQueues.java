@@ -1,7 +1,6 @@
 package io.github.reactiveraft.tables.internal.client;
 
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -12,7 +11,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The events that a worker has got, in one queue for each ordering key. Only the first of a queue may run. For any
@@ -46,9 +44,8 @@ final class EventQueues {
     }
 
     /** Returns the event if it may run at once. */
-    synchronized Optional<Entry> add(BuiltIn.Waiting event, @Nullable Object orderingKey) {
-        Entry entry = new Entry(
-                event, Optional.ofNullable(orderingKey instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : orderingKey));
+    synchronized Optional<Entry> add(BuiltIn.Waiting event, Object orderingKey) {
+        Entry entry = new Entry(event, orderingKey);
         Deque<Entry> queue = queues.computeIfAbsent(entry.key, first -> new ArrayDeque<>(1));
         queue.add(entry);
         byteCount += event.json().length();

@@ -4,6 +4,7 @@ import io.github.reactiveraft.tables.internal.client.EventQueues.Entry;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -166,13 +167,22 @@ final class ParallelDeliveries<E> {
                 .timeout(ConsumerWorker.CALL_TIMEOUT, timers);
     }
 
+    /** Decodes the event anew in each call. */
+    private Object orderingKeyOf(BuiltIn.Waiting event) {
+        Object key = parallelism.orderingKey().apply(worker.deliveryOf(event).event());
+        return Optional.ofNullable(key instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : key);
+    }
+
     private Mono<Void> take(List<BuiltIn.Waiting> events) {
         for (BuiltIn.Waiting event : events) {
             Optional<Entry> first;
             try {
-                first = queues.add(
-                        event,
-                        parallelism.orderingKey().apply(worker.deliveryOf(event).event()));
+                Object key = orderingKeyOf(event);
+                if (!key.equals(orderingKeyOf(event))) {
+                    throw new IllegalArgumentException(
+                            "The ordering keys of two equal events differ, so their order would be lost. Return a value such as a text, a number or a record of those, and no array");
+                }
+                first = queues.add(event, key);
             } catch (Throwable thrown) {
                 withoutKey = thrown;
                 LOG.warn(
