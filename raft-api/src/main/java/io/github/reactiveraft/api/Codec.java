@@ -1,6 +1,7 @@
 package io.github.reactiveraft.api;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -26,6 +27,19 @@ public interface Codec<T> {
      * @throws RuntimeException if the bytes are not the encoding of a value
      */
     T decode(ByteBuffer bytes);
+
+    /**
+     * Decodes the writes of a {@link LeaderExecution} that took several entries of the log. By default, it joins them
+     * and calls {@link #decode}. Override it to save that copy.
+     *
+     * @param parts the bytes in their order; the list and its arrays belong to the codec from now on
+     */
+    default T decodeParts(List<byte[]> parts) {
+        ByteBuffer whole =
+                ByteBuffer.allocate(parts.stream().mapToInt(part -> part.length).sum());
+        parts.forEach(whole::put);
+        return decode(whole.flip().asReadOnlyBuffer());
+    }
 
     /**
      * The length of what {@link #encode} returns. A node asks this of each change that it keeps for watchers, so

@@ -37,9 +37,13 @@ public interface HeapBudget {
         return Long.MAX_VALUE;
     }
 
+    /** The most bytes of a request or an answer at present. It is copied more often than writes are. */
+    default long messageLimit() {
+        return transactionLimit() / 2;
+    }
+
     /**
-     * Takes memory for the writes of the present {@link LeaderExecution.Batch}, until they are applied. The node then
-     * keeps their buffers without copying them.
+     * Takes memory for the writes of the present {@link LeaderExecution.Batch}, until they are applied.
      *
      * @param batchBytes the size of all its writes so far
      * @return false if it has to wait for the writes of other groups

@@ -3,6 +3,7 @@ package io.github.reactiveraft.api;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -82,6 +83,13 @@ public interface LeaderExecution {
          * @throws RaftException.Rejected if the command is not valid, and has changed nothing. It is then not logged
          */
         ByteBuffer execute(ByteBuffer command, Context context);
+
+        /**
+         * Like {@link #execute}, but returns the bytes in any number of buffers. Override it if writes can be large.
+         */
+        default List<ByteBuffer> executeInParts(ByteBuffer command, Context context) {
+            return List.of(execute(command, context));
+        }
 
         /**
          * Answers a query in place of {@link StateMachine#query}, on a thread that may block. Every member begins

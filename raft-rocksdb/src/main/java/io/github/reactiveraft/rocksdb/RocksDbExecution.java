@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.tables.internal.store.StoredState;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -65,14 +66,23 @@ record RocksDbExecution(LeaderExecution execution, StoredState<?, ?> state, Supp
 
     private record FrozenBatch(Batch batch, DatabaseReader rows) implements Batch {
 
-        /** A leader that has lost its office may restore a snapshot, which closes the rows under its last batch. */
         @Override
         public ByteBuffer execute(ByteBuffer command, Context context) {
+            return unlessClosed(() -> batch.execute(command, context), batch::skip);
+        }
+
+        @Override
+        public List<ByteBuffer> executeInParts(ByteBuffer command, Context context) {
+            return unlessClosed(() -> batch.executeInParts(command, context), () -> List.of(batch.skip()));
+        }
+
+        /** A leader that has lost its office may restore a snapshot, which closes the rows under its last batch. */
+        private <T> T unlessClosed(Supplier<T> executed, Supplier<T> skipped) {
             try {
-                return rows.ifSound(batch.execute(command, context));
+                return rows.ifSound(executed.get());
             } catch (IllegalStateException failure) {
                 if (rows.isClosed()) {
-                    return rows.ifSound(batch.skip());
+                    return rows.ifSound(skipped.get());
                 }
                 throw failure;
             }

@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.Codecs;
 import io.github.reactiveraft.tables.internal.value.MessageBytes;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The codecs of every service. Commands, queries and results are all encoded as their JSON. */
@@ -17,7 +18,11 @@ final class MessageCodecs implements Codecs<ServiceMessage, ServiceMessage, Serv
     static final class Received extends MessageBytes implements ServiceMessage {
 
         Received(byte[] json) {
-            super(json, null, null);
+            super(json);
+        }
+
+        Received(List<byte[]> parts) {
+            super(parts.get(0), parts.stream().skip(1).toArray(byte[][]::new), null);
         }
     }
 
@@ -56,6 +61,11 @@ final class MessageCodecs implements Codecs<ServiceMessage, ServiceMessage, Serv
         byte[] bytes = new byte[buffer.remaining()];
         buffer.get(buffer.position(), bytes);
         return new Received(bytes);
+    }
+
+    @Override
+    public ServiceMessage decodeParts(List<byte[]> parts) {
+        return new Received(parts);
     }
 
     @Override

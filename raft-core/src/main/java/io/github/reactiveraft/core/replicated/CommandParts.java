@@ -1,5 +1,6 @@
 package io.github.reactiveraft.core.replicated;
 
+import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryBatch;
 import io.github.reactiveraft.api.model.EntryType;
@@ -17,7 +18,7 @@ public final class CommandParts {
     /** Parts are longer than the payload of a {@link VersionEntry}. */
     private static final int MIN_BYTES = Integer.BYTES + 1;
 
-    private final List<Bytes> parts = new ArrayList<>();
+    private final List<byte[]> parts = new ArrayList<>();
     private volatile boolean isUnfinished;
 
     CommandParts() {}
@@ -27,16 +28,29 @@ public final class CommandParts {
         return Math.max(0, byteCount - 1) / Math.max(MIN_BYTES, entryBytes);
     }
 
-    /** The entries for a command with another payload. */
-    public static List<Proposal> of(Proposal command, Bytes payload, int entryBytes) {
+    /** The entries for a command with another payload, which is copied. */
+    public static List<Proposal> of(Proposal command, List<ByteBuffer> payload, int entryBytes) {
         int partBytes = Math.max(MIN_BYTES, entryBytes);
-        int count = countBeforeLast(payload.length(), entryBytes);
-        List<Proposal> entries = new ArrayList<>(count + 1);
-        for (int part = 0; part < count; part++) {
-            entries.add(new Proposal(EntryType.NOOP, 0, 0, payload.slice(part * partBytes, partBytes)));
+        int left = 0;
+        for (ByteBuffer buffer : payload) {
+            left += buffer.remaining();
         }
-        Bytes last = payload.slice(count * partBytes, payload.length() - count * partBytes);
-        entries.add(new Proposal(EntryType.COMMAND, command.session(), command.sequence(), last));
+        List<Proposal> entries = new ArrayList<>(countBeforeLast(left, entryBytes) + 1);
+        ByteBuffer part = ByteBuffer.allocate(Math.min(left, partBytes));
+        for (ByteBuffer buffer : payload) {
+            int from = buffer.position();
+            while (from < buffer.limit()) {
+                if (!part.hasRemaining()) {
+                    entries.add(new Proposal(EntryType.NOOP, 0, 0, Bytes.of(part.array())));
+                    part = ByteBuffer.allocate(Math.min(left, partBytes));
+                }
+                int count = Math.min(part.remaining(), buffer.limit() - from);
+                part.put(buffer.slice(from, count));
+                from += count;
+                left -= count;
+            }
+        }
+        entries.add(new Proposal(EntryType.COMMAND, command.session(), command.sequence(), Bytes.of(part.array())));
         return entries;
     }
 
@@ -46,21 +60,20 @@ public final class CommandParts {
             return false;
         }
         // A view would keep all that was read from the disk together with it.
-        parts.add(Bytes.copyOf(batch.payload(index)));
+        parts.add(Codec.bytes().decode(batch.payload(index)));
         isUnfinished = true;
         return true;
     }
 
-    /** The whole payload of the command whose entry has this one. */
-    ByteBuffer endingWith(ByteBuffer last) {
+    /** Decodes the command whose own entry has this payload. */
+    <C> C decode(ByteBuffer last, Codec<C> codec) {
         if (parts.isEmpty()) {
-            return last;
+            return codec.decode(last);
         }
-        ByteBuffer whole =
-                ByteBuffer.allocate(parts.stream().mapToInt(Bytes::length).sum() + last.remaining());
-        parts.forEach(part -> part.copyTo(whole));
+        List<byte[]> all = new ArrayList<>(parts);
+        all.add(Codec.bytes().decode(last));
         parts.clear();
-        return whole.put(last).flip();
+        return codec.decodeParts(all);
     }
 
     void clear() {

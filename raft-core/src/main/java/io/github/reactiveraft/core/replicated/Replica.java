@@ -214,7 +214,7 @@ public final class Replica<C, R> {
             isInBatch = true;
         }
         try {
-            C command = machine.commandCodec().decode(parts.endingWith(batch.payload(index)));
+            C command = parts.decode(batch.payload(index), machine.commandCodec());
             @Nullable R result = machine.apply(command, context);
             return Applied.executed(result, context.changes());
         } catch (Throwable thrown) {

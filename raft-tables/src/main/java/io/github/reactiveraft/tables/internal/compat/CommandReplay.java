@@ -197,8 +197,7 @@ public final class CommandReplay {
             if (effect instanceof PendingTransaction.Write write
                     && write.table().topic() != null) {
                 StoredRow row = write.row();
-                watchers.accept(state.change(
-                        write.table().topic(), write.keyJson(), null, row == null ? null : row.value(), false));
+                watchers.accept(state.change(write.table().topic(), write.keyJson(), null, row, false));
             } else if (effect instanceof PendingTransaction.Emission event) {
                 String topic = event.type().topic();
                 watchers.accept(Changes.event(topic, state.countChange(topic), event.json()));

@@ -134,10 +134,13 @@ final class Capacity {
         return refusalByHeap(heapGrowth, Math.max((long) (share * reserve), Math.min(leaving, reserve / 2)));
     }
 
-    /** The quota does not apply to a migration, because it would stop one that nothing is wrong with. */
+    /**
+     * The quota does not apply to a migration, because it would stop one that nothing is wrong with. It leaves half of
+     * the reserve to consumers.
+     */
     @Nullable
     Refusal refusalOfMigration(Commit commit) {
-        return refusalByHeap(commit.growth(table -> true, TableData::heapBytes), budget.reserve());
+        return refusalByHeap(commit.growth(table -> true, TableData::heapBytes), budget.reserve() / 2);
     }
 
     /** Whether a small row fits without any reserve. */

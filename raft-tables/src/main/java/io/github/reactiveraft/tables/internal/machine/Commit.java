@@ -10,6 +10,7 @@ import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.SortedRows;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
 import io.github.reactiveraft.tables.internal.store.TableData;
+import io.github.reactiveraft.tables.internal.value.ValueChunks;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -53,7 +54,10 @@ public final class Commit {
             if (outbox.event().equals(event.type()) && !state.scope().hides(outbox.element())) {
                 TableDefinition table = state.definition().table(outbox.table());
                 BuiltIn.Waiting waiting = new BuiltIn.Waiting(
-                        number, state.position().index(), DeliveryKeys.stampOf(state, number), Json.text(event.json()));
+                        number,
+                        state.position().index(),
+                        DeliveryKeys.stampOf(state, number),
+                        Json.text(ValueChunks.join(event.json())));
                 byte[] key = table.keys().encode(number);
                 StoredRow row = table.row(key, table.values().encode(waiting, Scope.LENIENT), SortedRows.NEVER);
                 transaction.takeMemory(row.heapBytes());

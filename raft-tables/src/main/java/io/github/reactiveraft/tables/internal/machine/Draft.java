@@ -9,6 +9,7 @@ import io.github.reactiveraft.tables.internal.schema.Schema;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 
 /** The entry that the leader is making. Each change goes to the state of its batch, and into the entry's writes. */
@@ -56,7 +57,7 @@ final class Draft {
 
     void commit(Commit commit) {
         commit.tables().forEach(state::install);
-        writes.expect(commit.effects());
+
         for (PendingTransaction.Effect effect : commit.effects()) {
             if (effect instanceof PendingTransaction.Write write) {
                 writes.write(write.table(), write.keyBytes(), write.keyJson(), write.row());
@@ -127,10 +128,10 @@ final class Draft {
         log(new ServiceState.LogState(index(), false, state.log().orElseThrow().handlersMayChangeFrom()));
     }
 
-    ByteBuffer finish(JsonMessage outcome) {
-        ByteBuffer entry = writes.finish(outcome, context::applyIndex);
+    List<ByteBuffer> finish(JsonMessage outcome) {
+        List<ByteBuffer> entry = writes.finish(outcome, context::applyIndex);
         state.moveTo(
-                new ServiceState.Position(state.position().history(), context.applyIndex(entry.remaining()), time()));
+                new ServiceState.Position(state.position().history(), context.applyIndex(writes.byteCount()), time()));
         return entry;
     }
 }

@@ -63,7 +63,7 @@ record KeptKeys(Draft draft) {
     Optional<BuiltIn.KeptOutcome> find(byte[] rowKey) {
         return Optional.ofNullable(draft.state.data(OwnTables.KEYS.name()).get(rowKey))
                 .or(() -> Optional.ofNullable(rowKey.length == KEY_BYTES ? null : pinned().get(rowKey)))
-                .map(row -> row.value().length > 0
+                .map(row -> row.valueLength() > 0
                         ? row
                         : draft.state.data(OwnTables.KEYS.name()).get(outcomeKey(rowKey)))
                 .map(row -> decode(row.value()));
@@ -128,7 +128,7 @@ record KeptKeys(Draft draft) {
                 .upTo(Json.concat(source, bytesOf(Math.max(0, key.number() - ConsumerCommands.BATCH_EVENTS))));
         pinned().select(TableData.BY_KEY, overtaken, true).stream()
                 .limit(THIN_OUT_ROWS)
-                .filter(row -> row.value().length > SMALL_OUTCOME_BYTES)
+                .filter(row -> row.valueLength() > SMALL_OUTCOME_BYTES)
                 .forEach(row -> {
                     draft.put(
                             OwnTables.KEYS,

@@ -19,6 +19,7 @@ import io.github.reactiveraft.tables.internal.store.KeyRange;
 import io.github.reactiveraft.tables.internal.store.SortedRows;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
 import io.github.reactiveraft.tables.internal.store.TableData;
+import io.github.reactiveraft.tables.internal.value.ValueChunks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -78,7 +79,7 @@ public final class PendingTransaction extends StateView implements Transaction {
             @Nullable StoredRow row) implements Effect {}
 
     @SuppressWarnings("ArrayRecordComponent")
-    public record Emission(Definition.EventType type, byte[] json) implements Effect {}
+    public record Emission(Definition.EventType type, byte[][] json) implements Effect {}
 
     /** @param seed differs between the transactions of one entry */
     public PendingTransaction(ServiceState state, long seed, boolean seesMigrations) {
@@ -283,7 +284,7 @@ public final class PendingTransaction extends StateView implements Transaction {
                 throw new IllegalArgumentException("An event takes " + json.length + " bytes, but the limit is "
                         + TableDefinition.MAX_VALUE_BYTES);
             }
-            record(new Emission(type, json), type.element(), json.length);
+            record(new Emission(type, ValueChunks.split(json)), type.element(), json.length);
             takeMemory((long) CHANGE_BYTES + json.length);
         }
     }

@@ -9,6 +9,7 @@ import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.TableData;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -73,7 +74,7 @@ final class ServiceExecution implements LeaderExecution {
 
     /** A request or an answer is copied about as often as a transaction. */
     boolean isTooLarge(int messageBytes) {
-        return messageBytes > TableDefinition.MAX_VALUE_BYTES && messageBytes > budget.transactionLimit();
+        return messageBytes > TableDefinition.MAX_VALUE_BYTES && messageBytes > budget.messageLimit();
     }
 
     boolean isSwitchedOn() {
@@ -170,6 +171,15 @@ final class ServiceExecution implements LeaderExecution {
 
         @Override
         public ByteBuffer execute(ByteBuffer command, Context context) {
+            List<ByteBuffer> parts = executeInParts(command, context);
+            ByteBuffer whole = ByteBuffer.allocate(
+                    parts.stream().mapToInt(ByteBuffer::remaining).sum());
+            parts.forEach(whole::put);
+            return whole.flip();
+        }
+
+        @Override
+        public List<ByteBuffer> executeInParts(ByteBuffer command, Context context) {
 
             Draft draft = new Draft(drafted, context, capacity, inForce);
             HandlerRunner handlers = new HandlerRunner(draft, runs, failures, inspector);

@@ -20,6 +20,7 @@ import io.github.reactiveraft.tables.internal.schema.Definition;
 import io.github.reactiveraft.tables.internal.schema.Schema;
 import io.github.reactiveraft.tables.internal.store.SortedRows;
 import io.github.reactiveraft.tables.internal.store.StoredState;
+import io.github.reactiveraft.tables.internal.value.MessageBytes;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Optional;
@@ -170,7 +171,7 @@ public final class ServiceMachine
             clusterId = context.clusterId();
             history = clusterId.map(ClusterId::toString).orElse("");
         }
-        byte[] bytes = JsonMessage.bytesOf(command);
+        MessageBytes bytes = JsonMessage.contentOf(command);
         JsonMessage outcome;
         if (Writes.isWrites(bytes)) {
             outcome = Restores.isOfFormerCluster(state, history)
@@ -178,13 +179,14 @@ public final class ServiceMachine
                     : Writes.install(bytes, state, history, context);
         } else if (logsWrites) {
             outcome = Outcomes.rejected(HIDDEN_BY_WRAPPER);
-        } else if (state.binding().schema().revision() == 0 && (bytes.length == 0 || bytes[0] != '{')) {
+        } else if (state.binding().schema().revision() == 0
+                && (bytes.length() == 0 || bytes.reader().readByte() != '{')) {
             throw new IllegalStateException(
                     "The log is not that of a service: it was written by another state machine");
         } else {
             state.moveTo(new ServiceState.Position(
                     history, context.index(), context.timestamp().toEpochMilli()));
-            outcome = replay.apply(state, bytes, context::emit, failures, inspector);
+            outcome = replay.apply(state, bytes.bytes(), context::emit, failures, inspector);
         }
         publish();
         return outcome;

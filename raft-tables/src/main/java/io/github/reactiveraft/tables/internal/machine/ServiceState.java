@@ -246,11 +246,11 @@ public final class ServiceState {
 
     /** Counts a change of a row, and returns it for watchers. The value is null for a removal. */
     public JsonMessage change(
-            String topic, byte[] key, byte @Nullable [] sortable, byte @Nullable [] value, boolean isExpired) {
+            String topic, byte[] key, byte @Nullable [] sortable, @Nullable StoredRow row, boolean isExpired) {
         long number = countChange(topic);
-        return value == null
+        return row == null
                 ? Changes.removal(topic, number, key, sortable, isExpired)
-                : Changes.put(topic, number, key, sortable, value);
+                : Changes.put(topic, number, key, sortable, row.valueChunks());
     }
 
     /**

@@ -81,6 +81,6 @@ final class SnapshotWriter {
     }
 
     private static int frameLength(StoredRow row) {
-        return 1 + Long.BYTES + Integer.BYTES + row.key().length + row.value().length;
+        return 1 + Long.BYTES + Integer.BYTES + row.key().length + row.valueLength();
     }
 }

@@ -12,7 +12,10 @@ import io.github.reactiveraft.tables.internal.schema.Schema;
 import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
 import io.github.reactiveraft.tables.internal.store.TableData;
+import io.github.reactiveraft.tables.internal.value.MessageBytes;
+import io.github.reactiveraft.tables.internal.value.ValueChunks;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -39,10 +42,13 @@ final class Writes {
 
     private static final byte[] NO_TOPIC = {};
 
-    // About what a record takes beside its fields, and what a small outcome takes.
-    private static final int RECORD_BYTES = 32;
-    private static final int OUTCOME_BYTES = 32;
+    /** An array of this size is not copied, but becomes a part itself. */
+    private static final int SHARED_BYTES = 512;
 
+    private final List<ByteBuffer> parts = new ArrayList<>(2);
+    private int byteCountOfParts;
+
+    /** What follows the parts. */
     private ByteBuffer out = ByteBuffer.allocate(256);
 
     /** @param base the index of the last command that the state had */
@@ -52,21 +58,21 @@ final class Writes {
 
     /** They name the index 0, so they are never installed. */
     static ByteBuffer none() {
-        return new Writes(0, 0, 0).finish(Outcomes.BUSY, byteCount -> 0);
+        return new Writes(0, 0, 0).finish(Outcomes.BUSY, byteCount -> 0).get(0);
     }
 
-    static boolean isWrites(byte[] command) {
-        return command.length > 0 && command[0] == FORMAT;
+    static boolean isWrites(MessageBytes command) {
+        return command.length() > 0 && command.reader().readByte() == FORMAT;
     }
 
     int byteCount() {
-        return out.position();
+        return byteCountOfParts + out.position();
     }
 
     void write(TableDefinition table, byte[] key, byte[] keyJson, @Nullable StoredRow row) {
         start(row == null ? REMOVE : PUT, table, key, keyJson);
         if (row != null) {
-            put(row.value());
+            put(row.valueChunks());
             room(Long.BYTES).putLong(row.expiresAt());
         }
     }
@@ -78,31 +84,13 @@ final class Writes {
         put(keyJson);
     }
 
-    /** Makes room for the effects of a transaction at once, since growing step by step would copy them many times. */
-    void expect(List<PendingTransaction.Effect> effects) {
-        int byteCount = OUTCOME_BYTES;
-        for (PendingTransaction.Effect effect : effects) {
-            if (effect instanceof PendingTransaction.Write write) {
-                StoredRow row = write.row();
-                byteCount += RECORD_BYTES
-                        + write.table().name().length()
-                        + write.keyBytes().length
-                        + write.keyJson().length
-                        + (row == null ? 0 : row.value().length);
-            } else if (effect instanceof PendingTransaction.Emission event) {
-                byteCount += RECORD_BYTES + event.type().topic().length() + event.json().length;
-            }
-        }
-        room(byteCount);
-    }
-
     private void start(byte kind, TableDefinition table, byte[] key, byte[] keyJson) {
         put(kind, Json.utf8(table.name()));
         put(key);
         put(table.topic() == null ? NO_TOPIC : keyJson);
     }
 
-    void event(String topic, byte[] json) {
+    void event(String topic, byte[][] json) {
         put(EVENT, Json.utf8(topic));
         put(json);
     }
@@ -120,10 +108,11 @@ final class Writes {
     }
 
     /** @param applyIndex gives the index at which so many bytes will be applied */
-    ByteBuffer finish(JsonMessage outcome, IntToLongFunction applyIndex) {
+    List<ByteBuffer> finish(JsonMessage outcome, IntToLongFunction applyIndex) {
         put(OUTCOME, JsonMessage.bytesOf(outcome));
-        out.putLong(APPLY_INDEX_AT, applyIndex.applyAsLong(out.position()));
-        return out.flip();
+        endPart();
+        parts.get(0).putLong(APPLY_INDEX_AT, applyIndex.applyAsLong(byteCount()));
+        return parts;
     }
 
     private void put(byte kind, Record value) {
@@ -135,16 +124,31 @@ final class Writes {
         put(first);
     }
 
-    private void put(byte[] bytes) {
-        room(Integer.BYTES + bytes.length).putInt(bytes.length).put(bytes);
+    private void put(byte[]... chunks) {
+        room(Integer.BYTES).putInt(ValueChunks.length(chunks));
+        for (byte[] chunk : chunks) {
+            if (chunk.length < SHARED_BYTES) {
+                room(chunk.length).put(chunk);
+            } else {
+                endPart();
+                parts.add(ByteBuffer.wrap(chunk));
+                byteCountOfParts += chunk.length;
+            }
+        }
     }
 
     private ByteBuffer room(int byteCount) {
         if (out.remaining() < byteCount) {
-            out = ByteBuffer.allocate(out.position() + Math.min(1 << 20, out.capacity() / 2) + byteCount)
-                    .put(out.flip());
+            endPart();
+            out = ByteBuffer.allocate(Math.min(ValueChunks.CHUNK_BYTES, byteCountOfParts + byteCount));
         }
         return out;
+    }
+
+    private void endPart() {
+        parts.add(out.slice(0, out.position()));
+        byteCountOfParts += out.position();
+        out = out.slice();
     }
 
     /**
@@ -155,31 +159,33 @@ final class Writes {
      * @return their outcome, or {@link Outcomes#BUSY} if nothing was installed
      */
     static JsonMessage install(
-            byte[] writes, ServiceState state, String history, ApplyContext<ServiceMessage> context) {
-        ByteBuffer in = ByteBuffer.wrap(writes).position(APPLY_INDEX_AT);
-        long index = in.getLong();
-        long term = in.getLong();
-        long base = in.getLong();
+            MessageBytes writes, ServiceState state, String history, ApplyContext<ServiceMessage> context) {
+        ValueChunks.Reader in = writes.reader();
+        in.read(APPLY_INDEX_AT);
+        long index = in.readLong();
+        long term = in.readLong();
+        long base = in.readLong();
         ServiceState.Position before = state.position();
-        long time = Math.max(before.time(), in.getLong());
+        long time = Math.max(before.time(), in.readLong());
         if (index != context.index() || term != context.term() || base != before.index()) {
             // Reads wait for the first tick of a leader, because it moves the time. So that counts in any case.
             state.moveTo(new ServiceState.Position(history, before.index(), time));
             return Outcomes.BUSY;
         }
         state.moveTo(new ServiceState.Position(history, context.index(), time));
-        for (byte kind = in.get(); kind != OUTCOME; kind = in.get()) {
+        for (byte kind = in.readByte(); kind != OUTCOME; kind = in.readByte()) {
             install(kind, in, state, context);
         }
         return new JsonMessage(bytes(in));
     }
 
-    private static void install(byte kind, ByteBuffer in, ServiceState state, ApplyContext<ServiceMessage> context) {
+    private static void install(
+            byte kind, ValueChunks.Reader in, ServiceState state, ApplyContext<ServiceMessage> context) {
         switch (kind) {
             case PUT, REMOVE, EXPIRE -> installRow(kind, in, state, context);
             case EVENT -> {
                 String topic = Json.text(bytes(in));
-                context.emit(Changes.event(topic, state.countChange(topic), bytes(in)));
+                context.emit(Changes.event(topic, state.countChange(topic), ValueChunks.split(bytes(in))));
             }
             case SCHEMA -> state.bind(read(Schema.class, in));
             case MIGRATING -> state.migrating(read(ServiceState.Migrating.class, in));
@@ -190,7 +196,8 @@ final class Writes {
         }
     }
 
-    private static void installRow(byte kind, ByteBuffer in, ServiceState state, ApplyContext<ServiceMessage> context) {
+    private static void installRow(
+            byte kind, ValueChunks.Reader in, ServiceState state, ApplyContext<ServiceMessage> context) {
         String table = Json.text(bytes(in));
         byte[] key = bytes(in);
         byte[] keyJson = bytes(in);
@@ -200,20 +207,18 @@ final class Writes {
         // With the old key, the garbage collector has one array less to copy.
         StoredRow row = value == null
                 ? null
-                : TablePlace.row(state.definition().table(table), old == null ? key : old.key(), value, in.getLong());
+                : TablePlace.row(state.definition().table(table), old == null ? key : old.key(), value, in.readLong());
         state.install(table, data.replace(old, row));
         if (keyJson.length > 0) {
-            context.emit(state.change(Changes.tableTopic(table), keyJson, key, value, kind == EXPIRE));
+            context.emit(state.change(Changes.tableTopic(table), keyJson, key, row, kind == EXPIRE));
         }
     }
 
-    private static <T extends Record> T read(Class<T> type, ByteBuffer in) {
+    private static <T extends Record> T read(Class<T> type, ValueChunks.Reader in) {
         return type.cast(TypeMapper.of(type).decode(bytes(in)));
     }
 
-    private static byte[] bytes(ByteBuffer in) {
-        byte[] bytes = new byte[in.getInt()];
-        in.get(bytes);
-        return bytes;
+    private static byte[] bytes(ValueChunks.Reader in) {
+        return in.read(in.readInt());
     }
 }

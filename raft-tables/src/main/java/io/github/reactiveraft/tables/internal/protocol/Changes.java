@@ -3,6 +3,7 @@ package io.github.reactiveraft.tables.internal.protocol;
 import io.github.reactiveraft.tables.internal.json.InvalidValueException;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.value.MessageBytes;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 
@@ -20,6 +21,9 @@ public final class Changes {
 
     private static final byte[] KEY = Json.utf8(",\"key\":");
     private static final byte[] VALUE = Json.utf8(",\"value\":");
+    private static final byte[] END = {'}'};
+    private static final byte[][] EXPIRED = {Json.utf8(",\"expired\":true}")};
+    private static final byte[][] REMOVED = {Json.utf8(",\"expired\":false}")};
 
     private Changes() {}
 
@@ -31,20 +35,23 @@ public final class Changes {
         return "event/" + type;
     }
 
-    public static JsonMessage put(String topic, long number, byte[] key, byte @Nullable [] sortable, byte[] value) {
-        return new JsonMessage(Json.concat(start(topic, number), KEY, key, VALUE), value, sortable);
+    public static JsonMessage put(String topic, long number, byte[] key, byte @Nullable [] sortable, byte[][] value) {
+        return new JsonMessage(Json.concat(start(topic, number), KEY, key, VALUE), closed(value), sortable);
     }
 
     public static JsonMessage removal(
             String topic, long number, byte[] key, byte @Nullable [] sortable, boolean isExpired) {
-        return new JsonMessage(
-                Json.concat(start(topic, number), KEY, key, Json.utf8(",\"expired\":" + isExpired + "}")),
-                null,
-                sortable);
+        return new JsonMessage(Json.concat(start(topic, number), KEY, key), isExpired ? EXPIRED : REMOVED, sortable);
     }
 
-    public static JsonMessage event(String topic, long number, byte[] value) {
-        return new JsonMessage(Json.concat(start(topic, number), VALUE), value, null);
+    public static JsonMessage event(String topic, long number, byte[][] value) {
+        return new JsonMessage(Json.concat(start(topic, number), VALUE), closed(value), null);
+    }
+
+    private static byte[][] closed(byte[][] value) {
+        byte[][] rest = Arrays.copyOf(value, value.length + 1);
+        rest[value.length] = END;
+        return rest;
     }
 
     private static byte[] start(String topic, long number) {

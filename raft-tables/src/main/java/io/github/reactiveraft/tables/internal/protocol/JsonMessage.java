@@ -9,17 +9,23 @@ import org.jspecify.annotations.Nullable;
 public final class JsonMessage extends MessageBytes implements ServiceMessage {
 
     public JsonMessage(byte[] bytes) {
-        this(bytes, null, null);
+        super(bytes);
     }
 
     /**
      * An object that shares the value of its last field. Each member keeps each change, which few are ever asked for.
      */
-    JsonMessage(byte[] start, byte @Nullable [] lastValue, byte @Nullable [] key) {
-        super(start, lastValue, key);
+    JsonMessage(byte[] start, byte[][] rest, byte @Nullable [] key) {
+        super(start, rest, key);
     }
 
     public static byte[] bytesOf(ServiceMessage message) {
-        return message instanceof MessageBytes own ? own.bytes() : Codec.utf8().encode(message.json());
+        return contentOf(message).bytes();
+    }
+
+    public static MessageBytes contentOf(ServiceMessage message) {
+        return message instanceof MessageBytes own
+                ? own
+                : new JsonMessage(Codec.utf8().encode(message.json()));
     }
 }

@@ -148,10 +148,10 @@ public record TableDefinition(
 
     /** Throws {@link IllegalArgumentException} if a row is too large to be stored. */
     public void requireStorable(StoredRow row) {
-        if (row.key().length > MAX_KEY_BYTES || row.value().length > MAX_VALUE_BYTES) {
+        if (row.key().length > MAX_KEY_BYTES || row.valueLength() > MAX_VALUE_BYTES) {
             throw new IllegalArgumentException(
                     "A row of the table " + name() + " has a key of " + row.key().length + " bytes and a value of "
-                            + row.value().length + ", but the limits are " + MAX_KEY_BYTES + " and " + MAX_VALUE_BYTES);
+                            + row.valueLength() + ", but the limits are " + MAX_KEY_BYTES + " and " + MAX_VALUE_BYTES);
         }
     }
 }

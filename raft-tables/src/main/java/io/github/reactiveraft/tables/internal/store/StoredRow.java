@@ -1,16 +1,10 @@
 package io.github.reactiveraft.tables.internal.store;
 
+import io.github.reactiveraft.tables.internal.value.ValueChunks;
 import java.util.zip.CRC32C;
 
-/**
- * A row as bytes, so that no handler can change it in place. Nobody changes its arrays.
- *
- * @param expiresAt in milliseconds of log time, or {@link SortedRows#NEVER}
- * @param indexKeys for each index of the table, the indexed fields followed by the key; empty if the row is not in it.
- *     They are derived from the value, and kept so that a removal runs no code of the user
- */
-@SuppressWarnings("ArrayRecordComponent") // Rows are compared by their keys only.
-public record StoredRow(byte[] key, byte[] value, long expiresAt, byte[][] indexKeys) {
+/** A row as bytes, so that no handler can change it in place. Nobody changes its arrays. */
+public final class StoredRow {
 
     /** About what a row takes on the heap beside its key and value. It decides the quota, so it never changes. */
     public static final int OVERHEAD_BYTES = 120;
@@ -18,33 +12,63 @@ public record StoredRow(byte[] key, byte[] value, long expiresAt, byte[][] index
     static final int INDEX_ENTRY_BYTES = 70;
     private static final int EXPIRY_ENTRY_BYTES = 40;
 
-    /** Of the G1 collector in a small heap. No array spans two regions, unless it has them to itself. */
-    private static final int REGION_BYTES = 1 << 20;
+    private final byte[] key;
 
-    private static final boolean HAS_SMALL_REGIONS = Runtime.getRuntime().maxMemory() <= 2L << 30;
+    /** One array, or {@link ValueChunks}. A second field would add eight bytes to every row. */
+    private final Object value;
+
+    private final long expiresAt;
+    private final byte[][] indexKeys;
+
+    public StoredRow(byte[] key, byte[] value, long expiresAt, byte[][] indexKeys) {
+        this.key = key;
+        this.value = value.length > ValueChunks.CHUNK_BYTES ? ValueChunks.split(value) : value;
+        this.expiresAt = expiresAt;
+        this.indexKeys = indexKeys;
+    }
+
+    public byte[] key() {
+        return key;
+    }
+
+    /** A large value is copied by each call. */
+    public byte[] value() {
+        return value instanceof byte[] whole ? whole : ValueChunks.join(valueChunks());
+    }
+
+    public byte[][] valueChunks() {
+        return value instanceof byte[] whole ? new byte[][] {whole} : (byte[][]) value;
+    }
+
+    public int valueLength() {
+        return value instanceof byte[] whole ? whole.length : ValueChunks.length(valueChunks());
+    }
+
+    /** In milliseconds of log time, or {@link SortedRows#NEVER}. */
+    public long expiresAt() {
+        return expiresAt;
+    }
+
+    /**
+     * For each index of the table, the indexed fields followed by the key; empty if the row is not in it. They are
+     * derived from the value, and kept so that a removal runs no code of the user.
+     */
+    public byte[][] indexKeys() {
+        return indexKeys;
+    }
 
     /** What it takes on the heap, with its entries in the indexes. */
     public long heapBytes() {
-        long bytes =
-                byteCount() + padding(value.length + 16) + (expiresAt == SortedRows.NEVER ? 0 : EXPIRY_ENTRY_BYTES);
+        long bytes = byteCount() + (expiresAt == SortedRows.NEVER ? 0 : EXPIRY_ENTRY_BYTES);
         for (byte[] entry : indexKeys) {
             bytes += INDEX_ENTRY_BYTES + entry.length;
         }
         return bytes;
     }
 
-    private static int padding(int arrayBytes) {
-        if (arrayBytes < REGION_BYTES / 8 || !HAS_SMALL_REGIONS) {
-            return 0;
-        }
-        return arrayBytes > REGION_BYTES
-                ? Math.floorMod(-arrayBytes, REGION_BYTES)
-                : REGION_BYTES / (REGION_BYTES / arrayBytes) - arrayBytes;
-    }
-
     /** What it counts as for the quota. */
     public long byteCount() {
-        return (long) OVERHEAD_BYTES + key.length + value.length;
+        return (long) OVERHEAD_BYTES + key.length + valueLength();
     }
 
     /** The hash whose sum over all rows is the digest. */
@@ -52,7 +76,9 @@ public record StoredRow(byte[] key, byte[] value, long expiresAt, byte[][] index
         CRC32C crc = new CRC32C();
         crc.update(key);
         long ofKey = crc.getValue();
-        crc.update(value);
+        for (byte[] chunk : valueChunks()) {
+            crc.update(chunk);
+        }
         return mix(((ofKey << Integer.SIZE) | crc.getValue()) + mix(expiresAt));
     }
 

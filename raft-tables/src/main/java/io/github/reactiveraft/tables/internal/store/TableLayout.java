@@ -85,7 +85,7 @@ final class TableLayout {
     }
 
     static byte[] value(StoredRow row) {
-        int length = Long.BYTES + Character.BYTES + row.value().length;
+        int length = Long.BYTES + Character.BYTES + row.valueLength();
         for (byte[] key : row.indexKeys()) {
             length += Integer.BYTES + key.length;
         }

@@ -11,36 +11,41 @@ public abstract class MessageBytes {
     /** Begins every change. Its topic follows. */
     public static final String CHANGE_START = "{\"topic\":\"";
 
-    /** All of it, unless there is a {@link #lastValue}. */
+    private static final byte[][] NOTHING = {};
+
     private final byte[] start;
 
-    private final byte @Nullable [] lastValue;
+    /** What follows the start. A change shares these arrays with its row. */
+    private final byte[][] rest;
 
     /** The sortable key of a changed row, on the member that has applied it; no part of the message. */
     private final byte @Nullable [] key;
 
-    protected MessageBytes(byte[] start, byte @Nullable [] lastValue, byte @Nullable [] key) {
+    protected MessageBytes(byte[] whole) {
+        this(whole, NOTHING, null);
+    }
+
+    protected MessageBytes(byte[] start, byte[][] rest, byte @Nullable [] key) {
         this.start = start;
-        this.lastValue = lastValue;
+        this.rest = rest;
         this.key = key;
     }
 
     public final int length() {
-        return lastValue == null ? start.length : start.length + lastValue.length + 1;
+        return start.length + ValueChunks.length(rest);
     }
 
     /** The caller must not change the array. */
     public final byte[] bytes() {
-        return lastValue == null ? start : copy();
+        return rest.length == 0 ? start : copy();
     }
 
     public final byte[] copy() {
-        byte[] whole = Arrays.copyOf(start, length());
-        if (lastValue != null) {
-            System.arraycopy(lastValue, 0, whole, start.length, lastValue.length);
-            whole[whole.length - 1] = '}';
-        }
-        return whole;
+        return ValueChunks.join(start, rest);
+    }
+
+    public final ValueChunks.Reader reader() {
+        return new ValueChunks.Reader(start, rest);
     }
 
     public final String json() {

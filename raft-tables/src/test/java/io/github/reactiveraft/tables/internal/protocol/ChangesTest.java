@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.value.ValueChunks;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -15,7 +16,8 @@ class ChangesTest {
     @Test
     void aChangeThatSharesItsValueIsLikeOneFromTheWire() {
         Codec<ServiceMessage> codec = ServiceMessage.codecs().resultCodec();
-        JsonMessage change = Changes.put("table/seats", 7, Json.utf8("12"), null, Json.utf8("\"Zoë\""));
+        JsonMessage change =
+                Changes.put("table/seats", 7, Json.utf8("12"), null, ValueChunks.split(Json.utf8("\"Zoë\"")));
         byte[] encoded = codec.encode(change);
         ServiceMessage received = codec.decode(ByteBuffer.wrap(encoded));
 

@@ -9,8 +9,10 @@ import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.processes.ChildProcess;
 import io.github.reactiveraft.processes.FreePorts;
+import io.github.reactiveraft.recipes.MapTransaction;
 import io.github.reactiveraft.recipes.RecipeMachine;
 import io.github.reactiveraft.recipes.Recipes;
+import io.github.reactiveraft.recipes.ReplicatedMap;
 import io.github.reactiveraft.system.limits.Warehouse.Put;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.Service;
@@ -36,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
@@ -100,6 +103,7 @@ class HeapLimitsIT {
                                                         .collect(Collectors.joining(",")),
                                         "directory=" + own.resolve("data"),
                                         "store=" + store,
+                                        "background-bytes-per-second=8MiB",
                                         "warm-up=false"))));
     }
 
@@ -198,11 +202,12 @@ class HeapLimitsIT {
                 .isPositive();
     }
 
-    @Test
-    void largerHeapTakesTheLargestTransaction() {
-        startAll("node", "rocksdb", "768m");
+    @ParameterizedTest
+    @CsvSource({"256m, 30000", "512m, 59000"})
+    void largeTransactionFitsOnDisk(String heap, int rowCount) {
+        startAll("node", "rocksdb", heap);
 
-        assertThat(isDone(ServiceClient.of(connect()), new Put(0, 59_000, 0, 1_000)))
+        assertThat(isDone(ServiceClient.of(connect()), new Put(0, rowCount, 0, 1_000)))
                 .isTrue();
     }
 
@@ -214,7 +219,7 @@ class HeapLimitsIT {
         var raft = connect();
         ServiceClient client = ServiceClient.of(raft);
         value(client.submit(new Warehouse.Emit(200, 1_000)));
-        int step = MIB / (valueBytes + 200);
+        int step = Math.max(2, MIB / (valueBytes + 200));
         IntFunction<Mono<?>> put = n -> client.submit(new Put(n * step, step, 0, valueBytes));
 
         int count = value(fill(1_000, put)).intValue();
@@ -293,5 +298,52 @@ class HeapLimitsIT {
         startAll("host", store, "256m");
         services.forEach(this::empty);
         assertThat(services).allMatch(client -> isDone(client, new Put(0, 1, 0, 100)));
+    }
+
+    @Test
+    void eachLimitOfTheRecipesIsDoneOrRefusedOnAFullHeap() {
+        startAll("recipes", "heap", "256m");
+        var raft = value(RSocketRaftClient.of(new RecipeMachine(), "limits")
+                .seeds(addresses.toArray(String[]::new))
+                .timeout(SOON)
+                .connect());
+        closing = raft.close();
+        Recipes recipes = Recipes.over(raft, Duration.ofMinutes(10));
+        ReplicatedMap<byte[]> map = recipes.map("data", Codec.bytes());
+        IntFunction<String> longName = n -> "€".repeat(1_000) + n;
+        IntFunction<Mono<?>> transaction = n -> Flux.range(0, 1_000)
+                .reduce(recipes.transaction(), (writes, key) -> writes.put(map, n + "/" + key, new byte[4_000]))
+                .flatMap(MapTransaction::commit);
+
+        assertThat(countDone(10_000, n -> map.putEphemeral("e" + n, new byte[0])))
+                .isEqualTo(10_000);
+        assertThat(countDone(8, n -> recipes.queue("jobs", Codec.bytes()).offer(new byte[MIB])))
+                .isEqualTo(8);
+        assertThat(countDone(
+                        2_048,
+                        n -> recipes.service("web", Codec.bytes())
+                                .register(new byte[4 << 10])
+                                .cache(1)
+                                .next()))
+                .isEqualTo(2_048);
+        assertThat(value(fill(100, transaction))).isBetween(15L, 30L);
+        assertThat(value(recipes.locks(IntStream.range(0, 64).mapToObj(longName).toList())
+                        .guard(Mono.just(true))))
+                .isTrue();
+        assertThat(countDone(
+                        65_536 - 2_048, n -> recipes.lock(longName.apply(n)).acquire()))
+                .isPositive();
+
+        startAll("recipes", "heap", "256m");
+        assertThat(value(map.entries().count())).isGreaterThan(25_000);
+        assertThat(value(map.remove("0/0"))).isTrue();
+    }
+
+    /** Makes many calls at a time, up to the first refusal. */
+    private long countDone(int most, IntFunction<Mono<?>> call) {
+        return value(Flux.range(0, most)
+                .flatMap(n -> isDone(() -> call.apply(n)), 1_024)
+                .takeWhile(done -> done)
+                .count());
     }
 }

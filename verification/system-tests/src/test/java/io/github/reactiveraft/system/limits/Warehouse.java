@@ -1,6 +1,7 @@
 package io.github.reactiveraft.system.limits;
 
 import io.github.reactiveraft.api.RaftNode;
+import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.host.RaftHost;
 import io.github.reactiveraft.config.NodeConfig;
 import io.github.reactiveraft.recipes.RecipeMachine;
@@ -77,7 +78,8 @@ public final class Warehouse {
     }
 
     /**
-     * The first argument is {@code node}, {@code migrating} or {@code host}. The others are settings, as NAME=VALUE.
+     * The first argument is {@code node}, {@code migrating}, {@code recipes} or {@code host}. The others are settings,
+     * as NAME=VALUE.
      */
     public static void main(String[] arguments) {
         NodeConfig config = NodeConfig.of(Stream.of(arguments)
@@ -93,13 +95,14 @@ public final class Warehouse {
                                         (row, tx) -> tx.put(COPIES, row.key(), row.value()))
                         : service())
                 .build();
+        StateMachine<?, ?, ?> machine = arguments[0].equals("recipes") ? new RecipeMachine() : service.machine();
         Mono<Void> life = arguments[0].equals("host")
                 ? config.host()
                         .kind(service.name(), service::machineFor)
                         .kind("recipes", group -> new RecipeMachine())
                         .start()
                         .flatMap(RaftHost::terminated)
-                : config.server(service.machine()).start().flatMap(RaftNode::terminated);
+                : config.server(machine).start().flatMap(RaftNode::terminated);
         life.block();
     }
 }

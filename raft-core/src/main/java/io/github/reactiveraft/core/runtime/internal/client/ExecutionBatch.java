@@ -2,7 +2,6 @@ package io.github.reactiveraft.core.runtime.internal.client;
 
 import io.github.reactiveraft.api.LeaderExecution;
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.EntryType;
 import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.api.model.Ticket;
@@ -98,20 +97,13 @@ final class ExecutionBatch implements LeaderExecution.Context {
             return new Executed(List.of(request), null);
         }
         try {
-            ByteBuffer writes = isSkipped[position]
-                    ? batch.skip()
-                    : batch.execute(request.payload().buffer(), this);
-            return new Executed(CommandParts.of(request, owned(writes), partBytes()), null);
+            List<ByteBuffer> writes = isSkipped[position]
+                    ? List.of(batch.skip())
+                    : batch.executeInParts(request.payload().buffer(), this);
+            return new Executed(CommandParts.of(request, writes, partBytes()), null);
         } catch (RaftException.Rejected rejection) {
             return new Executed(List.of(), rejection);
         }
-    }
-
-    /** Only a state machine that holds memory for its writes gives their buffer away. */
-    private Bytes owned(ByteBuffer writes) {
-        return group.heap().isHolding() && writes.hasArray() && writes.remaining() > PART_BYTES
-                ? Bytes.of(writes.array()).slice(writes.arrayOffset() + writes.position(), writes.remaining())
-                : Bytes.copyOf(writes);
     }
 
     private int partBytes() {

@@ -109,7 +109,7 @@ public final class ExecutionStage<R> {
         while (!waiting.isEmpty() && awaitedCount == 0) {
             Step step = waiting.remove();
             if (!step.request.hasFailed) {
-                entries.add(step.as(List.of(step.asked), step.asked.type() == EntryType.NOOP));
+                entries.add(step.as(step.asked, step.asked.type() == EntryType.NOOP));
             }
         }
         queue.offer(entries);
@@ -129,7 +129,9 @@ public final class ExecutionStage<R> {
             Step step = waiting.remove();
             RaftException rejection = logged.get(i).rejection();
             if (rejection == null) {
-                entries.add(step.as(logged.get(i).entries(), true));
+                List<Proposal> all = logged.get(i).entries();
+                all.subList(0, all.size() - 1).forEach(part -> entries.add(new Part(part)));
+                entries.add(step.as(all.get(all.size() - 1), true));
             } else if (!step.request.hasFailed) {
                 step.request.pending.rejected(step.position, rejection);
             }
@@ -178,43 +180,32 @@ public final class ExecutionStage<R> {
         }
     }
 
-    /** One entry of a request, and then what is logged for it. */
-    private final class Step extends PendingEntries<R> {
-        final Request request;
-        final int position;
-        final Proposal asked;
-        private List<Proposal> logged = List.of();
-        private int count;
-        private boolean isAwaited;
+    /**
+     * One entry for the log. The parts of a transaction are offered as such, and not as one request, because the core
+     * puts a request into one array. They still get consecutive places, since no other task runs in between.
+     */
+    private class Part extends PendingEntries<R> {
 
-        Step(Request request, int position, Proposal asked) {
-            this.request = request;
-            this.position = position;
-            this.asked = asked;
-        }
+        List<Proposal> logged;
 
-        Step as(List<Proposal> entries, boolean holdsUpOthers) {
-            logged = entries;
-            count = entries.size();
-            isAwaited = holdsUpOthers;
-            awaitedCount += isAwaited ? 1 : 0;
-            return this;
+        Part(Proposal entry) {
+            this.logged = List.of(entry);
         }
 
         @Override
         int count() {
-            return count;
+            return 1;
         }
 
         @Override
         int byteCount() {
-            return logged.stream().mapToInt(Proposal::entryBytes).sum();
+            return logged.isEmpty() ? 0 : logged.get(0).entryBytes();
         }
 
         @Override
         void addTo(List<Proposal> proposals) {
             proposals.addAll(logged);
-            // The log has its own copy, and the writes may be large.
+            // The log has its own copy.
             logged = List.of();
         }
 
@@ -225,12 +216,43 @@ public final class ExecutionStage<R> {
 
         @Override
         void applied(long index, Applied<R> applied) {
-            if (index == lastIndex) {
-                if (!request.hasFailed) {
-                    request.pending.applied(index, applied);
-                }
-                answered();
+            // The last part has the outcome.
+        }
+
+        @Override
+        void failed(RaftException cause) {
+            // The last part fails too, and tells the caller.
+        }
+    }
+
+    /** One entry of a request, and then the last entry that is logged for it. */
+    private final class Step extends Part {
+
+        final Request request;
+        final int position;
+        final Proposal asked;
+        private boolean isAwaited;
+
+        Step(Request request, int position, Proposal asked) {
+            super(asked);
+            this.request = request;
+            this.position = position;
+            this.asked = asked;
+        }
+
+        Step as(Proposal entry, boolean holdsUpOthers) {
+            logged = List.of(entry);
+            isAwaited = holdsUpOthers;
+            awaitedCount += isAwaited ? 1 : 0;
+            return this;
+        }
+
+        @Override
+        void applied(long index, Applied<R> applied) {
+            if (!request.hasFailed) {
+                request.pending.applied(index, applied);
             }
+            answered();
         }
 
         @Override

@@ -23,6 +23,7 @@ public final class HeapAccount implements HeapBudget {
     private volatile boolean isUsed;
     private volatile boolean isOnDisk;
     private volatile long stateBytes;
+    private volatile long snapshotBytes;
     private volatile @Nullable Admission admitted;
 
     /** Null while the other members have not been asked. */
@@ -183,19 +184,37 @@ public final class HeapAccount implements HeapBudget {
         return true;
     }
 
-    public synchronized boolean isHolding() {
-        return heldBytes > 0;
+    /** Whether a request has to be refused before it is decoded. */
+    public boolean isTooLarge(int requestBytes) {
+        return requestBytes > ProcessHeap.LEAST_TRANSACTION_BYTES && isUsed && requestBytes > messageLimit();
     }
 
     /** Takes the turn to join the parts of a transaction, unless another replica has it. */
-    public boolean tryJoin() {
-        return heap.joining.compareAndSet(null, this) || equals(heap.joining.get());
+    public boolean tryJoin(long nanos) {
+        return heap.joining.tryTake(this, nanos);
     }
 
     public void endJoin() {
-        if (equals(heap.joining.get())) {
-            heap.joining.set(null);
-        }
+        heap.joining.end(this);
+    }
+
+    /**
+     * A snapshot keeps the former versions of rows on the heap until it is written.
+     *
+     * @param appliedBytes the entries since its capture, which estimate those versions; 0 when it is written
+     */
+    public synchronized void keepsForSnapshot(long appliedBytes) {
+        long bytes = isClosed ? 0 : Math.min(appliedBytes, heapBytes());
+        heap.keptForSnapshots.addAndGet(bytes - snapshotBytes);
+        snapshotBytes = bytes;
+    }
+
+    /** Whether nothing may be applied until the snapshot is written, which is then not throttled. */
+    public boolean waitsForSnapshot() {
+        return snapshotBytes > 0
+                && heap.keptForSnapshots.get()
+                        > Math.max(
+                                ProcessHeap.LEAST_TRANSACTION_BYTES, heap.free().transactionBytes() / 2);
     }
 
     /** The writes of the batch are applied, or lost. */
@@ -222,6 +241,7 @@ public final class HeapAccount implements HeapBudget {
             heap.stateBytes.addAndGet(-stateBytes);
             release();
             endJoin();
+            keepsForSnapshot(0);
             charge();
         }
     }

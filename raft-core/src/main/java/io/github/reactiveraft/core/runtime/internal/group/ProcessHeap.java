@@ -2,8 +2,6 @@ package io.github.reactiveraft.core.runtime.internal.group;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The memory budget of a process, on which each of its replicas draws through a {@link HeapAccount} (ADR 0060). States
@@ -21,7 +19,7 @@ public final class ProcessHeap {
      * A transaction is on the heap about so many times at once: as rows, as writes, in the log and for watchers, with
      * the gaps that large arrays leave.
      */
-    private static final int TRANSACTION_COPIES = 6;
+    private static final int TRANSACTION_COPIES = 4;
 
     /** So much is always allowed, so that a process which is over its budget can still be emptied. */
     static final long LEAST_TRANSACTION_BYTES = 4 * MIB;
@@ -42,10 +40,10 @@ public final class ProcessHeap {
     /** The writes that leaders have begun and not applied yet. */
     final AtomicLong held = new AtomicLong();
 
-    /**
-     * The one replica that may join the parts of a large transaction. After a start, all might have one in their logs.
-     */
-    final AtomicReference<@Nullable HeapAccount> joining = new AtomicReference<>();
+    /** See {@link HeapAccount#keepsForSnapshot}. */
+    final AtomicLong keptForSnapshots = new AtomicLong();
+
+    final JoinTurn joining = new JoinTurn();
 
     final AtomicInteger onDiskCount = new AtomicInteger();
 

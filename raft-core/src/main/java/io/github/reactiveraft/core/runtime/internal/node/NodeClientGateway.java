@@ -13,6 +13,7 @@ import io.github.reactiveraft.api.MemberStep;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.PlannedStep;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.WatchPosition;
@@ -31,6 +32,7 @@ import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
 import io.github.reactiveraft.core.runtime.internal.client.StaleWatchGuard;
 import io.github.reactiveraft.core.runtime.internal.client.WatchRegistry;
 import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.group.HeapAccount;
 import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
 import io.github.reactiveraft.core.runtime.internal.member.MembershipRequests;
 import io.github.reactiveraft.core.runtime.internal.monitor.NodeMeters;
@@ -56,6 +58,7 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
     private final AdminParts admin;
     private final OptionalLong groupNumber;
     private final NodeMeters meters;
+    private final HeapAccount heap;
     private final Sinks.Many<Membership> knownMembers = Sinks.many().replay().latest();
 
     NodeClientGateway(
@@ -77,6 +80,7 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
         this.admin = admin;
         this.groupNumber = group.host().groupNumber();
         this.meters = meters;
+        this.heap = group.heap();
     }
 
     @Override
@@ -91,6 +95,11 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
 
     @Override
     public Mono<Bytes> read(Bytes query, ReadMode mode) {
+        if (heap.isTooLarge(query.length())) {
+            return Mono.error(new RaftException.Rejected(
+                    "The query is too large for the heap of a member: send less at once, or raise -Xmx on the members",
+                    null));
+        }
         return UserCodeGuard.around(meters.read(Mono.defer(
                         () -> frontend.reads().readOnce(payloads.decode(machine::queryCodec, query), mode)))
                 .map(answer -> payloads.encode(machine::resultCodec, answer)));

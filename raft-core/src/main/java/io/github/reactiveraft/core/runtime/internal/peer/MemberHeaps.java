@@ -71,7 +71,8 @@ public final class MemberHeaps {
         return milestones
                 .map(view -> view.role() == Role.LEADER)
                 .distinctUntilChanged()
-                .switchMap(leads -> leads ? rounds : Flux.empty());
+                .switchMap(leads ->
+                        leads ? rounds : Mono.fromRunnable(() -> group.heap().grant(Grant.UNLIMITED)));
     }
 
     private Mono<Void> askAll() {

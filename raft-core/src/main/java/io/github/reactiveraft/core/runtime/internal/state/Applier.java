@@ -27,7 +27,7 @@ public final class Applier<C, R> {
     private static final int SLICE_COUNT = 256;
     private static final long SLICE_NANOS = Duration.ofMillis(1).toNanos();
     private static final int CLOCK_EVERY = 16;
-    private static final Duration JOIN_PAUSE = Duration.ofMillis(2);
+    private static final Duration MEMORY_PAUSE = Duration.ofMillis(2);
 
     private final GroupContext group;
     private final LogCache log;
@@ -168,8 +168,10 @@ public final class Applier<C, R> {
         if (!hasMore()) {
             return isSilent ? digestOfSilence() : Mono.empty();
         }
-        if (replica.isWithinCommand() && !group.heap().tryJoin()) {
-            return Mono.delay(JOIN_PAUSE, group.loop()).then(Mono.empty());
+        if (group.heap().waitsForSnapshot()
+                || (replica.isWithinCommand()
+                        && !group.heap().tryJoin(group.time().nanos()))) {
+            return Mono.delay(MEMORY_PAUSE, group.loop()).then(Mono.empty());
         }
         return group.threads() instanceof BlockingThreads
                 ? available().flatMap(this::applyBlocking)

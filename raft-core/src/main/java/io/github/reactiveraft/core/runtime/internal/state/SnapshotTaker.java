@@ -46,6 +46,7 @@ public final class SnapshotTaker {
     private long entryCount;
     private long byteCount;
     private boolean isTaking;
+    private boolean isWriting;
     private boolean isWanted;
     private Applier.Slice latest = Applier.Slice.RESTORED;
 
@@ -80,6 +81,9 @@ public final class SnapshotTaker {
         }
         entryCount += slice.count();
         byteCount += slice.byteCount();
+        if (isWriting) {
+            group.heap().keepsForSnapshot(byteCount);
+        }
         trailing.applied(slice.last().index(), slice.count(), slice.byteCount());
         SnapshotPolicy policy = group.settings().snapshots();
         isWanted |= group.files()
@@ -132,6 +136,7 @@ public final class SnapshotTaker {
             return;
         }
         isTaking = true;
+        isWriting = true;
         isWanted = false;
         resetCounts();
         SnapshotMeta meta = new SnapshotMeta(slice.last(), slice.timestamp(), members);
@@ -176,6 +181,10 @@ public final class SnapshotTaker {
 
     private Mono<SnapshotTaken> stage(Mono<SnapshotMeta> staging) {
         return staging.publishOn(group.loop())
+                .doOnTerminate(() -> {
+                    isWriting = false;
+                    group.heap().keepsForSnapshot(0);
+                })
                 .doOnNext(meta -> taking.succeeded())
                 .map(meta -> new SnapshotTaken(meta, keepFrom(meta)))
                 .onErrorResume(CaptureException.class, failure -> giveUp("take", failure.getCause()))
@@ -222,6 +231,7 @@ public final class SnapshotTaker {
                     chunk.position(chunk.position() + length);
                     return length;
                 })
+                .filter(length -> !group.heap().waitsForSnapshot())
                 .flatMap(throttle::pauseAfter)
                 .repeat(chunk::hasRemaining);
     }
