@@ -120,6 +120,8 @@
                                 <!-- They time calls of libraries that run in real time. -->
                                 <exclude>io/github/reactiveraft/recipes/bucket4j/RaftProxyManager.class</exclude>
                                 <exclude>io/github/reactiveraft/recipes/shedlock/RaftLockProvider.class</exclude>
+                                <!-- The application's blocking calls run on Reactor's scheduler for those. -->
+                                <exclude>io/github/reactiveraft/recipes/Recipes$Builder.class</exclude>
                             </excludes>
                         </configuration>
                     </execution>

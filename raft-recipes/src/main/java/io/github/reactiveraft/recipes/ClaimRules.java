@@ -4,6 +4,7 @@ import io.github.reactiveraft.recipes.MessageTypes.Command;
 import io.github.reactiveraft.recipes.MessageTypes.Event;
 import io.github.reactiveraft.recipes.MessageTypes.Growth;
 import io.github.reactiveraft.recipes.MessageTypes.Numeric;
+import io.github.reactiveraft.recipes.internal.Bookkeeping;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
  * Claims in the replicated state. A claim is a session's request for a resource, such as a lock or an item of a queue.
  * It waits in line, is granted once, and ends by a release or with its session.
  */
+@Bookkeeping
 final class ClaimRules {
 
     private ClaimRules() {}

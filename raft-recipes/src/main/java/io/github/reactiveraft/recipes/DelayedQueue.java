@@ -118,9 +118,9 @@ public final class DelayedQueue<T> {
      * several times to handle several at once.
      *
      * <p>An item is removed when its handler completes. If the handler or the codec fails, that is logged, and the item
-     * comes again after the delay. A blocking call that a timeout has cancelled keeps its item until it returns. If the
-     * session is lost or the subscriber cancels, the handler is cancelled, and the item gets its old place. A
-     * {@link LinkageError} or {@link VirtualMachineError} also ends this stream.
+     * comes again after the delay. A call of {@link Recipes#blocking} that a timeout has cancelled keeps its item until
+     * it returns. If the session is lost or the subscriber cancels, the handler is cancelled, and the item gets its old
+     * place. A {@link LinkageError} or {@link VirtualMachineError} also ends this stream.
      *
      * @return each item whose removal the cluster has confirmed
      */
@@ -184,7 +184,8 @@ public final class DelayedQueue<T> {
      */
     private Mono<Boolean> settleWhenIdle(Lease lease, Outcome<T> outcome, long retryDelay) {
         lease.end();
-        Mono<Boolean> settled = Mono.defer(() -> settle(lease, outcome, retryDelay));
+        Mono<Boolean> settled = Mono.defer(() -> lease.calls().thenRelease(() -> settle(lease, outcome, retryDelay)))
+                .defaultIfEmpty(false);
         List<Mono<Void>> calls =
                 outcome.failure().isPresent() ? lease.tasks().unfinished(true, client.timers()) : List.of();
         if (calls.isEmpty()) {

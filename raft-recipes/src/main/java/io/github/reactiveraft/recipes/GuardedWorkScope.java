@@ -1,5 +1,6 @@
 package io.github.reactiveraft.recipes;
 
+import io.github.reactiveraft.recipes.internal.compat.RunningTasks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -7,9 +8,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import reactor.core.CoreSubscriber;
 import reactor.core.Exceptions;
-import reactor.core.Scannable;
 import reactor.core.scheduler.Schedulers;
 import reactor.util.context.ContextView;
 
@@ -89,9 +88,10 @@ final class GuardedWorkScope {
     }
 
     /** Those of this work, and of the work that it is a part of. */
-    private List<Lease> leases() {
+    private List<RunningTasks> tasks() {
         return Stream.iterate(this, Objects::nonNull, scope -> scope.parent)
                 .flatMap(scope -> Stream.ofNullable(scope.lease))
+                .map(Lease::tasks)
                 .toList();
     }
 
@@ -101,38 +101,17 @@ final class GuardedWorkScope {
 
     private static Runnable onSchedule(Runnable task) {
         GuardedWorkScope current = ifUnderWay(CURRENT.get());
-        GuardedWorkScope named = ifUnderWay(ofSubscriber(task));
+        GuardedWorkScope named = ifUnderWay(RunningTasks.contextOf(task).getOrDefault(GuardedWorkScope.class, null));
         GuardedWorkScope waiting = named == null ? current : named;
         if (waiting == null) {
             return task;
         }
         Runnable carried = current == null ? task : carriedInto(task, current);
-        return () -> {
-            List<Lease> leases = waiting.leases();
-            leases.forEach(held -> held.tasks().enter(task));
-            try {
-                carried.run();
-            } finally {
-                leases.forEach(held -> held.tasks().leave());
-            }
-        };
+        return () -> RunningTasks.run(task, carried, waiting.tasks());
     }
 
     private static @Nullable GuardedWorkScope ifUnderWay(@Nullable GuardedWorkScope scope) {
         return scope == null || scope.failure() == null ? null : scope;
-    }
-
-    /**
-     * The thread of another library, such as an HTTP client, can go on with work that it knows nothing of. The context
-     * of an operator's subscriber still names that work. This only makes leases outlast the task, because a shared
-     * stream serves others under the context of its first subscriber.
-     */
-    private static @Nullable GuardedWorkScope ofSubscriber(Runnable task) {
-        ContextView context = task instanceof Scannable operator
-                        && operator.scanUnsafe(Scannable.Attr.ACTUAL) instanceof CoreSubscriber<?> subscriber
-                ? subscriber.currentContext()
-                : null;
-        return context == null ? null : context.getOrDefault(GuardedWorkScope.class, null);
     }
 
     private static Runnable carriedInto(Runnable task, GuardedWorkScope scope) {

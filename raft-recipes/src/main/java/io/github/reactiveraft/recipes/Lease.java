@@ -3,6 +3,7 @@ package io.github.reactiveraft.recipes;
 import static reactor.core.publisher.Sinks.EmitFailureHandler.FAIL_FAST;
 
 import io.github.reactiveraft.recipes.internal.LogSanitizer;
+import io.github.reactiveraft.recipes.internal.compat.RunningTasks;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -21,7 +22,11 @@ public final class Lease {
     private final Session session;
     private final long claim;
     private final ClaimRules.Resource resource;
+
+    /** Tells the application of a loss, so that a slow handler does not delay the end of other leases. */
     private final Scheduler signals;
+
+    private final BlockingCalls calls;
     private final Mono<Void> release;
     private final AtomicLong token = new AtomicLong();
     private final AtomicBoolean hasEnded = new AtomicBoolean();
@@ -31,14 +36,14 @@ public final class Lease {
     private final Sinks.Empty<Void> granted = Sinks.empty();
     private final Sinks.Empty<Void> ended = Sinks.empty();
 
-    /** @param signals tells the application of a loss, so that a slow handler does not delay the end of other leases */
-    Lease(Session session, long claim, ClaimRules.Resource resource, Scheduler signals) {
+    Lease(Session session, long claim, ClaimRules.Resource resource, RecipeClient client) {
         this.session = session;
         this.claim = claim;
         this.resource = resource;
-        this.signals = signals;
-        this.release =
-                Mono.defer(() -> end() ? releaseInCluster() : Mono.empty()).cache();
+        this.signals = client.timers();
+        this.calls = new BlockingCalls(this, client);
+        this.release = Mono.defer(() -> end() ? calls.thenRelease(this::releaseInCluster) : Mono.empty())
+                .cache();
     }
 
     /**
@@ -67,7 +72,8 @@ public final class Lease {
 
     /**
      * Gives it back, once, however often this is called. Completes when the cluster has confirmed it, or an attempt
-     * ends after the session is lost; never fails. A cancelled release goes on.
+     * ends after the session is lost; never fails. A cancelled release goes on. If a call of {@link Recipes#blocking}
+     * is running, this completes at once, and the lease is given back when that has returned.
      */
     public Mono<Void> release() {
         return UserCodeBoundary.around(release);
@@ -79,6 +85,7 @@ public final class Lease {
      */
     <T> Flux<T> guard(Function<Lease, ? extends Publisher<T>> work) {
         return UserCodeBoundary.<T>work(this, () -> isHeld() ? work.apply(this) : Flux.empty())
+                .contextWrite(calls::enclose)
                 .onErrorMap(failure -> !isHeld(), failure -> new LeaseLostException(this, failure))
                 .takeUntilOther(ended())
                 .doOnNext(value -> requireHeld())
@@ -101,10 +108,14 @@ public final class Lease {
         isHandled = true;
     }
 
-    private void requireHeld() {
+    void requireHeld() {
         if (!isHeld()) {
             throw new LeaseLostException(this, null);
         }
+    }
+
+    BlockingCalls calls() {
+        return calls;
     }
 
     RunningTasks tasks() {

@@ -6,6 +6,7 @@ import io.github.reactiveraft.recipes.MessageTypes.Numeric;
 import io.github.reactiveraft.recipes.TokenBucketRules.Bucket;
 import io.github.reactiveraft.recipes.TokenBucketRules.Rate;
 import io.github.reactiveraft.recipes.TokenBucketRules.Take;
+import io.github.reactiveraft.recipes.internal.Bookkeeping;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * Rate limits of command version 1, which {@link TokenBucketRules} succeeds. They use the generic cell rate algorithm:
  * permits cost time, and the log's time pays the debt off. A limiter without debt takes no room.
  */
+@Bookkeeping
 final class LegacyRateLimitRules {
 
     private static final long NANOS_PER_MILLI = 1_000_000;

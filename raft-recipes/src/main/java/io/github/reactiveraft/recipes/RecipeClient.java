@@ -37,13 +37,18 @@ final class RecipeClient {
     private final RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client;
     private final Scheduler timers;
     private final Scheduler sessionTimers;
+    private final Supplier<Scheduler> blocking;
     private final InFlightLimit window = new InFlightLimit();
 
     /** When the cluster last refused a command for its version. */
     private volatile SessionDeadline.@Nullable Moment foundOld;
 
     RecipeClient(
-            RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client, Scheduler timers, Scheduler sessionTimers) {
+            RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client,
+            Scheduler timers,
+            Scheduler sessionTimers,
+            Supplier<Scheduler> blocking) {
+        this.blocking = blocking;
         this.client = client;
         this.timers = timers;
         this.sessionTimers = sessionTimers;
@@ -57,6 +62,10 @@ final class RecipeClient {
     /** For renewals and the end of sessions, which the application's code must not hold up. */
     Scheduler sessionTimers() {
         return sessionTimers;
+    }
+
+    Scheduler blockingScheduler() {
+        return blocking.get();
     }
 
     /** Each subscription is a new command. */

@@ -126,7 +126,7 @@ public final class RecipeQuota {
 
     /** Like {@link #keep(RaftNode)}, but with timers of your own, such as a simulation's, and whatever the heap is. */
     public Mono<Void> keep(RaftNode<RecipeMessage, RecipeMessage, RecipeMessage> node, Scheduler timers) {
-        RecipeClient client = new RecipeClient(node, timers, timers);
+        RecipeClient client = new RecipeClient(node, timers, timers, () -> timers);
         Retry retry = Retry.backoff(Long.MAX_VALUE, FIRST_PAUSE)
                 .maxBackoff(CHECK_PERIOD)
                 .jitter(0)

@@ -9,9 +9,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
 
 /**
  * Locks, leaders, maps, queues and more, on a cluster that runs {@link RecipeMachine}. One instance is enough for a
@@ -41,6 +44,7 @@ public final class Recipes {
         private Duration sessionTimeout = Duration.ofSeconds(10);
         private @Nullable String description;
         private @Nullable Scheduler timers;
+        private Supplier<Scheduler> blocking = Schedulers::boundedElastic;
 
         private Builder(RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client) {
             this.client = client;
@@ -70,12 +74,21 @@ public final class Recipes {
             return this;
         }
 
+        /**
+         * Where {@link Recipes#blocking} runs its calls; by default on Reactor's {@code boundedElastic()}. With a
+         * simulated cluster, pass its scheduler.
+         */
+        public Builder blockingScheduler(Scheduler scheduler) {
+            blocking = () -> scheduler;
+            return this;
+        }
+
         /** Sends nothing yet. */
         public Recipes build() {
             return new Recipes(
                     timers == null
-                            ? new RecipeClient(client, SharedSchedulers.timers(), SharedSchedulers.sessions())
-                            : new RecipeClient(client, timers, timers),
+                            ? new RecipeClient(client, SharedSchedulers.timers(), SharedSchedulers.sessions(), blocking)
+                            : new RecipeClient(client, timers, timers, blocking),
                     sessionTimeout,
                     description == null ? ProcessDescription.TEXT : description);
         }
@@ -209,5 +222,28 @@ public final class Recipes {
     private static String named(String kind, String name) {
         Limits.checkText(name);
         return kind + name;
+    }
+
+    /**
+     * Runs a blocking call as a part of guarded work: under a lock, permits, leadership or an item of a queue.
+     *
+     * <pre>{@code
+     * lock.guard(lease -> Recipes.blocking(() -> payWithJdbc(17, lease.token())))
+     * }</pre>
+     *
+     * <p>None of the enclosing leases is released before the call has returned, even if a timeout has cancelled it. The
+     * call does not start once one of them has ended. Only a lost session, or an operator's revocation, ends a lease
+     * earlier. A cancellation interrupts the call's thread.
+     *
+     * @return the result, or empty for null. Fails with {@link LeaseLostException} if a lease has ended before the
+     *     start, and with {@link IllegalStateException} if the subscriber is not a part of guarded work
+     */
+    public static <T> Mono<T> blocking(Callable<? extends @Nullable T> call) {
+        return UserCodeBoundary.around(BlockingCalls.<T>call(call));
+    }
+
+    /** Like {@link #blocking(Callable)}, but also under this lease, such as one from {@link FencedLock#acquire}. */
+    public static <T> Mono<T> blocking(Lease lease, Callable<? extends @Nullable T> call) {
+        return Recipes.<T>blocking(call).contextWrite(lease.calls()::enclose);
     }
 }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -254,19 +255,32 @@ final class Session {
         List<Lease> all = leases.all();
         end();
         List<Mono<Void>> calls = all.stream()
-                .flatMap(lease -> lease.tasks().unfinished(true, client.timers()).stream())
+                .flatMap(lease -> Stream.concat(
+                        lease.calls().running().stream(), lease.tasks().unfinished(true, client.timers()).stream()))
                 .toList();
         Mono<Void> closed = orByExpiry(client.submitUrgent(new SessionRules.Close(id)));
         if (calls.isEmpty()) {
             return closed;
         }
-        Mono<Boolean> leftToExpiry = Mono.fromRunnable(() -> LOG.warn(
-                "session={} keeps its leases until it expires: a cancelled blocking call has not returned",
-                id.index()));
-        return Mono.when(calls)
-                .thenReturn(true)
-                .timeout(LONGEST_WAIT_AT_CLOSE, leftToExpiry, client.timers())
-                .flatMap(returned -> closed);
+        Mono<Void> whenReturned =
+                Mono.when(calls).or(keepForCalls(all)).then(closed).cache();
+        return whenReturned.timeout(
+                LONGEST_WAIT_AT_CLOSE,
+                Mono.fromRunnable(() ->
+                        LOG.warn("session={} stays open until a cancelled blocking call has returned", id.index())),
+                client.timers());
+    }
+
+    /** Renews a closing session for the leases that have blocking calls, and releases the others. Never ends. */
+    private Mono<Void> keepForCalls(List<Lease> all) {
+
+        return Flux.interval(Duration.ZERO, timeout.dividedBy(RENEWALS_PER_TIMEOUT), client.sessionTimers())
+                .onBackpressureLatest()
+                .takeWhile(tick ->
+                        all.stream().anyMatch(lease -> lease.calls().running().isPresent()))
+                .doOnNext(tick -> leases.giveBackIdle().subscribe())
+                .flatMap(tick -> orByExpiry(client.submitUrgent(new SessionRules.Renew(id))), MOST_RENEWALS_UNDER_WAY)
+                .then(Mono.never());
     }
 
     Mono<Void> orByExpiry(Mono<?> release) {

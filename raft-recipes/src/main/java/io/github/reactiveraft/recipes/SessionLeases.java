@@ -41,7 +41,7 @@ final class SessionLeases {
             throw new RaftException.Overloaded(
                     leases.size() + " leases are held or awaited by these recipes: release some first");
         }
-        Lease lease = new Lease(session, ++lastClaim, resource, client.timers());
+        Lease lease = new Lease(session, ++lastClaim, resource, client);
         leases.put(lastClaim, lease);
         return lease;
     }
@@ -81,7 +81,7 @@ final class SessionLeases {
         } else if (isRevocation(grant)) {
             LOG.warn("session={} has lost {}: an operator has revoked it", id.index(), lease);
             lease.revoke();
-            release(grant.claim()).subscribe();
+            lease.calls().thenRelease(() -> release(grant.claim())).subscribe();
         } else {
             session.grantUnlessLate(lease, grant.token());
         }
@@ -114,6 +114,15 @@ final class SessionLeases {
         return Flux.fromIterable(waiting)
                 .filter(lease -> lease.token() == 0)
                 .flatMap(lease -> giveBack(lease, command -> client.submit(() -> command)));
+    }
+
+    /** Gives back, with one attempt each, those of a closing session under which no blocking call is running. */
+    Flux<Void> giveBackIdle() {
+        return Flux.fromIterable(all())
+                .filter(lease -> lease.calls().running().isEmpty()
+                        && lease.tasks().unfinished(true, client.timers()).isEmpty())
+                .flatMap(lease -> giveBack(
+                        lease, command -> client.submit(() -> command).doOnNext(done -> forget(lease.claim()))));
     }
 
     private Mono<Void> giveBack(Lease lease, Function<Command<Numeric>, Mono<Numeric>> send) {

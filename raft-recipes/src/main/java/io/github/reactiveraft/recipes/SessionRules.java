@@ -4,11 +4,13 @@ import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.recipes.MessageTypes.Command;
 import io.github.reactiveraft.recipes.MessageTypes.Growth;
 import io.github.reactiveraft.recipes.MessageTypes.Numeric;
+import io.github.reactiveraft.recipes.internal.Bookkeeping;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Sessions in the replicated state. One that is not renewed in time ends for good, and all its claims with it. */
+@Bookkeeping
 final class SessionRules {
 
     /** Above every log index. The transport's {@code ReleasedRecipes} has the same number. */

@@ -1,6 +1,7 @@
 package io.github.reactiveraft.recipes;
 
 import io.github.reactiveraft.recipes.MessageTypes.Growth;
+import io.github.reactiveraft.recipes.internal.Bookkeeping;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Collections;
@@ -14,6 +15,7 @@ import java.util.concurrent.TimeUnit;
  * that clients use, and each permit is taken from all of them. So every client is held to its own rate from its first
  * call on, also while the processes of an application change from one rate to another.
  */
+@Bookkeeping
 final class TokenBucketRules {
     /** For one name. One more replaces the bucket that would be removed next. */
     private static final int MOST_BUCKETS = 4;

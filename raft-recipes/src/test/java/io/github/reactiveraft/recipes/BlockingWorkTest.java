@@ -156,7 +156,7 @@ class BlockingWorkTest {
         }
     }
 
-    private static RaftNode<RecipeMessage, RecipeMessage, RecipeMessage> start(Path directory) {
+    static RaftNode<RecipeMessage, RecipeMessage, RecipeMessage> start(Path directory) {
         return Objects.requireNonNull(RaftServer.of(
                         new RecipeMachine(),
                         RaftSettings.of(spec -> spec.cluster("c").node("n1").members("n1")))

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 import reactor.test.StepVerifier;
 
 /** What the pages in docs/recipes show about locks, semaphores, elections, services and revoking. */
@@ -105,9 +104,8 @@ class LeaseExamplesTest {
     /** Only compiled, because a simulated cluster takes no calls from other threads. */
     Mono<String> blockingWork() {
         // snippet: blocking
-        Mono<String> receipt = recipes.lock("invoice/17")
-                .guard(lease -> Mono.fromCallable(() -> payWithJdbc(17, lease.token()))
-                        .subscribeOn(Schedulers.boundedElastic()));
+        Mono<String> receipt =
+                recipes.lock("invoice/17").guard(lease -> Recipes.blocking(() -> payWithJdbc(17, lease.token())));
         // end
         return receipt;
     }

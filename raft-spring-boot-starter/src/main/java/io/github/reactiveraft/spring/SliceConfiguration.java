@@ -50,6 +50,17 @@ final class SliceConfiguration {
         };
     }
 
+    private static Recipes recipesOf(
+            RaftClient<RecipeMessage, RecipeMessage, RecipeMessage> client,
+            RaftProperties properties,
+            Scheduler simulated) {
+        return Recipes.builder(client)
+                .sessionTimeout(properties.recipes().sessionTimeout())
+                .timers(simulated)
+                .blockingScheduler(simulated)
+                .build();
+    }
+
     private static int nodeCount() {
         return SliceExtension.annotationOf(SliceExtension.currentTest().getRequiredTestClass())
                 .nodes();
@@ -113,8 +124,7 @@ final class SliceConfiguration {
                     "@RaftTest simulates one group, and that runs your state machine",
                     "Set " + HostingCondition.PROPERTY + "=true to simulate the recipes beside it",
                     null));
-            return Recipes.over(
-                    cluster.backgroundClient("recipes"), properties.recipes().sessionTimeout(), cluster.scheduler());
+            return recipesOf(cluster.backgroundClient("recipes"), properties, cluster.scheduler());
         }
     }
 
@@ -159,10 +169,8 @@ final class SliceConfiguration {
         @Conditional(RecipesCondition.class)
         @ConditionalOnMissingBean
         Recipes raftRecipes(HostClient raftClient, HostCluster hosts, RaftProperties properties) {
-            return Recipes.over(
-                    raftClient.group(DeclaredGroups.RECIPES, new RecipeMachine()),
-                    properties.recipes().sessionTimeout(),
-                    hosts.scheduler());
+            return recipesOf(
+                    raftClient.group(DeclaredGroups.RECIPES, new RecipeMachine()), properties, hosts.scheduler());
         }
     }
 }

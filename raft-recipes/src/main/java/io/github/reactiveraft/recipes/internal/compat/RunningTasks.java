@@ -1,18 +1,23 @@
-package io.github.reactiveraft.recipes;
+package io.github.reactiveraft.recipes.internal.compat;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import reactor.core.CoreSubscriber;
 import reactor.core.Scannable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
+import reactor.util.context.Context;
+import reactor.util.context.ContextView;
 
 /**
- * The tasks of guarded work that are running on Reactor's schedulers. A blocking call goes on after its task was
- * cancelled, as by a timeout, so the lease has to outlast it. For any thread.
+ * The tasks of guarded work that are running on Reactor's schedulers. Programs of release 0.4 block there, and rely on
+ * their lease outlasting a call that was cancelled. Other hooks and threads can hide a task, which no further special
+ * case would end: {@code Recipes.blocking} is the sound way. For any thread.
  */
-final class RunningTasks {
+public final class RunningTasks {
 
     /** A task that hides whether it is cancelled may also be one that never ends. */
     private static final Duration LONGEST_UNSURE_WAIT = Duration.ofSeconds(30);
@@ -32,11 +37,32 @@ final class RunningTasks {
         }
     }
 
-    synchronized void enter(Runnable task) {
+    /**
+     * The thread of another library, such as an HTTP client, can go on with work that it knows nothing of. The context
+     * of an operator's subscriber still names that work.
+     */
+    public static ContextView contextOf(Runnable task) {
+        return task instanceof Scannable operator
+                        && operator.scanUnsafe(Scannable.Attr.ACTUAL) instanceof CoreSubscriber<?> subscriber
+                ? Objects.requireNonNullElse(subscriber.currentContext(), Context.empty())
+                : Context.empty();
+    }
+
+    /** Runs the body of a task, which counts as running for each of these leases meanwhile. */
+    public static void run(Runnable task, Runnable body, List<RunningTasks> ofLeases) {
+        ofLeases.forEach(tasks -> tasks.enter(task));
+        try {
+            body.run();
+        } finally {
+            ofLeases.forEach(RunningTasks::leave);
+        }
+    }
+
+    private synchronized void enter(Runnable task) {
         running.add(new Task(Thread.currentThread(), Scannable.from(task), Sinks.empty()));
     }
 
-    void leave() {
+    private void leave() {
         List<Task> own;
         synchronized (this) {
             own = running.stream()
@@ -59,7 +85,7 @@ final class RunningTasks {
      *
      * @param isAborted whether the work has failed or was cancelled
      */
-    synchronized List<Mono<Void>> unfinished(boolean isAborted, Scheduler timers) {
+    public synchronized List<Mono<Void>> unfinished(boolean isAborted, Scheduler timers) {
         List<Mono<Void>> ends = new ArrayList<>(0);
         for (Task task : running) {
             if (task.thread() == Thread.currentThread()) {
