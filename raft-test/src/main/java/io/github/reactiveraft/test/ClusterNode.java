@@ -171,7 +171,8 @@ public final class ClusterNode<C, Q, R> {
      * is down or starting.
      */
     public Optional<RaftNode<C, Q, R>> raft() {
-        return cluster.node(index);
+        run.catchUp();
+        return cluster.node(index).map(node -> driver.background().of(RaftNode.class, node));
     }
 
     MachineFaults machine() {
@@ -183,7 +184,7 @@ public final class ClusterNode<C, Q, R> {
             if (!isUp()) {
                 throw new RaftException.Unavailable(id() + " is down");
             }
-            return raft().map(node -> new NodeLifetime<>(node, machine.end()));
+            return cluster.node(index).map(node -> new NodeLifetime<>(node, machine.end()));
         });
     }
 
@@ -194,9 +195,9 @@ public final class ClusterNode<C, Q, R> {
     /** What is left of the process when the node has closed, goes as well, unless another was started meanwhile. */
     Mono<Void> stop() {
         return driver.mono(Mono.defer(() -> {
-            Optional<RaftNode<C, Q, R>> stopping = isUp() ? raft() : Optional.empty();
+            Optional<RaftNode<C, Q, R>> stopping = isUp() ? cluster.node(index) : Optional.empty();
             return stopping.map(node -> node.close().publishOn(run.clients()).doOnSuccess(none -> {
-                        if (raft().equals(stopping)) {
+                        if (cluster.node(index).equals(stopping)) {
                             cluster.faults().onFault(Fault.PLANNED_STOP, id());
                             cluster.kill(index);
                             machine.end().tryEmitEmpty();

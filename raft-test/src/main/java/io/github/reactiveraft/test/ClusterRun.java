@@ -5,9 +5,11 @@ import io.github.reactiveraft.test.sim.SimMachines;
 import io.github.reactiveraft.test.sim.Simulation;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -19,12 +21,21 @@ final class ClusterRun {
     private static final Duration POLL = Duration.ofMillis(10);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
 
+    /** The heartbeats of a longer wait would take so much real time that the test would seem to hang. */
+    static final Duration LONGEST_WAIT = Duration.ofDays(1);
+
     private final SimMachines cluster;
     private final Simulation simulation;
     private final String reproduction;
     private final Scheduler clients;
     private final Thread owner = Thread.currentThread();
+    private final AtomicLong moveCount = new AtomicLong();
     private long callCount;
+
+    /** Time that has passed for the test, and is simulated only when the cluster is used again. */
+    private Duration postponed = Duration.ZERO;
+
+    private volatile @Nullable AssertionError stall;
 
     ClusterRun(SimMachines cluster, String reproduction) {
         this.cluster = cluster;
@@ -43,15 +54,57 @@ final class ClusterRun {
     }
 
     void advance(Duration duration) {
-        simulation.advance(duration);
+        runUntil(() -> false, duration);
     }
 
     boolean runUntil(BooleanSupplier condition, Duration limit) {
-        return simulation.runUntil(condition, limit);
+        catchUp();
+        return simulation.runUntil(
+                () -> {
+                    moveCount.lazySet(moveCount.get() + 1);
+                    return condition.getAsBoolean();
+                },
+                limit);
+    }
+
+    /** Grows while time moves; from any thread. */
+    long moveCount() {
+        return moveCount.get();
+    }
+
+    void postpone(Duration duration) {
+        postponed = postponed.plus(duration);
+    }
+
+    /** Simulates the time that was postponed. */
+    void catchUp() {
+        Duration due = postponed;
+        if (!due.isZero() && isOwner() && !simulation.isRunning()) {
+            postponed = Duration.ZERO;
+            requireSimulable(due);
+            advance(due);
+        }
+    }
+
+    void requireSimulable(Duration wait) {
+        if (wait.compareTo(LONGEST_WAIT) > 0) {
+            throw failure(
+                    "a StepVerifier waits for more than " + LONGEST_WAIT
+                            + " of virtual time, which the cluster does not simulate by itself: wait less, use a ServiceTester, or call cluster.advance(..)");
+        }
+    }
+
+    /** The test has waited while no time ran; from any thread. */
+    void stalled(AssertionError failure) {
+        stall = failure;
     }
 
     /** Throws if the run has failed or replicas differ. */
     void check() {
+        AssertionError waitedInVain = stall;
+        if (waitedInVain != null) {
+            throw waitedInVain;
+        }
         cluster.compareReplicas();
         simulation().failure().ifPresent(failure -> {
             throw failure;
@@ -122,5 +175,6 @@ final class ClusterRun {
                     + " cannot use it: make one there, or give the operator that went there the cluster's scheduler()");
         }
         callCount++;
+        catchUp();
     }
 }

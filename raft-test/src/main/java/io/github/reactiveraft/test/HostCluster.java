@@ -86,12 +86,13 @@ public final class HostCluster extends SimulatedCluster {
 
     /** A client of all groups and of the catalog that behaves like {@link RaftCluster#backgroundClient}. */
     public HostClient backgroundClient() {
-        return client;
+        return driver.background().of(HostClient.class, client);
     }
 
     /** The production host, for which {@code subscribe()} moves no time. Empty while it is down or starting. */
     public Optional<RaftHost> host(String name) {
-        return own(name).running();
+        run.catchUp();
+        return own(name).running().map(host -> driver.background().of(RaftHost.class, host));
     }
 
     /** Kills a host, like {@code kill -9}. */

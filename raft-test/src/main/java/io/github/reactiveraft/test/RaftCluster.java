@@ -47,6 +47,8 @@ import reactor.core.publisher.Mono;
  */
 public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoCloseable {
 
+    private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(10);
+
     private final SimCluster<C, Q, R> cluster;
     private final List<ClusterNode<C, Q, R>> nodes;
     private final LeaderFinder<C, Q, R> leadership;
@@ -109,12 +111,12 @@ public final class RaftCluster<C, Q, R> extends ClusterFaults implements AutoClo
      * @param name tells clients apart; another name gives other random choices
      */
     public RaftClient<C, Q, R> client(String name) {
-        return new TimeDrivingClient<>(backgroundClient(name), driver, run.clients());
+        return new TimeDrivingClient<>(cluster.client(name, CLIENT_TIMEOUT), driver, run.clients());
     }
 
     /** A {@link #client} for which {@code subscribe()} moves no time. A StepVerifier and {@code block()} still do. */
     public RaftClient<C, Q, R> backgroundClient(String name) {
-        return cluster.client(name, Duration.ofSeconds(10));
+        return driver.background().of(RaftClient.class, cluster.client(name, CLIENT_TIMEOUT));
     }
 
     /** All nodes, up or down, in the order of their numbers. */

@@ -42,6 +42,7 @@ final class TimeDriver {
     private final ClusterRun run;
     private final Duration limit;
     private final UndrivenTaskCounter undriven;
+    private final BackgroundSubscriptions background;
     private final EndlessRetryCheck retries = new EndlessRetryCheck();
     /** Whose demand is not met, in the order they came; empty but during a drive. */
     private final Set<DrivenSubscription<?>> waiting = new LinkedHashSet<>();
@@ -51,7 +52,7 @@ final class TimeDriver {
 
     private Mode mode = Mode.STANDING;
     private @Nullable Wait currentWait;
-    private boolean isOfRunningTest;
+
     private int vainCount;
     /** Until then nobody waits in vain: something goes on that was to take so long. */
     private Duration occupiedUntil = Duration.ZERO;
@@ -69,6 +70,7 @@ final class TimeDriver {
         this.run = run;
         this.limit = limit;
         this.undriven = new UndrivenTaskCounter(run);
+        this.background = new BackgroundSubscriptions(run);
         WaitingSubscribers.add(this);
     }
 
@@ -158,6 +160,10 @@ final class TimeDriver {
         return limit;
     }
 
+    BackgroundSubscriptions background() {
+        return background;
+    }
+
     UndrivenTaskCounter undriven() {
         return undriven;
     }
@@ -169,15 +175,15 @@ final class TimeDriver {
 
     /** Says that a test is running with this cluster, and will close it. */
     void belongToRunningTest() {
-        isOfRunningTest = true;
+        background.belongToRunningTest();
     }
 
     boolean isOfRunningTest() {
-        return isOfRunningTest;
+        return background.isOfRunningTest();
     }
 
     void close() {
-        isOfRunningTest = false;
+        background.close();
         WaitingSubscribers.remove(this);
     }
 

@@ -20,29 +20,30 @@ import reactor.test.scheduler.VirtualTimeScheduler;
  */
 final class VerifierClock extends CountDownLatch {
 
-    private final CoreSubscriber<Object> verifier;
+    private final Object verifier;
     private final Wait wait;
     private final BooleanSupplier isDoneOrHasStep;
 
-    private VerifierClock(
-            CorePublisher<Object> chain, CoreSubscriber<Object> verifier, List<TimeDriver> drivers, Queue<?> steps) {
+    private VerifierClock(CorePublisher<Object> chain, Object verifier, List<TimeDriver> drivers, Queue<?> steps) {
         super(1);
         this.verifier = verifier;
         this.wait = new Wait(chain, drivers, "a StepVerifier still waits for a signal", () -> !steps.isEmpty());
         this.isDoneOrHasStep = () -> isDone() || !steps.isEmpty();
     }
 
-    static void subscribe(CorePublisher<Object> chain, CoreSubscriber<Object> verifier, List<TimeDriver> drivers) {
+    /** @param subscriber the verifier, or a wrapper around it */
+    static void subscribe(
+            CorePublisher<Object> chain, CoreSubscriber<Object> subscriber, Object verifier, List<TimeDriver> drivers) {
         VerifierClock clock;
         try {
             clock = new VerifierClock(chain, verifier, drivers, (Queue<?>)
                     field(verifier, "taskEvents").get(verifier));
             clock.install();
         } catch (ReflectiveOperationException | RuntimeException unknown) {
-            subscribeUnknown(chain, verifier, drivers, unknown);
+            subscribeUnknown(chain, subscriber, drivers, unknown);
             return;
         }
-        clock.wait.subscribe(() -> chain.subscribe(verifier));
+        clock.wait.subscribe(() -> chain.subscribe(subscriber));
     }
 
     /** A StepVerifier polls in nanoseconds for a signal, and passes the milliseconds of a step that lets time pass. */
@@ -71,7 +72,7 @@ final class VerifierClock extends CountDownLatch {
         field(verifier, "completeLatch").set(verifier, this);
         if (scheduler.get(verifier) instanceof VirtualTimeScheduler reactorTime) {
             wait.keepPace(reactorTime);
-            scheduler.set(verifier, new BothTimes(reactorTime));
+            scheduler.set(verifier, new BothTimes());
         }
     }
 
@@ -88,7 +89,7 @@ final class VerifierClock extends CountDownLatch {
         }
     }
 
-    private static void cancel(CoreSubscriber<Object> verifier) {
+    private static void cancel(Object verifier) {
         if (Scannable.from(verifier).scanUnsafe(Scannable.Attr.PARENT) instanceof Subscription subscription) {
             subscription.cancel();
         }
@@ -108,19 +109,16 @@ final class VerifierClock extends CountDownLatch {
     /** What the StepVerifier advances; the operators keep the scheduler that it had. */
     private final class BothTimes extends VirtualTimeScheduler {
 
-        private final VirtualTimeScheduler reactorTime;
-
-        BothTimes(VirtualTimeScheduler reactorTime) {
+        BothTimes() {
             super(false);
-            this.reactorTime = reactorTime;
         }
 
         @Override
         public void advanceTimeBy(Duration duration) {
-            if (wait.mayNeedTime() && !isDone()) {
+            if (wait.mayNeedTime() || wait.hasBackgroundWork()) {
                 wait.pass(duration, VerifierClock.this::isDone);
             } else {
-                reactorTime.advanceTimeBy(duration);
+                wait.skip(duration);
             }
         }
     }

@@ -3,7 +3,9 @@ package io.github.reactiveraft.test;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
@@ -31,6 +33,9 @@ final class Wait {
 
     private static final Duration REAL_LIMIT = Duration.ofMinutes(1);
     private static final Duration REAL_TURN = Duration.ofMillis(1);
+
+    /** While no cluster runs, a turn takes this part of the time so far. */
+    private static final int SKIP_STEPS = 1_000;
 
     private final List<Baseline> baselines;
     private final boolean isReal;
@@ -149,19 +154,56 @@ final class Wait {
 
     /** Lets so much virtual time pass in the clusters that may be meant, unless the wait is over before. */
     void pass(Duration duration, BooleanSupplier isOver) {
-        Duration left = duration;
         List<TimeDriver> unknown = suspected();
+        Duration passed = Duration.ZERO;
         do {
-            List<TimeDriver> clusters = usesCluster() ? drivers(Baseline::isUsed) : unknown;
-            Duration passed = duration.minus(left);
-            // An operator's delay of a day must not take the minutes that the heartbeats of a day would.
-            boolean isSkipped = reactorTime != null
-                    && clusters.stream()
-                            .allMatch(each -> passed.compareTo(each.limit()) >= 0 && !each.hasDemandOf(this));
-            Duration length = isSkipped || left.compareTo(TURN) < 0 ? left : TURN;
-            turn(isSkipped ? List.of() : clusters, length, isOver);
-            left = left.minus(length);
-        } while (!left.isZero() && !isOver.getAsBoolean());
+            List<TimeDriver> clusters = isOver.getAsBoolean()
+                    ? List.of()
+                    : observed(usesCluster() ? drivers(Baseline::isUsed) : unknown, passed);
+            Duration left = duration.minus(passed);
+            Duration length =
+                    Collections.min(List.of(left, clusters.isEmpty() ? TURN.plus(passed.dividedBy(SKIP_STEPS)) : TURN));
+            if (reactorTime != null) {
+                drivers(baseline -> !clusters.contains(baseline.driver()))
+                        .forEach(other -> other.run().postpone(length));
+            }
+            turn(clusters, length, reactorTime == null ? isOver : () -> false);
+            passed = passed.plus(length);
+        } while (passed.compareTo(duration) < 0 && (reactorTime != null || !isOver.getAsBoolean()));
+    }
+
+    /**
+     * An operator's delay of a day must not take as long as the heartbeats of a day. So time is postponed in a cluster
+     * from which nobody can get a signal.
+     */
+    private List<TimeDriver> observed(List<TimeDriver> meant, Duration passed) {
+        return drivers(baseline -> {
+            TimeDriver driver = baseline.driver();
+            boolean isMeant = meant.contains(driver);
+            if (driver.hasDemandOf(this)
+                    || (isMeant && (reactorTime == null || passed.compareTo(driver.limit()) < 0))) {
+                return true;
+            }
+            boolean isOfThisTest =
+                    isMeant || driver.isOfRunningTest() || baseline.equals(baselines.get(baselines.size() - 1));
+            if (isOfThisTest && driver.background().isAnyOpen()) {
+                driver.run().requireSimulable(passed);
+                return true;
+            }
+            // The chain may have a timer on the cluster's scheduler.
+            return driver.undriven().count() != baseline.undrivenCount()
+                    && passed.compareTo(ClusterRun.LONGEST_WAIT) < 0;
+        });
+    }
+
+    boolean hasBackgroundWork() {
+        return !observed(List.of(), Duration.ZERO).isEmpty();
+    }
+
+    /** Advances Reactor's time just as it would without any cluster. */
+    void skip(Duration duration) {
+        baselines.forEach(baseline -> baseline.driver().run().postpone(duration));
+        Objects.requireNonNull(reactorTime).advanceTimeBy(duration);
     }
 
     private void turn(List<TimeDriver> clusters, Duration length, BooleanSupplier isOver) {

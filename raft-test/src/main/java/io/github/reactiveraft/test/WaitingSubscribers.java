@@ -2,8 +2,11 @@ package io.github.reactiveraft.test;
 
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
@@ -33,6 +36,10 @@ final class WaitingSubscribers {
     private static final int MOST_CLUSTERS = 32;
 
     private static final ThreadLocal<@Nullable WaitingSubscribers> OF_THREAD = new ThreadLocal<>();
+
+    private static final int MOST_WRAPPERS = 4;
+
+    private final Set<Object> seen = Collections.newSetFromMap(new WeakHashMap<>());
 
     /** Weak, because a cluster need not be closed. */
     private final List<WeakReference<TimeDriver>> drivers = new ArrayList<>();
@@ -130,17 +137,38 @@ final class WaitingSubscribers {
 
         /** Calls the chain's overload for a CoreSubscriber, because the other one would call the hook again. */
         @Override
-        public void subscribe(CoreSubscriber<? super Object> last) {
+        public void subscribe(CoreSubscriber<? super Object> subscriber) {
+            Object last = unwrapped(subscriber);
             if (last instanceof StepVerifier) {
-                VerifierClock.subscribe(chain, last, drivers());
+                VerifierClock.subscribe(chain, subscriber, last, drivers());
             } else if (last instanceof CountDownLatch latch) {
                 // That is the subscriber of block(), blockOptional(), blockFirst() and blockLast().
-                block(chain, last, () -> latch.getCount() == 0);
+                block(chain, subscriber, () -> latch.getCount() == 0);
             } else if (last instanceof Future<?> future && isCalledByAdapter()) {
-                block(chain, last, future::isDone);
+                block(chain, subscriber, future::isDone);
             } else {
-                chain.subscribe(last);
+                chain.subscribe(subscriber);
             }
+        }
+
+        /**
+         * Tracing wraps the last subscriber. One that was seen before is not meant, because this is then an inner
+         * subscription of its chain.
+         */
+        private Object unwrapped(Object subscriber) {
+            Object last = subscriber;
+            for (int depth = 0; depth < MOST_WRAPPERS && !isWaiting(last); depth++) {
+                last = Objects.requireNonNullElse(Scannable.from(last).scanUnsafe(Attr.ACTUAL), last);
+            }
+            return isWaiting(last) && Scannable.from(last).scanUnsafe(Attr.PARENT) == null && seen.add(last)
+                    ? last
+                    : this;
+        }
+
+        private static boolean isWaiting(Object subscriber) {
+            return subscriber instanceof StepVerifier
+                    || subscriber instanceof CountDownLatch
+                    || subscriber instanceof Future;
         }
 
         @Override

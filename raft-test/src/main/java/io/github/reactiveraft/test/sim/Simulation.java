@@ -273,7 +273,8 @@ public final class Simulation {
         }
     }
 
-    private void requireOwner() {
+    /** Throws an {@link IllegalStateException} unless this thread has created the simulation. */
+    public void requireOwner() {
         if (Thread.currentThread() != owner) {
             IllegalStateException refusal =
                     new IllegalStateException("Thread " + Thread.currentThread().getName()

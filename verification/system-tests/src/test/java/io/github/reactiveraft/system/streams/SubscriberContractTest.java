@@ -223,6 +223,8 @@ class SubscriberContractTest {
         if (WITH_RESOURCE.contains(stream.method().getName())) {
             reached.removeIf("contextWrite"::equals);
         }
+        // With automatic context propagation, Reactor itself puts this around each publisher that is not its own.
+        reached.removeIf("contextWriteRestoringThreadLocals"::equals);
         // These make a Flux of the application's own work, which gets the hooks back.
         assertThat(reached).isSubsetOf("source(FluxJust)", "FluxFromMono()");
     }

@@ -1,0 +1,243 @@
+package io.github.reactiveraft.test;
+
+import io.github.reactiveraft.api.RaftAdmin;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.api.host.HostAdmin;
+import java.lang.ref.WeakReference;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
+import org.reactivestreams.Subscription;
+import reactor.core.CorePublisher;
+import reactor.core.CoreSubscriber;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Operators;
+import reactor.util.context.Context;
+
+/**
+ * The open subscriptions to publishers of a cluster for which {@code subscribe()} moves no time. If the test's thread
+ * waits for one in a way that moves none either, as in {@code toFuture().get()}, they fail after some real time.
+ */
+final class BackgroundSubscriptions {
+
+    private static final String REMEDY =
+            "The test waits for a simulated cluster whose time does not run. Wait with block() or a StepVerifier, wrap the publisher in cluster.drive(..), or call cluster.advance(..) before waiting";
+
+    private static final long CHECK_MILLIS = 500;
+
+    /**
+     * For a subscription that has had no time at all. Beside an older one, the test may be waiting for something real.
+     */
+    private static final long NEW_TIMEOUT_MILLIS = 5_000;
+
+    private static final long OLD_TIMEOUT_MILLIS = 60_000;
+
+    private static final Executor LATER =
+            CompletableFuture.delayedExecutor(CHECK_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
+
+    private final ClusterRun run;
+    private final Thread owner = Thread.currentThread();
+    private final Set<Open<?>> open = Collections.synchronizedSet(new LinkedHashSet<>());
+    private volatile boolean isOfRunningTest;
+    private volatile long subscribedAtMove = -1;
+    private volatile boolean isWatched;
+
+    // Used only by the checks.
+    private long seenMoveCount;
+    private long waitedMillis;
+    private boolean hasFailed;
+
+    BackgroundSubscriptions(ClusterRun run) {
+        this.run = run;
+    }
+
+    /** A proxy that notes the subscriptions to all publishers of a client, and of the clients that it returns. */
+    @SuppressWarnings("unchecked") // The proxy has the interface of the client.
+    <T> T of(Class<? super T> type, T client) {
+        return (T) Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new Calls(this, client));
+    }
+
+    boolean isAnyOpen() {
+        return !open.isEmpty();
+    }
+
+    /** Only the thread of a running test is interrupted, because that of a forgotten cluster may run another test. */
+    void belongToRunningTest() {
+        isOfRunningTest = true;
+    }
+
+    boolean isOfRunningTest() {
+        return isOfRunningTest;
+    }
+
+    void close() {
+        isOfRunningTest = false;
+        isWatched = false;
+        open.clear();
+    }
+
+    private <T> Publisher<T> noted(CorePublisher<T> source) {
+        return subscriber -> {
+            try {
+                run.simulation().requireOwner();
+                run.catchUp();
+            } catch (IllegalStateException | AssertionError unserved) {
+                Operators.error(subscriber, unserved);
+                return;
+            }
+            if (!run.simulation().isRunning()) {
+                subscribedAtMove = run.moveCount();
+            }
+            if (!isWatched) {
+                isWatched = true;
+                checkLater(new WeakReference<>(this));
+            }
+            source.subscribe(new Open<>(Operators.toCoreSubscriber(subscriber)));
+        };
+    }
+
+    private static void checkLater(WeakReference<BackgroundSubscriptions> reference) {
+        LATER.execute(() -> {
+            BackgroundSubscriptions all = reference.get();
+            if (all != null && all.isWatched) {
+                all.check();
+                checkLater(reference);
+            }
+        });
+    }
+
+    private void check() {
+        long moveCount = run.moveCount();
+        waitedMillis = moveCount == seenMoveCount && isAnyOpen() && isOwnerWaiting() ? waitedMillis + CHECK_MILLIS : 0;
+        seenMoveCount = moveCount;
+        if (waitedMillis >= (subscribedAtMove == moveCount ? NEW_TIMEOUT_MILLIS : OLD_TIMEOUT_MILLIS)) {
+            AssertionError failure = new AssertionError(REMEDY);
+            failure.setStackTrace(owner.getStackTrace());
+            run.stalled(failure);
+            // The subscribers run the application's code, which must not hold up the JDK's timer thread.
+            Thread teller =
+                    new Thread(() -> List.copyOf(open).forEach(each -> each.onError(failure)), "raft-test-stall");
+            teller.setDaemon(true);
+            teller.start();
+            hasFailed = true;
+        } else if (hasFailed) {
+            hasFailed = false;
+            if (isOfRunningTest && isOwnerWaiting()) {
+                owner.interrupt();
+            }
+        }
+    }
+
+    /** A StepVerifier polls instead of parking. */
+    private boolean isOwnerWaiting() {
+        return owner.getState() == Thread.State.WAITING
+                || owner.getState() == Thread.State.TIMED_WAITING
+                || Stream.of(owner.getStackTrace())
+                        .anyMatch(frame -> frame.getMethodName().equals("pollTaskEventOrComplete"));
+    }
+
+    private record Calls(BackgroundSubscriptions all, Object client) implements InvocationHandler {
+
+        @Override
+        public @Nullable Object invoke(Object proxy, Method method, @Nullable Object[] arguments) throws Throwable {
+            if (method.getName().equals("equals")) {
+                Object other = arguments[0];
+                return other != null
+                        && Proxy.isProxyClass(other.getClass())
+                        && equals(Proxy.getInvocationHandler(other));
+            }
+            try {
+                return noted(method.invoke(client, arguments));
+            } catch (InvocationTargetException thrown) {
+                throw thrown.getTargetException();
+            }
+        }
+
+        private @Nullable Object noted(@Nullable Object result) {
+            if (result instanceof Mono<?> one) {
+                return Mono.fromDirect(all.noted(one));
+            } else if (result instanceof Flux<?> many) {
+                return Flux.from(all.noted(many));
+            } else if (result instanceof RaftClient<?, ?, ?> group) {
+                return all.of(RaftClient.class, group);
+            } else if (result instanceof RaftAdmin admin) {
+                return all.of(RaftAdmin.class, admin);
+            }
+            return result instanceof HostAdmin admin ? all.of(HostAdmin.class, admin) : result;
+        }
+    }
+
+    /**
+     * Unlike Reactor's operators, it can fail on another thread without a cancellation that reaches into the
+     * simulation.
+     */
+    private final class Open<T> implements CoreSubscriber<T>, Subscription {
+
+        private final CoreSubscriber<? super T> actual;
+        private final AtomicBoolean isOver = new AtomicBoolean();
+        private Subscription upstream = Operators.emptySubscription();
+
+        Open(CoreSubscriber<? super T> actual) {
+            this.actual = actual;
+        }
+
+        @Override
+        public Context currentContext() {
+            return actual.currentContext();
+        }
+
+        @Override
+        public void onSubscribe(Subscription subscription) {
+            upstream = subscription;
+            open.add(this);
+            actual.onSubscribe(this);
+        }
+
+        @Override
+        public void onNext(T value) {
+            if (!isOver.get()) {
+                actual.onNext(value);
+            }
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            open.remove(this);
+            if (!isOver.getAndSet(true)) {
+                actual.onError(failure);
+            }
+        }
+
+        @Override
+        public void onComplete() {
+            open.remove(this);
+            if (!isOver.get()) {
+                actual.onComplete();
+            }
+        }
+
+        @Override
+        public void request(long count) {
+            upstream.request(count);
+        }
+
+        @Override
+        public void cancel() {
+            open.remove(this);
+            upstream.cancel();
+        }
+    }
+}
