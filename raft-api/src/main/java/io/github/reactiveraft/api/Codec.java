@@ -29,8 +29,8 @@ public interface Codec<T> {
     T decode(ByteBuffer bytes);
 
     /**
-     * Decodes the writes of a {@link LeaderExecution} that took several entries of the log. By default, it joins them
-     * and calls {@link #decode}. Override it to save that copy.
+     * Decodes a value that may be large, such as the writes of a {@link LeaderExecution} in several entries of the log.
+     * By default, it joins them and calls {@link #decode}. Override it to save that copy.
      *
      * @param parts the bytes in their order; the list and its arrays belong to the codec from now on
      */

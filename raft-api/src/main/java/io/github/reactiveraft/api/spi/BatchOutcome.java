@@ -7,6 +7,13 @@ import reactor.core.publisher.Mono;
 /** What became of a {@link BatchItem}. */
 public sealed interface BatchOutcome {
 
+    /**
+     * Stands for a result that the node had no memory for beside the others of its batch. The client gets it by sending
+     * the same item again, alone.
+     */
+    RaftException TOO_LARGE = new RaftException.OutcomeUnknown(
+            "The results of this batch are too large together: send the item again alone", null);
+
     /** The outcome of a call that emits one result. */
     static Mono<BatchOutcome> of(Mono<Bytes> call) {
         return call.<BatchOutcome>map(Done::new)

@@ -2,11 +2,11 @@ package io.github.reactiveraft.core.replicated;
 
 import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.Codec;
-import io.github.reactiveraft.api.model.Ticket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -32,11 +32,13 @@ final class SessionSnapshotFormat<R> {
     /** The length of a first block that has all its parts. */
     static final int FULL_START_BYTES = Long.BYTES + Integer.BYTES + ClusterIdentity.BYTES;
 
-    private static final int SESSION_BYTES = 3 * Long.BYTES;
-    private static final int REPLY_BYTES = Long.BYTES + Integer.BYTES;
-    private static final int NO_RESULT = -1;
+    static final int SESSION_BYTES = 3 * Long.BYTES;
+    static final int REPLY_BYTES = Long.BYTES + Integer.BYTES;
+    static final int NO_RESULT = -1;
     /** Blocks are joined until a chunk has at least this size. */
     private static final int CHUNK_BYTES = 64 * 1024;
+
+    private static final int KEPT_BYTES = 4 << 20;
 
     private final Codec<R> codec;
 
@@ -61,7 +63,7 @@ final class SessionSnapshotFormat<R> {
         List<SessionCopy<R>> captured =
                 sessions.oldestFirst().stream().map(SessionCopy::of).toList();
         ByteBuffer end = buffer(Integer.BYTES).putInt(0).flip();
-        return Flux.concat(Mono.just(start), Flux.fromIterable(captured).map(this::block), Mono.just(end))
+        return Flux.concat(Mono.just(start), Flux.fromIterable(captured).concatMap(this::block, 0), Mono.just(end))
                 .as(SessionSnapshotFormat::joinSmall);
     }
 
@@ -105,32 +107,46 @@ final class SessionSnapshotFormat<R> {
 
     record NumberedReply<R>(long sequence, CachedReply<R> reply) {}
 
-    ByteBuffer block(SessionCopy<R> session) {
-        List<byte @Nullable []> results = new ArrayList<>(session.replies().size());
+    /**
+     * A session may keep 64 MiB of results. So those beyond the first few are only measured, and encoded again in turn.
+     */
+    private Flux<ByteBuffer> block(SessionCopy<R> session) {
+        List<Supplier<ByteBuffer>> replies = new ArrayList<>(session.replies().size());
         int length = SESSION_BYTES;
         for (NumberedReply<R> numbered : session.replies()) {
-            byte[] result = encode(numbered.reply().result());
-            results.add(result);
-            length = Math.addExact(length, REPLY_BYTES + (result == null ? 0 : result.length));
+            ByteBuffer encoded = encode(numbered);
+            int size = encoded.remaining();
+            replies.add(length < KEPT_BYTES ? () -> encoded : () -> encodeAgain(numbered, size));
+            length = Math.addExact(length, size);
         }
-        ByteBuffer block = buffer(Integer.BYTES + length)
+        ByteBuffer header = buffer(Integer.BYTES + SESSION_BYTES)
                 .putInt(length)
                 .putLong(session.id())
                 .putLong(session.lastHeard())
                 .putLong(session.unanswered());
-        for (int i = 0; i < results.size(); i++) {
-            byte[] result = results.get(i);
-            block.putLong(session.replies().get(i).sequence());
-            block.putInt(result == null ? NO_RESULT : result.length);
-            if (result != null) {
-                block.put(result);
-            }
+        return Flux.fromIterable(replies).map(Supplier::get).startWith(header.flip());
+    }
+
+    private ByteBuffer encode(NumberedReply<R> numbered) {
+        byte[] result = encodeResult(numbered.reply().result());
+        ByteBuffer reply =
+                buffer(REPLY_BYTES + (result == null ? 0 : result.length)).putLong(numbered.sequence());
+        return (result == null
+                        ? reply.putInt(NO_RESULT)
+                        : reply.putInt(result.length).put(result))
+                .flip();
+    }
+
+    private ByteBuffer encodeAgain(NumberedReply<R> numbered, int size) {
+        ByteBuffer encoded = encode(numbered);
+        if (encoded.remaining() != size) {
+            throw new IllegalStateException("The codec gives one result encodings of different lengths");
         }
-        return block.flip();
+        return encoded;
     }
 
     /** Null if there is no encoding. Nobody could get that result, so only the fact of the execution matters. */
-    private byte @Nullable [] encode(@Nullable R result) {
+    private byte @Nullable [] encodeResult(@Nullable R result) {
         try {
             return result == null ? null : codec.encode(result);
         } catch (Throwable unencodable) {
@@ -149,47 +165,13 @@ final class SessionSnapshotFormat<R> {
         return contents.order(ByteOrder.LITTLE_ENDIAN).getLong();
     }
 
-    /** Decodes a session's block. */
-    Session<R> session(ByteBuffer contents) {
-        contents.order(ByteOrder.LITTLE_ENDIAN);
-        require(contents, SESSION_BYTES);
-        Session<R> session = new Session<>(contents.getLong(), contents.getLong());
-        session.replies().forgetBefore(contents.getLong());
-        long last = session.replies().unanswered() - 1;
-        while (contents.hasRemaining()) {
-            require(contents, REPLY_BYTES);
-            long sequence = contents.getLong();
-            if (sequence <= last || sequence - session.replies().unanswered() > Ticket.MAX_LAG) {
-                throw new IllegalStateException("Session " + session.id()
-                        + " in a snapshot has an invalid reply number " + sequence + " after " + last
-                        + ", first unanswered " + session.replies().unanswered());
-            }
-            session.replies().put(sequence, reply(contents));
-            last = sequence;
-        }
-        return session;
-    }
-
-    private CachedReply<R> reply(ByteBuffer contents) {
-        int length = contents.getInt();
-        if (length == NO_RESULT) {
-            return new CachedReply<>(null, 0);
-        }
-        require(contents, length);
-        ByteBuffer result = contents.slice(contents.position(), length).asReadOnlyBuffer();
-        contents.position(contents.position() + length);
+    /** @param parts the bytes of a result, in at least one array */
+    CachedReply<R> reply(List<byte[]> parts, int length) {
         try {
-            return new CachedReply<>(codec.decode(result), length);
+            return new CachedReply<>(codec.decodeParts(parts), length);
         } catch (Throwable ofAnotherRelease) {
             // Only the fact that the command was executed matters; nobody but its client needs the result.
             return new CachedReply<>(null, 0);
-        }
-    }
-
-    private static void require(ByteBuffer contents, int length) {
-        if (length < 0 || contents.remaining() < length) {
-            throw new IllegalStateException("A session in a snapshot claims " + length + " bytes, but only "
-                    + contents.remaining() + " are left");
         }
     }
 }

@@ -1,9 +1,12 @@
 package io.github.reactiveraft.core.replicated;
 
 import io.github.reactiveraft.api.ClusterIdentity;
+import io.github.reactiveraft.api.model.Ticket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param <R> results
  */
 final class SessionSnapshotReader<R> {
+
+    private static final int RESULT_PART_BYTES = 60 << 10;
 
     private final SessionSnapshotFormat<R> format;
     private final SessionTable<R> table = new SessionTable<>();
@@ -24,11 +29,20 @@ final class SessionSnapshotReader<R> {
     private int commandVersion = 1;
     private @Nullable ClusterIdentity cluster;
 
+    // Of the session that is being read.
+    private Session<R> session = new Session<>(0, 0);
+    private int sessionBytesLeft;
+    private long sequence;
+    private List<byte[]> result = new ArrayList<>();
+    private int resultLength;
+
     private enum Stage {
         MAGIC,
         LENGTH,
         TIMEOUT,
         SESSION,
+        REPLY,
+        RESULT,
         DONE
     }
 
@@ -91,9 +105,13 @@ final class SessionSnapshotReader<R> {
                 expect(Stage.LENGTH, Integer.BYTES);
             }
             case SESSION -> {
-                table.restore(format.session(whole));
-                expect(Stage.LENGTH, Integer.BYTES);
+                session = new Session<>(whole.getLong(), whole.getLong());
+                session.replies().forgetBefore(whole.getLong());
+                sequence = session.replies().unanswered() - 1;
+                expectReply();
             }
+            case REPLY -> beginReply(whole.getLong(), whole.getInt());
+            case RESULT -> addToResult(Arrays.copyOf(part, wanted));
             case DONE -> throw new IllegalStateException("The sessions have already ended");
         }
     }
@@ -104,9 +122,63 @@ final class SessionSnapshotReader<R> {
         }
         if (length == 0) {
             stage = Stage.DONE;
+        } else if (hasTimeout) {
+            sessionBytesLeft = length;
+            expect(Stage.SESSION, claim(SessionSnapshotFormat.SESSION_BYTES));
         } else {
-            expect(hasTimeout ? Stage.SESSION : Stage.TIMEOUT, length);
+            expect(Stage.TIMEOUT, length);
         }
+    }
+
+    private void expectReply() {
+        if (sessionBytesLeft > 0) {
+            expect(Stage.REPLY, claim(SessionSnapshotFormat.REPLY_BYTES));
+        } else {
+            table.restore(session);
+            expect(Stage.LENGTH, Integer.BYTES);
+        }
+    }
+
+    private void beginReply(long number, int length) {
+        if (number <= sequence || number - session.replies().unanswered() > Ticket.MAX_LAG) {
+            throw new IllegalStateException("Session " + session.id() + " in a snapshot has an invalid reply number "
+                    + number + " after " + sequence + ", first unanswered "
+                    + session.replies().unanswered());
+        }
+        sequence = number;
+        resultLength = length;
+        if (length == SessionSnapshotFormat.NO_RESULT) {
+            endReply(new CachedReply<>(null, 0));
+        } else if (length == 0) {
+            addToResult(new byte[0]);
+        } else {
+            expect(Stage.RESULT, Math.min(claim(length), RESULT_PART_BYTES));
+        }
+    }
+
+    private void addToResult(byte[] bytes) {
+        result.add(bytes);
+        int left = resultLength - result.size() * RESULT_PART_BYTES;
+        if (left > 0) {
+            expect(Stage.RESULT, Math.min(left, RESULT_PART_BYTES));
+        } else {
+            endReply(format.reply(result, resultLength));
+        }
+    }
+
+    private void endReply(CachedReply<R> reply) {
+        session.replies().put(sequence, reply);
+        result = new ArrayList<>(1);
+        expectReply();
+    }
+
+    private int claim(int length) {
+        if (length < 0 || sessionBytesLeft < length) {
+            throw new IllegalStateException(
+                    "A session in a snapshot claims " + length + " bytes, but only " + sessionBytesLeft + " are left");
+        }
+        sessionBytesLeft -= length;
+        return length;
     }
 
     private void expect(Stage next, int length) {

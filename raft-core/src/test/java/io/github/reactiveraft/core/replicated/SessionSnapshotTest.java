@@ -3,10 +3,13 @@ package io.github.reactiveraft.core.replicated;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.reactiveraft.api.Codec;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -152,5 +155,34 @@ class SessionSnapshotTest {
                     .as("%s bytes", length)
                     .isInstanceOf(RuntimeException.class);
         }
+    }
+
+    @Test
+    void largeResultsAreWrittenAndReadOneByOne() {
+        SessionTable<String> sessions = new SessionTable<>();
+        sessions.open(1, 1_000, 0);
+        Session<String> session = Objects.requireNonNull(sessions.find(1));
+        List<String> results = Stream.of(0, 60 << 10, 3 << 20, 3 << 20, 1, 3 << 20)
+                .map("x"::repeat)
+                .toList();
+        for (int i = 0; i < results.size(); i++) {
+            sessions.answered(
+                    session,
+                    i + 1,
+                    new CachedReply<>(results.get(i), results.get(i).length()));
+        }
+        SessionSnapshotFormat<String> format = new SessionSnapshotFormat<>(Codec.utf8());
+        SessionSnapshotReader<String> reader = new SessionSnapshotReader<>(format);
+
+        format.chunks(sessions, 1, null)
+                .doOnNext(chunk -> assertThat(chunk.remaining()).isLessThan(4 << 20))
+                .doOnNext(reader::read)
+                .blockLast();
+
+        List<String> restored = new ArrayList<>();
+        Objects.requireNonNull(reader.table().find(1))
+                .replies()
+                .forEach((sequence, reply) -> restored.add(String.valueOf(reply.result())));
+        assertThat(restored.equals(results)).isTrue();
     }
 }

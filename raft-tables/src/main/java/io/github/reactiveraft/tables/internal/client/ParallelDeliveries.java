@@ -178,7 +178,8 @@ final class ParallelDeliveries<E> {
             Optional<Entry> first;
             try {
                 Object key = orderingKeyOf(event);
-                if (!key.equals(orderingKeyOf(event))) {
+                Object again = orderingKeyOf(event);
+                if (!key.equals(again) || key.hashCode() != again.hashCode()) {
                     throw new IllegalArgumentException(
                             "The ordering keys of two equal events differ, so their order would be lost. Return a value such as a text, a number or a record of those, and no array");
                 }

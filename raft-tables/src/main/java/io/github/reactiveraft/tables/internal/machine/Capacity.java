@@ -87,6 +87,17 @@ final class Capacity {
         heldBytes = wanted;
     }
 
+    /** Each member keeps a result until its client sends the next command. */
+    void requireRoomForResult(PendingTransaction transaction, int bytes) {
+        if (bytes > STEP_BYTES && bytes > budget.room() + budget.reserve() / 2) {
+            throw transaction.meet(
+                    Obstacle.Kind.TOO_LARGE,
+                    exceeded(
+                            STEP_BYTES,
+                            "The result is too large for the heap of a member: ask for less at once, or raise -Xmx on the members"));
+        }
+    }
+
     /** Runs the command of a timer, which does not grow the state unless it writes more than its own row has freed. */
     void inPlaceOf(StoredRow timer, Runnable command) {
         freedBytes = timer.byteCount();

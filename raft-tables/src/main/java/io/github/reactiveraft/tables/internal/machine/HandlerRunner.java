@@ -231,6 +231,9 @@ final class HandlerRunner {
                         "The result takes more than " + RaftLimits.MOST_ENTRY_BYTES + " bytes");
             }
             transaction.takeMemory(outcome.length());
+            if (hasQuota) {
+                draft.capacity.requireRoomForResult(transaction, outcome.length());
+            }
             Ended done = Ended.done(outcome, end(transaction, outcome, key));
             return hasQuota ? ifItFits(done, key) : done;
         } catch (Refusal refusal) {

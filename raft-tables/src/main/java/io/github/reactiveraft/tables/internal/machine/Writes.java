@@ -176,7 +176,7 @@ final class Writes {
         for (byte kind = in.readByte(); kind != OUTCOME; kind = in.readByte()) {
             install(kind, in, state, context);
         }
-        return new JsonMessage(bytes(in));
+        return JsonMessage.inChunks(bytes(in));
     }
 
     private static void install(

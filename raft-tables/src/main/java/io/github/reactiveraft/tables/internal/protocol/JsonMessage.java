@@ -3,6 +3,7 @@ package io.github.reactiveraft.tables.internal.protocol;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.value.MessageBytes;
+import io.github.reactiveraft.tables.internal.value.ValueChunks;
 import org.jspecify.annotations.Nullable;
 
 /** A message that the library has written. */
@@ -17,6 +18,13 @@ public final class JsonMessage extends MessageBytes implements ServiceMessage {
      */
     JsonMessage(byte[] start, byte[][] rest, byte @Nullable [] key) {
         super(start, rest, key);
+    }
+
+    /** For a message that stays on the heap, as an outcome does in its session. */
+    public static JsonMessage inChunks(byte[] bytes) {
+        return bytes.length <= ValueChunks.CHUNK_BYTES
+                ? new JsonMessage(bytes)
+                : new JsonMessage(new byte[0], ValueChunks.split(bytes), null);
     }
 
     public static byte[] bytesOf(ServiceMessage message) {

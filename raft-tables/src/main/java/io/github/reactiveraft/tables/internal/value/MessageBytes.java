@@ -68,7 +68,9 @@ public abstract class MessageBytes {
 
     @Override
     public final boolean equals(Object other) {
-        return other instanceof MessageBytes message && Arrays.equals(bytes(), message.bytes());
+        return other instanceof MessageBytes message
+                && length() == message.length()
+                && Arrays.equals(bytes(), message.bytes());
     }
 
     @Override

@@ -168,6 +168,8 @@ class HeapLimitsIT {
         isDone(client, new Warehouse.Echo(text));
         value(isDone(() -> client.read(new Warehouse.Ask(text))));
         value(isDone(() -> client.submit(new Warehouse.Echo(text.substring(0, (256 << 10) - 20)), "key")));
+        assertThat(countDone(300, n -> client.read(new Warehouse.Page(MIB)))).isEqualTo(300);
+        countDone(50, n -> client.submit(new Warehouse.Report(MIB)));
     }
 
     private void empty(ServiceClient client) {

@@ -35,6 +35,10 @@ public final class Warehouse {
 
     record Ask(String text) implements Query<String> {}
 
+    record Page(int bytes) implements Query<String> {}
+
+    record Report(int bytes) implements Command<String> {}
+
     /** Answers with the number of rows that it has removed. */
     record Remove(int count) implements Command<Integer> {}
 
@@ -66,6 +70,8 @@ public final class Warehouse {
                     return 1;
                 })
                 .command(Echo.class, (echo, tx) -> echo.text())
+                .query(Page.class, (page, view) -> "x".repeat(page.bytes()))
+                .command(Report.class, (report, tx) -> "x".repeat(report.bytes()))
                 .query(Ask.class, (ask, view) -> ask.text())
                 .command(Remove.class, (remove, tx) -> (int) tx.scan(ITEMS, Range.all())
                         .limit(remove.count())

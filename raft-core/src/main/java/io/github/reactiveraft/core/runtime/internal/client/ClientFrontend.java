@@ -97,7 +97,10 @@ public final class ClientFrontend<C, Q, R> {
                 admission.withoutReserve(),
                 validator::requireFitsAndValid,
                 versions,
-                result -> payloads.encodeDone(resultCodec, result),
+                () -> {
+                    BatchRoom room = new BatchRoom(group.heap());
+                    return result -> room.take(() -> payloads.encodeDone(resultCodec, result));
+                },
                 proposals);
         this.forwarding = new LeaderForwarding(group, transport, publisher);
         this.opening = Proposal.openSession(settings.sessions().timeout());

@@ -171,9 +171,11 @@ public final class ClientReads<Q, R> {
 
     private List<BatchOutcome> answerAll(List<Q> queries) {
         List<BatchOutcome> outcomes = new ArrayList<>(queries.size());
+        BatchRoom room = new BatchRoom(group.heap());
         for (Q query : queries) {
             try {
-                outcomes.add(new BatchOutcome.Done(payloads.encode(resultCodec, PendingRead.query(state, query))));
+                outcomes.add(new BatchOutcome.Done(
+                        room.take(() -> payloads.encode(resultCodec, PendingRead.query(state, query)))));
             } catch (Throwable refused) {
                 outcomes.add(new BatchOutcome.Failed(refused));
             }
@@ -182,10 +184,11 @@ public final class ClientReads<Q, R> {
     }
 
     private Mono<List<BatchOutcome>> askAll(NodeId node, List<Q> queries) {
+        BatchRoom room = new BatchRoom(group.heap());
         return Flux.fromIterable(queries)
                 .flatMapSequential(
-                        query -> BatchOutcome.of(
-                                readFromLeader(node, query).map(answer -> payloads.encode(resultCodec, answer))),
+                        query -> BatchOutcome.of(readFromLeader(node, query)
+                                .map(answer -> room.take(() -> payloads.encode(resultCodec, answer)))),
                         queries.size(),
                         1)
                 .collectList();

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
@@ -25,7 +26,7 @@ final class CommandBatches<C, R> {
     private final Admission admission;
     private final Function<Bytes, C> validator;
     private final VersionGate<C> versions;
-    private final Function<R, Bytes> encoder;
+    private final Supplier<Function<R, Bytes>> encoders;
     private final ProposalQueue<R> queue;
 
     /**
@@ -37,13 +38,13 @@ final class CommandBatches<C, R> {
             Admission admission,
             Function<Bytes, C> validator,
             VersionGate<C> versions,
-            Function<R, Bytes> encoder,
+            Supplier<Function<R, Bytes>> encoders,
             ProposalQueue<R> queue) {
         this.maxCount = maxCount;
         this.admission = admission;
         this.validator = validator;
         this.versions = versions;
-        this.encoder = encoder;
+        this.encoders = encoders;
         this.queue = queue;
     }
 
@@ -87,7 +88,7 @@ final class CommandBatches<C, R> {
             release.run();
             sink.success(List.of(outcomes));
         } else {
-            queue.enqueue(new PendingBatch<>(proposals, outcomes, encoder, sink, release));
+            queue.enqueue(new PendingBatch<>(proposals, outcomes, encoders.get(), sink, release));
         }
     }
 }

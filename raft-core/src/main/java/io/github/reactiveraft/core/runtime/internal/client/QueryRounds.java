@@ -125,19 +125,34 @@ final class QueryRounds<Q, R> {
     }
 
     /**
-     * Lets the leader answer the waiting reads once the state machine of a follower has stalled. A query that runs may
-     * take as long as it likes, and a local read asks for this very state. The reads keep their places, because the
-     * round may still get to them. Never signals.
+     * Lets the leader answer the waiting reads once the state machine of a follower has stalled. If a query is the
+     * cause, those that wait may be as slow, and would stall the leader too. A local read asks for this very state. The
+     * reads keep their places, because the round may still get to them. Never signals.
      */
     private Mono<Void> passOnWhileStalled() {
         return Mono.delay(group.timing().electionTimeoutMax(), group.loop())
                 .repeat()
-                .filter(due -> group.isMachineStalled() && statuses.get().role() != Role.LEADER)
+                .doOnNext(due -> endWaitOfBegunReads())
+                .filter(due -> evaluated == null
+                        && group.isMachineStalled()
+                        && statuses.get().role() != Role.LEADER)
                 .flatMapIterable(due -> List.copyOf(waiting))
-                .filter(read -> read.remote() != null && !read.equals(evaluated))
+                .filter(read -> read.remote() != null)
                 .distinct(PendingRead::sink)
                 .flatMap(read -> answerElsewhere(read), Integer.MAX_VALUE)
                 .then();
+    }
+
+    /** A query that runs may take as long as it likes. */
+    private void endWaitOfBegunReads() {
+        PendingRead running = evaluated;
+        if (running != null && blocking != null) {
+            blocking.reads()
+                    .done(addedCount
+                            - waiting.size()
+                            + List.<PendingRead>copyOf(waiting).indexOf(running)
+                            + 1);
+        }
     }
 
     /** It fails the read only if no leader can be reached for longer than an election takes. */

@@ -184,9 +184,9 @@ public final class HeapAccount implements HeapBudget {
         return true;
     }
 
-    /** Whether a request has to be refused before it is decoded. */
-    public boolean isTooLarge(int requestBytes) {
-        return requestBytes > ProcessHeap.LEAST_TRANSACTION_BYTES && isUsed && requestBytes > messageLimit();
+    /** Whether a request or an answer is beyond the budget. */
+    public boolean isTooLarge(long bytes) {
+        return bytes > ProcessHeap.LEAST_TRANSACTION_BYTES && isUsed && bytes > messageLimit();
     }
 
     /** Takes the turn to join the parts of a transaction, unless another replica has it. */

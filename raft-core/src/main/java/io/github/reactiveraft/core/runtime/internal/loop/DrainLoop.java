@@ -27,6 +27,7 @@ public final class DrainLoop {
 
     /** Likewise, but repeats each round at once while there is more to do. */
     public <T> Flux<T> rounds(Supplier<? extends Publisher<T>> round, BooleanSupplier hasMore) {
-        return rounds(() -> Flux.defer(round).repeat(hasMore));
+        // The last round may refer to a state that is long out of date when the next one comes.
+        return rounds(() -> Flux.defer(round).repeat(hasMore).onTerminateDetach());
     }
 }

@@ -28,6 +28,7 @@ import io.github.reactiveraft.api.spi.ClientGateway;
 import io.github.reactiveraft.api.spi.TopicEvent;
 import io.github.reactiveraft.core.protocol.RaftView;
 import io.github.reactiveraft.core.runtime.internal.admin.OperatorRequests.Caller;
+import io.github.reactiveraft.core.runtime.internal.client.BatchRoom;
 import io.github.reactiveraft.core.runtime.internal.client.ClientFrontend;
 import io.github.reactiveraft.core.runtime.internal.client.StaleWatchGuard;
 import io.github.reactiveraft.core.runtime.internal.client.WatchRegistry;
@@ -107,8 +108,21 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
 
     @Override
     public Mono<List<BatchOutcome>> batch(List<BatchItem> items) {
-        Mono<List<BatchOutcome>> oneByOne = Mono.defer(() -> ClientGateway.super.batch(items));
+        Mono<List<BatchOutcome>> oneByOne = Mono.defer(() -> oneByOne(items));
         return UserCodeGuard.around(Mono.defer(() -> asOne(items)).switchIfEmpty(oneByOne));
+    }
+
+    private Mono<List<BatchOutcome>> oneByOne(List<BatchItem> items) {
+        BatchRoom room = new BatchRoom(heap);
+        return Flux.fromIterable(items)
+                .map(item -> item.ticket() == null
+                        ? read(item.payload(), ReadMode.LINEARIZABLE)
+                        : submit(item.ticket(), item.payload()))
+                .flatMapSequential(
+                        call -> BatchOutcome.of(call.map(result -> room.take(() -> result))),
+                        Math.max(1, items.size()),
+                        1)
+                .collectList();
     }
 
     /** Empty if the items cannot be handled as one request. */

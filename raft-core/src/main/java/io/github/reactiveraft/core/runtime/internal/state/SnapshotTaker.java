@@ -176,7 +176,8 @@ public final class SnapshotTaker {
 
     /** Emits each staged snapshot, on the loop. If the disk has no room or fails, another snapshot is tried later. */
     public Flux<SnapshotTaken> taken() {
-        return captures.asFlux().concatMap(this::stage, 1);
+        // concatMap keeps its last subscription, which must not keep the captured state until the next snapshot.
+        return captures.asFlux().concatMap(staging -> stage(staging).onTerminateDetach(), 1);
     }
 
     private Mono<SnapshotTaken> stage(Mono<SnapshotMeta> staging) {

@@ -146,8 +146,10 @@ public final class Batch {
                 contents[i] = fits ? done.result() : Bytes.empty();
             } else {
                 Throwable cause = ((BatchOutcome.Failed) outcomes.get(i)).cause();
-                kinds[i] = FAILED;
-                contents[i] = Bytes.of(text.apply(cause).getBytes(StandardCharsets.UTF_8));
+                kinds[i] = BatchOutcome.TOO_LARGE.equals(cause) ? TOO_LARGE : FAILED;
+                contents[i] = kinds[i] == TOO_LARGE
+                        ? Bytes.empty()
+                        : Bytes.of(text.apply(cause).getBytes(StandardCharsets.UTF_8));
             }
             length += ITEM_HEADER_BYTES + contents[i].length();
         }

@@ -1,0 +1,30 @@
+package io.github.reactiveraft.core.runtime.internal.client;
+
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.spi.BatchOutcome;
+import io.github.reactiveraft.core.runtime.internal.group.HeapAccount;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
+/**
+ * Keeps the results of one batch within the memory budget, since all stay on the heap until the last. For any thread.
+ */
+public final class BatchRoom {
+
+    private final HeapAccount heap;
+    private final AtomicLong byteCount = new AtomicLong();
+
+    public BatchRoom(HeapAccount heap) {
+        this.heap = heap;
+    }
+
+    /** Makes a result, or throws {@link BatchOutcome#TOO_LARGE} if those before it have taken the room. */
+    public Bytes take(Supplier<Bytes> result) {
+        if (heap.isTooLarge(byteCount.get())) {
+            throw BatchOutcome.TOO_LARGE;
+        }
+        Bytes made = result.get();
+        byteCount.addAndGet(made.length());
+        return made;
+    }
+}
