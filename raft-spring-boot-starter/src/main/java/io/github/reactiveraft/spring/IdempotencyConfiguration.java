@@ -1,5 +1,6 @@
 package io.github.reactiveraft.spring;
 
+import io.github.reactiveraft.tables.ServiceClient;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.security.Principal;
@@ -12,7 +13,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
+import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
@@ -21,16 +24,26 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
-import org.springframework.http.HttpStatusCode;
+import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.http.ResponseEntity;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
+import org.springframework.web.bind.support.WebDataBinderFactory;
 import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.context.request.RequestAttributes;
+import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.method.support.HandlerMethodReturnValueHandler;
 import org.springframework.web.method.support.HandlerMethodReturnValueHandlerComposite;
 import org.springframework.web.method.support.ModelAndViewContainer;
+import org.springframework.web.reactive.BindingContext;
 import org.springframework.web.reactive.HandlerMapping;
+import org.springframework.web.reactive.config.WebFluxConfigurer;
+import org.springframework.web.reactive.result.method.SyncHandlerMethodArgumentResolver;
+import org.springframework.web.reactive.result.method.annotation.ArgumentResolverConfigurer;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
+import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
@@ -54,14 +67,28 @@ final class IdempotencyConfiguration {
                 .orElse(RaftProperties.KeyMode.AUTO));
     }
 
+    private static Object argument(
+            MethodParameter parameter, @Nullable Object request, AutowireCapableBeanFactory beans) {
+        ServiceClient.KeySource keys = ((KeyedRequest) Objects.requireNonNull(request, "request")).bound();
+        if (parameter.getParameterType() == ServiceClient.KeySource.class) {
+            return keys;
+        }
+        if (parameter.getParameterType() == ServiceClient.class
+                && beans.resolveDependency(new DependencyDescriptor(parameter, true), null)
+                        instanceof ServiceClient client) {
+            return client.withKeysFrom(keys);
+        }
+        throw new IllegalStateException("@Idempotent is for a ServiceClient or a KeySource, but is on " + parameter);
+    }
+
     /** It has the lowest precedence, so that it sees the principal that other filters set. */
-    record ForWebFlux(IdempotencyKeys keys) implements WebFilter {
+    record ForWebFlux(IdempotencyKeys keys, AutowireCapableBeanFactory beans)
+            implements WebFilter, WebFluxConfigurer, SyncHandlerMethodArgumentResolver {
 
         @Override
         public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
-            if (keys.mode() == RaftProperties.KeyMode.OFF
-                    || exchange.getRequest().getHeaders().getFirst(KeyedRequest.HEADER) == null) {
-                return chain.filter(exchange);
+            if (exchange.getRequest().getHeaders().getFirst(RequestKey.HEADER) == null) {
+                return serve(exchange, chain, null);
             }
             SortedMap<String, List<String>> headers = new TreeMap<>();
             exchange.getRequest()
@@ -69,19 +96,52 @@ final class IdempotencyConfiguration {
                     .forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values));
             return exchange.<Principal>getPrincipal()
                     .singleOptional()
-                    .map(user -> new KeyedRequest(
-                            keys,
-                            headers,
-                            user.orElse(null),
-                            () -> exchange.getAttribute(HandlerMapping.BEST_MATCHING_HANDLER_ATTRIBUTE)))
-                    .flatMap(request -> chain.filter(exchange)
-                            .doOnSuccess(none -> {
-                                HttpStatusCode status = exchange.getResponse().getStatusCode();
-                                request.onAnswered(
-                                        exchange.getRequest().getMethod().name(),
-                                        status == null ? 200 : status.value());
-                            })
-                            .contextWrite(Context.of(KeyedRequest.NAME, request)));
+                    .flatMap(user -> serve(exchange, chain, RequestKey.of(headers, user.orElse(null))));
+        }
+
+        private Mono<Void> serve(ServerWebExchange exchange, WebFilterChain chain, @Nullable RequestKey key) {
+            KeyedRequest request = new KeyedRequest(
+                    keys,
+                    key,
+                    exchange.getRequest().getMethod().name(),
+                    () -> exchange.getAttribute(HandlerMapping.BEST_MATCHING_HANDLER_ATTRIBUTE));
+            exchange.getAttributes().put(KeyedRequest.NAME, request);
+            exchange.getResponse()
+                    .beforeCommit(() -> Mono.fromRunnable(
+                            () -> request.writeHeader(exchange.getResponse().getHeaders()::set)));
+            // A controller is called during the subscription, or when the body has arrived.
+            ServerHttpRequest carrying = new ServerHttpRequestDecorator(exchange.getRequest()) {
+                @Override
+                public Flux<DataBuffer> getBody() {
+                    return Flux.from(PresentRequest.carry(request, super.getBody()));
+                }
+            };
+            return Mono.fromDirect(PresentRequest.carry(
+                            request,
+                            chain.filter(
+                                    key == null
+                                            ? exchange
+                                            : exchange.mutate()
+                                                    .request(carrying)
+                                                    .build())))
+                    .doFinally(signal -> request.end())
+                    .contextWrite(Context.of(KeyedRequest.NAME, request));
+        }
+
+        @Override
+        public void configureArgumentResolvers(ArgumentResolverConfigurer resolvers) {
+            resolvers.addCustomResolver(this);
+        }
+
+        @Override
+        public boolean supportsParameter(MethodParameter parameter) {
+            return parameter.hasParameterAnnotation(Idempotent.class);
+        }
+
+        @Override
+        public Object resolveArgumentValue(
+                MethodParameter parameter, BindingContext binding, ServerWebExchange exchange) {
+            return argument(parameter, exchange.getAttribute(KeyedRequest.NAME), beans);
         }
     }
 
@@ -91,8 +151,8 @@ final class IdempotencyConfiguration {
     static final class WebFlux {
 
         @Bean
-        WebFilter raftIdempotencyFilter(IdempotencyKeys keys) {
-            return new ForWebFlux(keys);
+        ForWebFlux raftIdempotencyFilter(IdempotencyKeys keys, AutowireCapableBeanFactory beans) {
+            return new ForWebFlux(keys, beans);
         }
     }
 
@@ -102,13 +162,8 @@ final class IdempotencyConfiguration {
     static final class WebMvc {
 
         @Bean
-        WebMvcConfigurer raftIdempotencyInterceptor(IdempotencyKeys keys) {
-            return new WebMvcConfigurer() {
-                @Override
-                public void addInterceptors(InterceptorRegistry registry) {
-                    registry.addInterceptor(new ForServlets(keys)).order(Ordered.LOWEST_PRECEDENCE);
-                }
-            };
+        ForServlets raftIdempotencyInterceptor(IdempotencyKeys keys, AutowireCapableBeanFactory beans) {
+            return new ForServlets(keys, beans);
         }
 
         @Bean
@@ -129,30 +184,77 @@ final class IdempotencyConfiguration {
         }
     }
 
-    record ForServlets(IdempotencyKeys keys) implements HandlerInterceptor {
+    record ForServlets(IdempotencyKeys keys, AutowireCapableBeanFactory beans)
+            implements WebMvcConfigurer, HandlerInterceptor, HandlerMethodArgumentResolver {
+
+        @Override
+        public void addInterceptors(InterceptorRegistry registry) {
+            registry.addInterceptor(this).order(Ordered.LOWEST_PRECEDENCE);
+        }
 
         /** It is called again when an asynchronous result is there. */
         @Override
         public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
-            if (keys.mode() != RaftProperties.KeyMode.OFF
-                    && request.getHeader(KeyedRequest.HEADER) != null
-                    && request.getAttribute(KeyedRequest.NAME) == null) {
-                SortedMap<String, List<String>> headers = new TreeMap<>();
-                for (String name : Collections.list(request.getHeaderNames())) {
-                    headers.put(name.toLowerCase(Locale.ROOT), Collections.list(request.getHeaders(name)));
-                }
+            if (request.getAttribute(KeyedRequest.NAME) == null) {
                 request.setAttribute(
-                        KeyedRequest.NAME, new KeyedRequest(keys, headers, request.getUserPrincipal(), () -> handler));
+                        KeyedRequest.NAME, new KeyedRequest(keys, keyOf(request), request.getMethod(), () -> handler));
             }
+            writeHeader(request, response);
             return true;
+        }
+
+        private static @Nullable RequestKey keyOf(HttpServletRequest request) {
+            if (request.getHeader(RequestKey.HEADER) == null) {
+                return null;
+            }
+            SortedMap<String, List<String>> headers = new TreeMap<>();
+            for (String name : Collections.list(request.getHeaderNames())) {
+                headers.put(name.toLowerCase(Locale.ROOT), Collections.list(request.getHeaders(name)));
+            }
+            return RequestKey.of(headers, request.getUserPrincipal());
+        }
+
+        /** This resolver handles no error, but sees each before its response is written. */
+        @Override
+        public void extendHandlerExceptionResolvers(List<HandlerExceptionResolver> resolvers) {
+            resolvers.add(0, (request, response, handler, failure) -> {
+                writeHeader(request, response);
+                return null;
+            });
+        }
+
+        private static void writeHeader(HttpServletRequest request, HttpServletResponse response) {
+            if (request.getAttribute(KeyedRequest.NAME) instanceof KeyedRequest keyed) {
+                keyed.writeHeader(response::setHeader);
+            }
         }
 
         @Override
         public void afterCompletion(
                 HttpServletRequest request, HttpServletResponse response, Object handler, @Nullable Exception failure) {
-            if (failure == null && request.getAttribute(KeyedRequest.NAME) instanceof KeyedRequest keyed) {
-                keyed.onAnswered(request.getMethod(), response.getStatus());
+            writeHeader(request, response);
+            if (request.getAttribute(KeyedRequest.NAME) instanceof KeyedRequest keyed) {
+                keyed.end();
             }
+        }
+
+        @Override
+        public void addArgumentResolvers(List<HandlerMethodArgumentResolver> resolvers) {
+            resolvers.add(this);
+        }
+
+        @Override
+        public boolean supportsParameter(MethodParameter parameter) {
+            return parameter.hasParameterAnnotation(Idempotent.class);
+        }
+
+        @Override
+        public Object resolveArgument(
+                MethodParameter parameter,
+                @Nullable ModelAndViewContainer model,
+                NativeWebRequest request,
+                @Nullable WebDataBinderFactory binders) {
+            return argument(parameter, request.getAttribute(KeyedRequest.NAME, RequestAttributes.SCOPE_REQUEST), beans);
         }
     }
 
@@ -161,21 +263,31 @@ final class IdempotencyConfiguration {
 
         @Override
         public boolean supportsReturnType(MethodParameter type) {
-            return Publisher.class.isAssignableFrom(type.getParameterType());
+            return others.supportsReturnType(type);
         }
 
         @Override
         public void handleReturnValue(
                 @Nullable Object value, MethodParameter type, ModelAndViewContainer model, NativeWebRequest request)
                 throws Exception {
-            Object keyed = request.getAttribute(KeyedRequest.NAME, RequestAttributes.SCOPE_REQUEST);
             Object result = value;
-            if (keyed != null && value instanceof Mono<?> one) {
-                result = one.contextWrite(Context.of(KeyedRequest.NAME, keyed));
-            } else if (keyed != null && value instanceof Flux<?> many) {
-                result = many.contextWrite(Context.of(KeyedRequest.NAME, keyed));
+            if (request.getAttribute(KeyedRequest.NAME, RequestAttributes.SCOPE_REQUEST) instanceof KeyedRequest keyed
+                    && request.getNativeResponse() instanceof HttpServletResponse response) {
+                keyed.writeHeader(response::setHeader);
+                result = within(Context.of(KeyedRequest.NAME, keyed), value);
             }
             others.handleReturnValue(result, type, model, request);
+        }
+
+        private static @Nullable Object within(Context context, @Nullable Object value) {
+            if (value instanceof Mono<?> one) {
+                return one.contextWrite(context);
+            } else if (value instanceof ResponseEntity<?> entity && entity.getBody() instanceof Publisher<?> body) {
+                return ResponseEntity.status(entity.getStatusCode())
+                        .headers(entity.getHeaders())
+                        .body(within(context, body));
+            }
+            return value instanceof Flux<?> many ? many.contextWrite(context) : value;
         }
     }
 }

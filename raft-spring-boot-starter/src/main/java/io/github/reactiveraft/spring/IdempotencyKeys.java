@@ -1,22 +1,35 @@
 package io.github.reactiveraft.spring;
 
+import io.github.reactiveraft.recipes.internal.Bookkeeping;
+import io.github.reactiveraft.spring.KeyedRequest.Protection;
 import io.github.reactiveraft.tables.Command;
 import io.github.reactiveraft.tables.ServiceClient;
+import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.tables.internal.client.Calls;
+import io.github.reactiveraft.tables.internal.client.CommandNumbers;
+import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
+import io.github.reactiveraft.tables.internal.protocol.KeyedCommand;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.web.context.request.RequestAttributes;
-import org.springframework.web.context.request.RequestContextHolder;
 import reactor.core.publisher.Mono;
+import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
-/** Lets every {@link ServiceClient} bean take the keys of its commands from the present {@link KeyedRequest}. */
-final class IdempotencyKeys implements BeanPostProcessor, ServiceClient.KeySource {
+/**
+ * Finds the {@link KeyedRequest} for each call of a client bean. A command without one is a stray: it may belong to any
+ * request that is under way.
+ */
+final class IdempotencyKeys implements BeanPostProcessor {
 
     private static final Logger LOG = LoggerFactory.getLogger(IdempotencyKeys.class);
 
@@ -25,12 +38,22 @@ final class IdempotencyKeys implements BeanPostProcessor, ServiceClient.KeySourc
     /** At most a few for each route of the application. */
     private final Set<String> warnings = ConcurrentHashMap.newKeySet();
 
+    private final Set<String> packages = ConcurrentHashMap.newKeySet();
+    private final AtomicLong begunStrayCount = new AtomicLong();
+    private final AtomicLong runningStrayCount = new AtomicLong();
+    private final AtomicLong runStrayCount = new AtomicLong();
+
     IdempotencyKeys(RaftProperties.KeyMode mode) {
         this.mode = mode;
     }
 
     RaftProperties.KeyMode mode() {
         return mode;
+    }
+
+    /** Of the commands that were submitted. */
+    Set<String> packages() {
+        return packages;
     }
 
     void warnOnce(String warning) {
@@ -41,42 +64,106 @@ final class IdempotencyKeys implements BeanPostProcessor, ServiceClient.KeySourc
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
+        if (bean instanceof WatchShutdown clients) {
+            clients.wrapCommands(IdempotencyKeys::ofOtherClient);
+        }
         return mode != RaftProperties.KeyMode.OFF && bean instanceof ServiceClient client
-                ? client.withKeysFrom(this)
+                ? client.withKeysFrom(new Source(null, ""))
                 : bean;
     }
 
-    /** The first subscription chooses the key, so that the result still stands for one command. */
-    @Override
-    public <R> Mono<R> submit(Command<R> command, Object shard, Function<Optional<String>, Mono<R>> send) {
-        KeyedRequest ofThread = ofThread();
-        Mono<R> plain = send.apply(Optional.empty());
-        return Mono.deferContextual(new Function<ContextView, Mono<R>>() {
-            private @Nullable Mono<R> chosen;
-
-            @Override
-            public synchronized Mono<R> apply(ContextView context) {
-                if (chosen == null) {
-                    KeyedRequest request = context.getOrDefault(KeyedRequest.NAME, ofThread);
-                    chosen = request == null
-                            ? plain
-                            : request.submit(command, shard, key -> send.apply(Optional.of(key)), plain);
-                }
-                return chosen;
+    /** Counts a command of the recipes, of a state machine, or of a service's client that is not a bean. */
+    private static Mono<?> ofOtherClient(Object command, Mono<?> call) {
+        if (command.getClass().getNestHost().isAnnotationPresent(Bookkeeping.class)) {
+            return call;
+        }
+        KeyedRequest ofCaller = PresentRequest.ofThread();
+        return Mono.deferContextual(context -> {
+            KeyedRequest request = PresentRequest.find(context, ofCaller);
+            if (request == null || context.hasKey(Source.class)) {
+                return call;
             }
+            boolean hasKey =
+                    command instanceof ServiceMessage message && KeyedCommand.hasKey(JsonMessage.bytesOf(message));
+            return request.counted(call, hasKey ? Protection.UNKNOWN : Protection.FALSE)
+                    .doOnNext(result -> {
+                        if (result instanceof ServiceMessage outcome
+                                && !Json.tagOf(JsonMessage.bytesOf(outcome)).equals("result")) {
+                            request.uncount();
+                        }
+                    });
         });
     }
 
-    /** A controller of Web MVC that blocks has no Reactor context. */
-    private static @Nullable KeyedRequest ofThread() {
-        RequestAttributes request = RequestContextHolder.getRequestAttributes();
-        try {
-            return request == null
-                    ? null
-                    : (KeyedRequest) request.getAttribute(KeyedRequest.NAME, RequestAttributes.SCOPE_REQUEST);
-        } catch (IllegalStateException ended) {
-            // The application has passed the attributes to a task that outlives the request.
-            return null;
+    /** Tells later whether a stray has begun since, and one ran or may have run. */
+    BooleanSupplier straysFromNow() {
+        long begun = begunStrayCount.get();
+        long run = runStrayCount.get();
+        return () -> begunStrayCount.get() > begun && (runningStrayCount.get() > 0 || runStrayCount.get() > run);
+    }
+
+    private <R> Mono<R> stray(Mono<R> command, ContextView context) {
+        boolean isOfConsumer = context.hasKey(Calls.ReserveKeys.class);
+        return isOfConsumer
+                ? command
+                : Mono.using(
+                        () -> {
+                            runningStrayCount.incrementAndGet();
+                            begunStrayCount.incrementAndGet();
+                            return new AtomicBoolean(true);
+                        },
+                        hasRun -> command.doOnError(KeyedRequest::hasChangedNothing, failure -> hasRun.set(false)),
+                        hasRun -> {
+                            runStrayCount.addAndGet(hasRun.get() ? 1 : 0);
+                            runningStrayCount.decrementAndGet();
+                        });
+    }
+
+    /** The keys of a client that is bound to a request, or else of one that has to find it. */
+    final class Source implements ServiceClient.KeySource {
+
+        private final @Nullable KeyedRequest bound;
+        private final String name;
+
+        Source(@Nullable KeyedRequest bound, String name) {
+            this.bound = bound;
+            this.name = name;
+        }
+
+        @Override
+        public <R> Mono<R> submit(Command<R> command, Object shard, Function<Optional<String>, Mono<R>> send) {
+            packages.add(command.getClass().getPackageName());
+            Mono<R> plain = send.apply(Optional.empty());
+            return CommandNumbers.deferOnce(inRequest(
+                    request -> request.submit(command, (Calls) shard, name, bound != null, plain),
+                    context -> stray(plain, context)));
+        }
+
+        @Override
+        public <R> Mono<R> around(Mono<R> call, Optional<String> key) {
+            return Mono.deferContextual(
+                    key.isEmpty()
+                            ? inRequest(request -> call, context -> call)
+                            : inRequest(
+                                    request -> request.counted(call, Protection.UNKNOWN),
+                                    context -> stray(call, context)));
+        }
+
+        @Override
+        public Source named(String inner) {
+            return new Source(bound, CommandNumbers.nested(name, inner));
+        }
+
+        private <R> Function<ContextView, Mono<R>> inRequest(
+                Function<KeyedRequest, Mono<R>> call, Function<ContextView, Mono<R>> otherwise) {
+            KeyedRequest ofCaller = PresentRequest.ofThread();
+            return context -> {
+                KeyedRequest request = bound == null ? PresentRequest.find(context, ofCaller) : bound;
+                return request == null
+                        ? otherwise.apply(context)
+                        : Mono.fromDirect(PresentRequest.carry(
+                                request, call.apply(request).contextWrite(Context.of(Source.class, this))));
+            };
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.spring;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.MethodInvoker;
@@ -38,8 +40,14 @@ final class JacksonRules {
      * @param content the class of its value, or of the items in that
      * @param excluded the names that it leaves out of that
      * @param excludedKeys the keys that it leaves out if it is a map
+     * @param unwrapped if its fields are written among those of its owner, finds their own names; otherwise null
      */
-    record Property(String name, Class<?> content, Predicate<String> excluded, Set<?> excludedKeys) {}
+    record Property(
+            String name,
+            Class<?> content,
+            Predicate<String> excluded,
+            Set<?> excludedKeys,
+            @Nullable Pattern unwrapped) {}
 
     /** By the names of the components. */
     Map<String, Property> propertiesOf(Class<?> type) {
@@ -51,7 +59,7 @@ final class JacksonRules {
         Object value = isWriting ? ask(description, "findJsonValueAccessor") : null;
         if (value != null) {
             String only = (String) call(value, "getName");
-            return Map.of(only, new Property(only, Void.class, none -> false, Set.of()));
+            return Map.of(only, new Property(only, Void.class, none -> false, Set.of(), null));
         }
         Object annotations = call(config, "getAnnotationIntrospector");
         Map<String, Property> properties = new HashMap<>();
@@ -68,7 +76,8 @@ final class JacksonRules {
                                 name,
                                 contentOf(javaType),
                                 excludedBy(ignorals, ask(annotations, "findPropertyInclusionByName", config, member)),
-                                isMap ? namesIn(ignorals) : Set.of()));
+                                isMap ? namesIn(ignorals) : Set.of(),
+                                unwrapped(member)));
             }
         }
         Set<?> ignored = isWriting ? Set.of() : (Set<?>) call(description, "getIgnoredPropertyNames");
@@ -77,6 +86,12 @@ final class JacksonRules {
                 .removeIf(one -> ignored.contains(one.getKey())
                         || ignored.contains(one.getValue().name()));
         return properties;
+    }
+
+    private static @Nullable Pattern unwrapped(Object member) {
+        return ask(member, "getAnnotation", JsonUnwrapped.class) instanceof JsonUnwrapped names && names.enabled()
+                ? Pattern.compile("^" + Pattern.quote(names.prefix()) + "(.+)" + Pattern.quote(names.suffix()) + "$")
+                : null;
     }
 
     private Set<?> namesIn(@Nullable Object ignorals) {

@@ -15,4 +15,13 @@ final class LegacyLeader {
         return failure instanceof RaftException.Rejected
                 && NO_KEYS.matcher(String.valueOf(failure.getMessage())).find();
     }
+
+    /**
+     * Release 0.4 makes the keys of a guest from its cookies too, so those keys are sent as aliases. Its leader does
+     * not know aliases.
+     */
+    static boolean hasRejectedAlias(Throwable failure) {
+        return failure instanceof RaftException.Rejected
+                && String.valueOf(failure.getMessage()).contains("takes the fields 'key' and 'command', and no others");
+    }
 }

@@ -3,34 +3,22 @@ package io.github.reactiveraft.spring;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.tables.HandlerException;
 import io.github.reactiveraft.tables.Refusal;
-import io.github.reactiveraft.tables.Service;
-import io.github.reactiveraft.tables.internal.json.Json;
-import io.github.reactiveraft.tables.internal.machine.ServiceMachine;
-import io.github.reactiveraft.tables.internal.protocol.BuiltIn;
+import io.github.reactiveraft.tables.internal.json.JsonTrees;
 import io.github.reactiveraft.tables.internal.protocol.RangeKeys;
 import java.net.URI;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
-import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
 
 /**
  * Answers the errors of a service with problem details (RFC 9457). It has the lowest precedence, and is registered
@@ -44,15 +32,14 @@ final class ProblemAdvice {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProblemAdvice.class);
     private static final String RETRY_SECONDS = "1";
+    private static final String FAILED_TEXT = "The service has failed, and has changed nothing.";
+    private static final String PART_TEXT = "Some or all of the request may have been executed.";
+    private static final String SAME_KEY_TEXT = " Send the request again later, with the same Idempotency-Key.";
 
-    private final WebJson web;
-    private final Supplier<List<ServiceMachine>> services;
+    private final ShownRefusals refusals;
 
-    ProblemAdvice(WebJson web, ObjectProvider<Service> services) {
-        this.web = web;
-        this.services = SingletonSupplier.of(() -> services.stream()
-                .map(service -> (ServiceMachine) service.machine())
-                .toList());
+    ProblemAdvice(ShownRefusals refusals) {
+        this.refusals = refusals;
     }
 
     /** Spring also calls this for an exception that has one of these as its cause. */
@@ -62,13 +49,17 @@ final class ProblemAdvice {
         HandlerException.class,
         RequestBodies.UnreadableException.class
     })
-    ResponseEntity<ProblemDetail> answer(Exception thrown) throws Exception {
+    ResponseEntity<ProblemDetail> answer(
+            Exception thrown,
+            @RequestAttribute(name = KeyedRequest.NAME, required = false) @Nullable KeyedRequest request)
+            throws Exception {
         boolean isOfFuture = thrown instanceof CompletionException || thrown instanceof ExecutionException;
         ProblemDetail problem = describe(isOfFuture ? thrown.getCause() : thrown);
         if (problem == null) {
             // The application has wrapped the error to give it another meaning.
             throw thrown;
         }
+        problem = request == null ? problem : ofWholeRequest(problem, request);
         var response = ResponseEntity.status(problem.getStatus()).contentType(MediaType.APPLICATION_PROBLEM_JSON);
         if (problem.getStatus() == 503) {
             response.header(HttpHeaders.RETRY_AFTER, RETRY_SECONDS);
@@ -76,15 +67,26 @@ final class ProblemAdvice {
         return response.body(problem);
     }
 
-    /** Without the fields that the application's Jackson would not write. */
-    private Refusal shown(Refusal refusal) {
-        return services.get().stream()
-                .flatMap(service -> Stream.ofNullable(service.refusal(refusal.type())))
-                .findFirst()
-                .filter(type -> !type.name().startsWith(BuiltIn.PREFIX))
-                .map(type -> Refusal.of(
-                        refusal.type(), web.writerOf(type.javaType()).apply(type.decode(Json.utf8(refusal.json())))))
-                .orElse(refusal);
+    /** The error is that of one call, but the caller decides about repeating all of them. */
+    private static ProblemDetail ofWholeRequest(ProblemDetail ofCall, KeyedRequest request) {
+        boolean isTemporary = ofCall.getStatus() == 503;
+        boolean deniesChanges = isTemporary || FAILED_TEXT.equals(ofCall.getDetail());
+        if (!request.hasRunCommands() && !(deniesChanges && request.mayHaveUnseenCommands())) {
+            // An earlier attempt with this key may have run.
+            return isTemporary && request.hasKey()
+                    ? problem(503, "unavailable", "The service is unavailable." + SAME_KEY_TEXT)
+                    : ofCall;
+        }
+        ProblemDetail whole = ofCall;
+        if (isTemporary && request.protection() == KeyedRequest.Protection.TRUE) {
+            whole = problem(503, "incomplete", PART_TEXT + SAME_KEY_TEXT);
+        } else if (deniesChanges) {
+            whole = problem(500, "incomplete", PART_TEXT + " Check its effects before you send it again.");
+        } else if (ofCall.getStatus() == 422) {
+            whole.setDetail("The idempotency key was used for a request that began in the same way. " + PART_TEXT);
+        }
+        whole.setProperty("mayHaveChanged", true);
+        return whole;
     }
 
     private @Nullable ProblemDetail describe(@Nullable Throwable failure) {
@@ -92,12 +94,12 @@ final class ProblemAdvice {
             return problem(400, "rejected", page.getMessage());
         }
         if (failure instanceof Refusal whole) {
-            Refusal refusal = shown(whole);
+            Refusal refusal = refusals.shown(whole);
             ProblemDetail problem = refusal.reason(Refusal.KeyReused.class).isPresent()
                     ? problem(422, "key-reused", "The idempotency key was used for another request. Send a new key.")
                     : problem(409, "refused", refusal.getMessage());
             problem.setProperty("reason", refusal.type());
-            problem.setProperty("fields", Json.<@Nullable Object>read(Json.utf8(refusal.json()), ProblemAdvice::plain));
+            problem.setProperty("fields", JsonTrees.parse(refusal.json()));
             return problem;
         }
         if (failure instanceof RequestBodies.UnreadableException unreadable) {
@@ -106,7 +108,7 @@ final class ProblemAdvice {
         // Denied is about the credentials of this application, which its caller cannot correct.
         if (failure instanceof HandlerException || failure instanceof RaftException.Denied) {
             LOG.error("A request has failed", failure);
-            return problem(500, "failed", "The service has failed, and has changed nothing.");
+            return problem(500, "failed", FAILED_TEXT);
         }
         return failure instanceof RaftException raft ? describe(raft) : null;
     }
@@ -139,30 +141,5 @@ final class ProblemAdvice {
         problem.setType(URI.create("urn:raft:" + type));
         problem.setDetail(detail);
         return problem;
-    }
-
-    /** Maps, lists and scalars, which any JSON library of the application can write. */
-    private static @Nullable Object plain(JsonParser in) {
-        if (in.hasToken(JsonToken.START_OBJECT)) {
-            Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-            for (String name = in.nextName(); name != null; name = in.nextName()) {
-                in.nextToken();
-                fields.put(name, plain(in));
-            }
-            return fields;
-        }
-        if (in.hasToken(JsonToken.START_ARRAY)) {
-            List<@Nullable Object> items = new ArrayList<>();
-            while (in.nextToken() != JsonToken.END_ARRAY) {
-                items.add(plain(in));
-            }
-            return items;
-        }
-        return switch (in.currentToken()) {
-            case VALUE_NULL -> null;
-            case VALUE_TRUE, VALUE_FALSE -> in.getBooleanValue();
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> in.getNumberValueExact();
-            default -> in.getString();
-        };
     }
 }

@@ -1,6 +1,5 @@
 package io.github.reactiveraft.spring;
 
-import io.github.reactiveraft.tables.Service;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,7 +30,7 @@ final class ServiceConfiguration {
         @Bean
         @Conditional(EnabledProperties.ProblemDetails.class)
         ProblemAdvice raftProblemAdvice(BeanFactory beans) {
-            return new ProblemAdvice(WebJson.of(beans), beans.getBeanProvider(Service.class));
+            return new ProblemAdvice(new ShownRefusals(beans));
         }
 
         @Bean

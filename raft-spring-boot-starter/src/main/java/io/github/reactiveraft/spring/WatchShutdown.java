@@ -14,6 +14,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
@@ -34,6 +35,12 @@ final class WatchShutdown {
 
     private final Sinks.Empty<Void> ended = Sinks.empty();
     private volatile boolean hasEnded;
+    private volatile BiFunction<Object, Mono<?>, Mono<?>> commands = (command, call) -> call;
+
+    /** Its proxies see all calls, so they also report each command. */
+    void wrapCommands(BiFunction<Object, Mono<?>, Mono<?>> wrapper) {
+        commands = wrapper;
+    }
 
     void end() {
         hasEnded = true;
@@ -88,6 +95,9 @@ final class WatchShutdown {
                 Object result = method.invoke(client, arguments);
                 if (client instanceof HostClient && result instanceof RaftClient<?, ?, ?> group) {
                     return tracked(group, Stream.of(arguments).anyMatch(RecipeMachine.class::isInstance));
+                }
+                if (result instanceof Mono<?> call && method.getName().equals("submit") && arguments[0] != null) {
+                    return commands.apply(arguments[0], call);
                 }
                 return result instanceof Flux<?> watch && isOfApplication(method, arguments)
                         ? UserCodeGuard.around(untilEnd(watch))

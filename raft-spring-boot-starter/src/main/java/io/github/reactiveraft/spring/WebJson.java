@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -23,7 +24,7 @@ import tools.jackson.core.JsonParser;
 
 /**
  * Reads and writes the values of a service for the web. They have the service's names and forms, but a field that the
- * application's Jackson would not read or write is left out. For any thread.
+ * application's Jackson would not read or write is left out, and one that it masks is masked. For any thread.
  */
 final class WebJson {
 
@@ -35,11 +36,17 @@ final class WebJson {
             "org.springframework.http.codec.ServerCodecConfigurer");
 
     private final Supplier<List<Object>> mappers;
+    private final Supplier<Optional<MapperOutput>> output;
     private final Map<JsonType, Scope> reading = new ConcurrentHashMap<>();
     private final Map<JsonType, Scope> writing = new ConcurrentHashMap<>();
 
+    /** @param mappers the first is the one that writes responses */
     WebJson(Supplier<List<Object>> mappers) {
         this.mappers = SingletonSupplier.of(mappers);
+        this.output = SingletonSupplier.of(() -> this.mappers.get().stream()
+                .findFirst()
+                .map(WebJson::withModules)
+                .map(MapperOutput::new));
     }
 
     /**
@@ -48,10 +55,10 @@ final class WebJson {
      */
     static WebJson of(BeanFactory beans) {
         return new WebJson(() -> Stream.concat(
-                        present(MAPPERS).flatMap(type -> mappersOf(type, beans)),
                         present(WEB_STACKS)
                                 .flatMap(type -> beans.getBeanProvider(type).stream())
-                                .flatMap(WebJson::firstMapperOf))
+                                .flatMap(WebJson::firstMapperOf),
+                        present(MAPPERS).flatMap(type -> mappersOf(type, beans)))
                 .distinct()
                 .toList());
     }
@@ -67,6 +74,9 @@ final class WebJson {
                 .flatMap(all -> ((List<?>) all).stream())
                 .flatMap(writer -> Stream.concat(Stream.of(writer), properties(writer, "getEncoder")))
                 .flatMap(writer -> properties(writer, "getMapper", "getObjectMapper"))
+                .filter(mapper -> properties(mapper, "tokenStreamFactory")
+                        .flatMap(factory -> properties(factory, "getFormatName"))
+                        .anyMatch("JSON"::equals))
                 .limit(1);
     }
 
@@ -85,6 +95,22 @@ final class WebJson {
                 : all.stream().map(Object.class::cast);
     }
 
+    /**
+     * Jackson 2 writes times and {@code Optional} only with modules, which an application that only streams them may
+     * not have added.
+     */
+    private static Object withModules(Object mapper) {
+        boolean isBare = mapper.getClass().getName().startsWith("com.fasterxml.")
+                && JacksonRules.ask(mapper, "getRegisteredModuleIds") instanceof Set<?> modules
+                && modules.isEmpty();
+        return isBare
+                ? properties(mapper, "copy")
+                        .flatMap(copy -> properties(copy, "findAndRegisterModules"))
+                        .findAny()
+                        .orElseThrow()
+                : mapper;
+    }
+
     Object read(Class<?> type, JsonParser in) {
         JsonType json = TypeMapper.of(type);
         return json.readNamed(in, reading.computeIfAbsent(json, first -> scopeOf(json, false)));
@@ -94,7 +120,9 @@ final class WebJson {
     Function<Object, String> writerOf(Class<?> type) {
         JsonType json = TypeMapper.of(type);
         Scope scope = writing.computeIfAbsent(json, first -> scopeOf(json, true));
-        return value -> Json.text(json.encode(value, scope));
+        return value -> Json.text(json.encode(
+                value,
+                scope.showing(output.get().map(mapper -> mapper.of(value)).orElse(null))));
     }
 
     private Scope scopeOf(JsonType type, boolean isWriting) {

@@ -150,9 +150,7 @@ class IdempotencyKeyTest extends ApplicationFixture {
         assertThat(twice("/add/h", "short", "Accept", "*/*")).containsExactly("200 1", "200 2");
         assertThat(log).containsOnlyOnce("but no Principal").containsOnlyOnce("its key is not a UUID");
 
-        boolean isServlet = kind.equals("servlet");
-        assertThat(twice("/future/i", "i", ANN)).containsExactly("200 1", isServlet ? "200 1" : "200 2");
-        await().until(() -> isServlet != log.getAll().contains("no command has used it"));
+        assertThat(twice("/future/i", "i", ANN)).containsExactly("200 1", "200 1");
         await().until(() -> application
                         .getBean(MeterRegistry.class)
                         .find("raft.failed.work")

@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.api.session.UserCodeGuard;
 import io.github.reactiveraft.tables.internal.client.Calls;
+import io.github.reactiveraft.tables.internal.client.CommandNumbers;
 import io.github.reactiveraft.tables.internal.client.ConsumerWorker;
 import io.github.reactiveraft.tables.internal.client.ShardRouter;
 import java.util.Objects;
@@ -29,6 +30,9 @@ import reactor.core.scheduler.Scheduler;
  */
 public final class ServiceClient {
 
+    /** The rest of a key is for the number and the name of a command. */
+    private static final int MAX_BOUND_KEY_LENGTH = 200;
+
     private final ShardRouter router;
 
     private final @Nullable KeySource keys;
@@ -43,6 +47,46 @@ public final class ServiceClient {
          * @param send submits the command with or without a key. Each call stands for a new command
          */
         <R> Mono<R> submit(Command<R> command, Object shard, Function<Optional<String>, Mono<R>> send);
+
+        /** The source of the client that {@link ServiceClient#named} returns. */
+        default KeySource named(String name) {
+            return this;
+        }
+
+        /**
+         * Wraps each call for which the source chooses no key.
+         *
+         * @param key that of a command; empty for a read
+         */
+        default <R> Mono<R> around(Mono<R> call, Optional<String> key) {
+            return call;
+        }
+    }
+
+    /** @param outer that of the client from which the bound one was made */
+    private record BoundKeys(
+            String key,
+            String name,
+            CommandNumbers numbers,
+            @Nullable KeySource outer) implements KeySource {
+
+        @Override
+        public <R> Mono<R> submit(Command<R> command, Object shard, Function<Optional<String>, Mono<R>> send) {
+            CommandNumbers.Sequence sequence = numbers.sequence(shard, name);
+            return around(
+                    sequence.inTurn(sequence.numbered(command, suffix -> send.apply(Optional.of(key + suffix)))),
+                    Optional.of(key));
+        }
+
+        @Override
+        public KeySource named(String inner) {
+            return new BoundKeys(key, CommandNumbers.nested(name, inner), numbers, outer);
+        }
+
+        @Override
+        public <R> Mono<R> around(Mono<R> call, Optional<String> ofCall) {
+            return outer == null ? call : outer.around(call, ofCall);
+        }
     }
 
     ServiceClient(ShardRouter router) {
@@ -124,7 +168,49 @@ public final class ServiceClient {
      *     a user has chosen with the id of that user
      */
     public <R> Mono<R> submit(Command<R> command, String idempotencyKey) {
-        return UserCodeGuard.around(router.submit(command, Objects.requireNonNull(idempotencyKey, "idempotencyKey")));
+        return guarded(
+                router.submit(command, Objects.requireNonNull(idempotencyKey, "idempotencyKey")), idempotencyKey);
+    }
+
+    private <R> Mono<R> guarded(Mono<R> call, @Nullable String key) {
+        return UserCodeGuard.around(keys == null ? call : keys.around(call, Optional.ofNullable(key)));
+    }
+
+    /**
+     * A client for one attempt at one request. Each of its commands gets an {@link #submit(Command, String) idempotency
+     * key}, on any thread: this key, and the number of the command. So a repetition with a new such client runs nothing
+     * twice.
+     *
+     * <pre>{@code
+     * ServiceClient once = bank.withIdempotencyKey(user + "/" + requestId);
+     * return once.submit(new Fee(user)).flatMap(fee -> once.submit(new Pay(user, 100)));
+     * }</pre>
+     *
+     * <p>The commands for one shard are sent one after the other. A repetition that has other commands, or another
+     * order, is refused with {@link Refusal.KeyReused}. Use {@link #named} for commands that run concurrently or only
+     * sometimes.
+     *
+     * @throws IllegalArgumentException unless the key has 1 to 200 characters
+     */
+    public ServiceClient withIdempotencyKey(String key) {
+        if (key.isEmpty() || key.length() > MAX_BOUND_KEY_LENGTH) {
+            throw new IllegalArgumentException("The idempotency key of a client takes 1 to " + MAX_BOUND_KEY_LENGTH
+                    + " characters, but has " + key.length());
+        }
+        return new ServiceClient(router, new BoundKeys(key, "", new CommandNumbers(), keys));
+    }
+
+    /**
+     * A client for one part of a request {@link #withIdempotencyKey with a key}. Its commands are numbered apart from
+     * those of other names, so the parts may run in any order. Without a key, the name has no effect.
+     *
+     * <pre>{@code
+     * Flux.fromIterable(items).flatMap(item -> once.named(item.id()).submit(new Reserve(item)))
+     * }</pre>
+     */
+    public ServiceClient named(String name) {
+        Objects.requireNonNull(name, "name");
+        return keys == null ? this : new ServiceClient(router, keys.named(name));
     }
 
     /** A client that shares this one's session, and lets the source choose the key of each command that has none. */
@@ -139,7 +225,7 @@ public final class ServiceClient {
 
     /** Reads a state that is as fresh as the mode demands. Each subscription reads anew. */
     public <R> Mono<R> read(Query<R> query, ReadMode mode) {
-        return UserCodeGuard.around(router.read(query, mode));
+        return guarded(router.read(query, mode), null);
     }
 
     /**

@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.tables.internal.json.Json;
+import io.github.reactiveraft.tables.internal.protocol.KeyedCommand;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class IdempotencyKeyTest {
 
@@ -140,5 +144,23 @@ class IdempotencyKeyTest {
     void clusterThatLogsCommandsTakesNoKey() {
         assertThatThrownBy(() -> Member.replaying(builder.build()).submit(new Pay(1, 0), "k"))
                 .isInstanceOf(RaftException.NewerVersion.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void outcomeIsFoundUnderItsKeyAndItsAlias(int version) {
+        member.executions().forEach(execution -> execution.switchedOn(version));
+        member.submit(new Pay(5, 0), "first alone");
+
+        assertThat(payWith("a", "first alone")).isEqualTo("{\"result\":5}");
+        assertThat(List.of(payWith("b", "cookie 1"), payWith("b", "cookie 2"))).containsOnly("{\"result\":10}");
+        assertThat(member.submit(new Pay(5, 0), "cookie 1")).isEqualTo(10);
+    }
+
+    private String payWith(String key, String alias) {
+        return member.send(new KeyedCommand(key, Json.utf8("{\"Pay\":{\"amount\":5}}"), alias)
+                        .message()
+                        .json())
+                .json();
     }
 }

@@ -1,5 +1,6 @@
 package io.github.reactiveraft.spring.seats;
 
+import io.github.reactiveraft.spring.Idempotent;
 import io.github.reactiveraft.spring.ServerSentEvents;
 import io.github.reactiveraft.spring.seats.BoxOffice.Booking;
 import io.github.reactiveraft.spring.seats.BoxOffice.Confirm;
@@ -36,18 +37,18 @@ final class SeatController {
     }
 
     @PostMapping("/hold")
-    Mono<Booking> hold(@RequestBody Hold hold) {
-        return office.submit(hold);
+    Mono<Booking> hold(@RequestBody Hold hold, @Idempotent ServiceClient once) {
+        return once.submit(hold);
     }
 
     @PostMapping("/confirm")
-    Mono<Booking> confirm(@RequestBody Confirm confirm) {
-        return office.submit(confirm);
+    Mono<Booking> confirm(@RequestBody Confirm confirm, @Idempotent ServiceClient once) {
+        return once.submit(confirm);
     }
 
     @PostMapping("/release")
-    Mono<Void> release(@RequestBody Release release) {
-        return office.submit(release);
+    Mono<Void> release(@RequestBody Release release, @Idempotent ServiceClient once) {
+        return once.submit(release);
     }
 
     @GetMapping("/shows/{show}")

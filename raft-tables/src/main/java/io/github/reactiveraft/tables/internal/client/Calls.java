@@ -50,9 +50,14 @@ public final class Calls {
     }
 
     <R> Mono<R> submit(Command<R> command, @Nullable String key) {
+        return submit(command, key, null);
+    }
+
+    /** @param alias see {@link KeyedCommand} */
+    public <R> Mono<R> submit(Command<R> command, @Nullable String key, @Nullable String alias) {
         ServiceMessage message;
         try {
-            message = new KeyedCommand(key, JsonMessage.bytesOf(Signature.message(command))).message();
+            message = new KeyedCommand(key, JsonMessage.bytesOf(Signature.message(command)), alias).message();
         } catch (IllegalArgumentException invalid) {
             return Mono.error(rejected(invalid));
         }
@@ -75,7 +80,7 @@ public final class Calls {
     }
 
     /** In the Context of an effect. Each key is new, and begins with the id of the delivery. */
-    interface ReserveKeys {
+    public interface ReserveKeys {
         String next();
     }
 

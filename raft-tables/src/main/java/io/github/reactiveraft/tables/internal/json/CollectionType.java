@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,11 +34,12 @@ final class CollectionType extends JsonType {
         int position = 0;
         try {
             for (Object each : isSet ? (Set<?>) value : (List<?>) value) {
+                Scope inner = Objects.requireNonNull(scope.forPart(value, position));
                 if (isSet) {
-                    byte[] json = Json.writeAt(depth, nested -> element.write(each, nested, scope));
+                    byte[] json = Json.writeAt(depth, nested -> element.write(each, nested, inner));
                     sorted.put(sortKey(element, each, json), json);
                 } else {
-                    element.write(each, out, scope);
+                    element.write(each, out, inner);
                 }
                 position++;
             }

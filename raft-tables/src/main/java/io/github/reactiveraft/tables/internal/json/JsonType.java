@@ -1,5 +1,6 @@
 package io.github.reactiveraft.tables.internal.json;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
@@ -59,7 +60,17 @@ public abstract class JsonType {
             throw new InvalidValueException("a " + name + " is required, but the value is null");
         }
         try {
-            writeValue(value, out, scope);
+            Shown shown = scope.shown();
+            if (shown == null || value instanceof Optional || this instanceof SealedType) {
+                writeValue(value, out, scope);
+                return;
+            }
+            Shown matched = shown.match(value, () -> JsonTrees.parse(Json.text(encodeAny(value, scope.showing(null)))));
+            if (matched == null) {
+                JsonTrees.write(shown.tree(), out);
+            } else {
+                writeValue(value, out, scope.showing(matched));
+            }
         } catch (ClassCastException wrongType) {
             throw new InvalidValueException(
                     InvalidValueException.Kind.MALFORMED, "the value is not a " + name, wrongType);

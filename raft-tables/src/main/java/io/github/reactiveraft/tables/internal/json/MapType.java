@@ -32,18 +32,19 @@ final class MapType extends JsonType {
     void writeValue(Object value, JsonGenerator out, Scope scope) {
         SortedMap<byte[], Map.Entry<?, ?>> sorted = new TreeMap<>(Arrays::compareUnsigned);
         for (Map.Entry<?, ?> entry : ((Map<?, ?>) value).entrySet()) {
-            byte[] json = Json.write(alone -> keys.write(entry.getKey(), alone, scope));
+            byte[] json = Json.write(alone -> keys.write(entry.getKey(), alone, scope.showing(null)));
             sorted.put(CollectionType.sortKey(keys, entry.getKey(), json), entry);
         }
         out.writeStartObject();
         for (Map.Entry<?, ?> entry : sorted.values()) {
             String name = limited(keys.format(entry.getKey(), scope));
-            if (scope.hidesKey(name)) {
+            Scope inner = scope.forPart(value, entry.getKey());
+            if (inner == null || scope.hidesKey(name)) {
                 continue;
             }
             out.writeName(name);
             try {
-                values.write(entry.getValue(), out, scope);
+                values.write(entry.getValue(), out, inner);
             } catch (InvalidValueException invalid) {
                 throw invalid.within("[" + InvalidValueException.quoted(name) + "]");
             }

@@ -58,8 +58,11 @@ record RecordField(
         if (isAbsent && !isRequired) {
             throw InvalidValueException.notInForce(element + Elements.DEFAULT);
         }
-        out.writeName(name);
-        type.write(value, out, scope.within(element));
+        Scope inner = scope.forPart(record, position);
+        if (inner != null) {
+            out.writeName(name);
+            type.write(value, out, inner.within(element));
+        }
     }
 
     /** See {@link JsonType#writePlain}. */

@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which parts of this release's types a value may use. A member accepts only commands that every member could read, and
@@ -12,8 +13,14 @@ import java.util.stream.Stream;
  * @param hidden the schema elements that this release has, but the schema in force does not
  * @param isStrict whether a reader refuses unknown and hidden fields; otherwise it skips them
  * @param hiddenWithin for some fields, what else is hidden in their values: elements, and keys of maps in brackets
+ * @param shown null unless the value is written for a browser
  */
-public record Scope(Set<String> hidden, boolean isStrict, Form form, Map<String, Set<String>> hiddenWithin) {
+public record Scope(
+        Set<String> hidden,
+        boolean isStrict,
+        Form form,
+        Map<String, Set<String>> hiddenWithin,
+        @Nullable Shown shown) {
 
     /** Who else reads or writes the JSON. */
     public enum Form {
@@ -42,6 +49,21 @@ public record Scope(Set<String> hidden, boolean isStrict, Form form, Map<String,
         this(hidden, isStrict, Form.ANY, Map.of());
     }
 
+    public Scope(Set<String> hidden, boolean isStrict, Form form, Map<String, Set<String>> hiddenWithin) {
+        this(hidden, isStrict, form, hiddenWithin, null);
+    }
+
+    public Scope showing(@Nullable Shown other) {
+        return shown == null && other == null ? this : new Scope(hidden, isStrict, form, hiddenWithin, other);
+    }
+
+    /** The scope for a part of the value; null if that is not {@link Shown}. */
+    @Nullable
+    Scope forPart(Object whole, Object part) {
+        Shown inner = shown == null ? null : shown.part(whole, part);
+        return shown != null && inner == null ? null : showing(inner);
+    }
+
     public Scope in(Form other) {
         return new Scope(hidden, isStrict, other, hiddenWithin);
     }
@@ -55,7 +77,8 @@ public record Scope(Set<String> hidden, boolean isStrict, Form form, Map<String,
                         Stream.concat(hidden.stream(), more.stream()).collect(Collectors.toUnmodifiableSet()),
                         isStrict,
                         form,
-                        hiddenWithin);
+                        hiddenWithin,
+                        shown);
     }
 
     boolean hidesNothing() {

@@ -102,7 +102,9 @@ final class CommandRunner {
             return operate(builtIn, holds);
         }
         String key = keyed.key();
-        return key == null ? run(name, keyed.command()) : new KeyedRun(draft, handlers, key, keyed.command()).outcome();
+        return key == null
+                ? run(name, keyed.command())
+                : new KeyedRun(draft, handlers, key, keyed.alias(), keyed.command()).outcome();
     }
 
     private JsonMessage operate(Object command, Holds holds) {

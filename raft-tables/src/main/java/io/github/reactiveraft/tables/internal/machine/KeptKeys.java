@@ -40,6 +40,7 @@ record KeptKeys(Draft draft) {
     // The bits in the first byte of a value.
     private static final int HAS_VALUE_HASH = 1;
     private static final int IS_RESULT = 2;
+    private static final byte IS_ALIAS = 4;
 
     static byte[] rowKey(String key, BuiltIn.@Nullable DeliveryKey delivery) {
         return delivery == null
@@ -66,7 +67,22 @@ record KeptKeys(Draft draft) {
                 .map(row -> row.valueLength() > 0
                         ? row
                         : draft.state.data(OwnTables.KEYS.name()).get(outcomeKey(rowKey)))
-                .map(row -> decode(row.value()));
+                .map(StoredRow::value)
+                .map(value -> value[0] == IS_ALIAS ? valueOf(Arrays.copyOfRange(value, 1, value.length)) : value)
+                .map(KeptKeys::decode);
+    }
+
+    /** Null if the key has expired, or has become an alias itself since. */
+    private byte @Nullable [] valueOf(byte[] rowKey) {
+        StoredRow row = draft.state.data(OwnTables.KEYS.name()).get(rowKey);
+        return row == null || row.valueLength() == 0 || row.value()[0] == IS_ALIAS ? null : row.value();
+    }
+
+    void keepAlias(String alias, byte[] rowKey, PendingTransaction tx) {
+        tx.putOwn(
+                OwnTables.KEYS,
+                TableDefinition.opaqueRow(
+                        rowKey(alias, null), Json.concat(new byte[] {IS_ALIAS}, rowKey), draft.time()));
     }
 
     void keep(

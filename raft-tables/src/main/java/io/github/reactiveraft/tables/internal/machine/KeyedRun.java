@@ -12,6 +12,7 @@ import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.protocol.Outcomes;
 import io.github.reactiveraft.tables.internal.schema.Handler;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,7 @@ final class KeyedRun {
     private final ServiceState state;
     private final HandlerRunner handlers;
     private final String key;
+    private final Optional<String> alias;
     private final BuiltIn.@Nullable DeliveryKey delivery;
     private final KeptKeys keys;
     private final byte[] rowKey;
@@ -35,7 +37,8 @@ final class KeyedRun {
     private final String textHash;
     private String valueHash = "";
 
-    KeyedRun(Draft draft, HandlerRunner handlers, String key, byte[] json) {
+    KeyedRun(Draft draft, HandlerRunner handlers, String key, @Nullable String alias, byte[] json) {
+        this.alias = Optional.ofNullable(alias).filter(other -> !other.equals(key));
         this.draft = draft;
         this.state = draft.state;
         this.handlers = handlers;
@@ -51,6 +54,7 @@ final class KeyedRun {
         String name = Json.tagOf(json);
         BuiltIn.KeptOutcome kept = keys.find(rowKey)
                 .or(() -> LegacyKeys.find(draft, key, delivery))
+                .or(() -> alias.flatMap(this::adopted))
                 .orElse(null);
         if (kept != null) {
             JsonMessage first = new JsonMessage(Json.utf8(kept.json()));
@@ -78,6 +82,18 @@ final class KeyedRun {
             keys.thinOutBefore(delivery);
         }
         return conclude(name, handlers.attemptForCaller(name, json, () -> execute(name)));
+    }
+
+    /** The outcome under the alias. It is kept under the key too, since the next repetition may have another alias. */
+    private Optional<BuiltIn.KeptOutcome> adopted(String other) {
+        Optional<BuiltIn.KeptOutcome> found =
+                keys.find(KeptKeys.rowKey(other, null)).or(() -> LegacyKeys.find(draft, other, null));
+        if (found.isPresent() && draft.capacity.hasRoom()) {
+            PendingTransaction onlyKey = new PendingTransaction(state, 0, true);
+            keepUnder(Optional.empty(), found.get(), onlyKey);
+            draft.commit(new Commit(onlyKey));
+        }
+        return found;
     }
 
     /** Whatever a repetition may get past must not look like a final outcome. */
@@ -154,11 +170,16 @@ final class KeyedRun {
             throw new IllegalArgumentException(
                     "The result of a command with an idempotency key may take " + MAX_OUTCOME_BYTES + " bytes");
         }
-        BuiltIn.KeptOutcome kept = new BuiltIn.KeptOutcome(valueHash, textHash, outcome.json());
+        keepUnder(alias, new BuiltIn.KeptOutcome(valueHash, textHash, outcome.json()), tx);
+    }
+
+    private void keepUnder(Optional<String> second, BuiltIn.KeptOutcome kept, PendingTransaction tx) {
         if (draft.version < ServiceExecution.THIRD_VERSION) {
             LegacyKeys.keep(key, delivery, kept, tx);
+            second.ifPresent(other -> LegacyKeys.keep(other, null, kept, tx));
         } else {
             keys.keep(rowKey, delivery, kept, tx);
+            second.ifPresent(other -> keys.keepAlias(other, rowKey, tx));
         }
     }
 }

@@ -13,9 +13,11 @@ import org.jspecify.annotations.Nullable;
  * A command and its idempotency key, if it has one: <code>{"raft-once":{"key":"k","command":{"Pay":{...}}}}</code>.
  *
  * @param command the JSON of the command itself
+ * @param alias a second key under which the outcome is found and kept
  */
 @SuppressWarnings("ArrayRecordComponent") // It is never compared.
-public record KeyedCommand(@Nullable String key, byte[] command) {
+public record KeyedCommand(
+        @Nullable String key, byte[] command, @Nullable String alias) {
 
     public static final int MAX_KEY_LENGTH = 255;
 
@@ -24,6 +26,15 @@ public record KeyedCommand(@Nullable String key, byte[] command) {
 
     /** Throws {@link InvalidValueException} for a key that is empty or too long. */
     public KeyedCommand {
+        checkLength(key);
+        checkLength(alias);
+    }
+
+    public KeyedCommand(@Nullable String key, byte[] command) {
+        this(key, command, null);
+    }
+
+    private static void checkLength(@Nullable String key) {
         if (key != null && (key.isEmpty() || key.length() > MAX_KEY_LENGTH)) {
             throw new InvalidValueException(
                     "An idempotency key takes 1 to " + MAX_KEY_LENGTH + " characters, but has " + key.length());
@@ -44,10 +55,12 @@ public record KeyedCommand(@Nullable String key, byte[] command) {
         Map<String, byte[]> fields = RawJson.fields(RawJson.fields(message).getOrDefault(NAME, new byte[0]));
         byte[] key = fields.get("key");
         byte[] command = fields.get("command");
-        if (key == null || command == null || fields.size() > 2) {
-            throw new InvalidValueException(NAME + " takes the fields 'key' and 'command', and no others");
+        byte[] alias = fields.get("alias");
+        if (key == null || command == null || fields.size() > (alias == null ? 2 : 3)) {
+            throw new InvalidValueException(
+                    NAME + " takes the fields 'key', 'command' and perhaps 'alias', and no others");
         }
-        return new KeyedCommand((String) TEXT.decode(key), command);
+        return new KeyedCommand((String) TEXT.decode(key), command, alias == null ? null : (String) TEXT.decode(alias));
     }
 
     public static boolean hasKey(byte[] message) {
@@ -61,6 +74,9 @@ public record KeyedCommand(@Nullable String key, byte[] command) {
                         : Json.concat(
                                 Json.utf8("{\"" + NAME + "\":{\"key\":"),
                                 TEXT.encode(key, Scope.LENIENT),
+                                alias == null
+                                        ? new byte[0]
+                                        : Json.concat(Json.utf8(",\"alias\":"), TEXT.encode(alias, Scope.LENIENT)),
                                 Json.utf8(",\"command\":"),
                                 command,
                                 Json.utf8("}}")));
