@@ -40,6 +40,7 @@ final class Application implements RaftClient<RecipeMessage, RecipeMessage, Reci
         recipes = Recipes.builder(this)
                 .sessionTimeout(sessionTimeout)
                 .timers(threads)
+                .blockingScheduler(threads)
                 .description(name)
                 .build();
     }

@@ -156,7 +156,10 @@ class ExclusionTest {
         assertThat(present.stream().mapToInt(Hold::share).sum())
                 .as("Overlap: %s", present)
                 .isLessThanOrEqualTo(ALL);
-        return aWhile.thenReturn(hold).repeat(1).startWith(hold).doFinally(signal -> working.remove(hold));
+        return aWhile.then(Recipes.blocking(() -> hold))
+                .repeat(1)
+                .startWith(hold)
+                .doFinally(signal -> working.remove(hold));
     }
 
     /** Not even a storage without fencing gets an older token after a newer writer's. */

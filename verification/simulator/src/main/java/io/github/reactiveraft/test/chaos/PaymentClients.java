@@ -98,7 +98,7 @@ final class PaymentClients {
 
     /** Empty if it has not succeeded. */
     private Mono<Receipt> pay(Pay pay, Mono<ServiceClient> through, boolean hasKey) {
-        return through.flatMap(client -> hasKey ? client.submit(pay, "key " + pay.id()) : client.submit(pay))
+        return through.flatMap(client -> hasKey ? withKey(client, pay) : client.submit(pay))
                 .publishOn(world)
                 .take(Duration.ofMillis(random.nextLong(1_000, 8_000)), world)
                 .doOnNext(receipt -> onAcknowledged(pay, receipt))
@@ -106,6 +106,13 @@ final class PaymentClients {
                 .onErrorComplete(failure -> failure instanceof RaftException
                         || failure instanceof Refusal
                         || failure instanceof HandlerException);
+    }
+
+    private static Mono<Receipt> withKey(ServiceClient client, Pay pay) {
+        String key = "key " + pay.id();
+        return pay.id() % 2 == 0
+                ? client.submit(pay, key)
+                : client.withIdempotencyKey(key).submit(pay);
     }
 
     private void onAcknowledged(Pay pay, Receipt receipt) {
