@@ -22,6 +22,7 @@ final class BlockingCalls {
 
     private final Lease lease;
     private final RecipeClient client;
+    private volatile List<BlockingCalls> around = List.of();
     private int count;
 
     /** Null unless somebody waits for the running calls. */
@@ -36,7 +37,18 @@ final class BlockingCalls {
     Context enclose(Context outer) {
         return outer.put(
                 BlockingCalls.class,
-                Stream.concat(Stream.of(this), enclosing(outer).stream()).toList());
+                Stream.of(List.of(this), around, enclosing(outer))
+                        .flatMap(List::stream)
+                        .distinct()
+                        .toList());
+    }
+
+    /**
+     * Likewise for the guard itself. A call that names this lease outside of its chain still counts for the outer ones.
+     */
+    Context guard(Context outer) {
+        around = enclosing(outer);
+        return enclose(outer);
     }
 
     private static List<BlockingCalls> enclosing(ContextView context) {

@@ -85,7 +85,7 @@ public final class Lease {
      */
     <T> Flux<T> guard(Function<Lease, ? extends Publisher<T>> work) {
         return UserCodeBoundary.<T>work(this, () -> isHeld() ? work.apply(this) : Flux.empty())
-                .contextWrite(calls::enclose)
+                .contextWrite(calls::guard)
                 .onErrorMap(failure -> !isHeld(), failure -> new LeaseLostException(this, failure))
                 .takeUntilOther(ended())
                 .doOnNext(value -> requireHeld())

@@ -266,8 +266,9 @@ final class Session {
                 Mono.when(calls).or(keepForCalls(all)).then(closed).cache();
         return whenReturned.timeout(
                 LONGEST_WAIT_AT_CLOSE,
-                Mono.fromRunnable(() ->
-                        LOG.warn("session={} stays open until a cancelled blocking call has returned", id.index())),
+                Mono.fromRunnable(() -> LOG.warn(
+                        "session={} stays open until a cancelled blocking call has returned, but expires if its client is closed before",
+                        id.index())),
                 client.timers());
     }
 

@@ -10,11 +10,14 @@ import io.github.reactiveraft.tables.internal.client.CommandNumbers;
 import io.github.reactiveraft.tables.internal.json.Json;
 import io.github.reactiveraft.tables.internal.protocol.JsonMessage;
 import io.github.reactiveraft.tables.internal.protocol.KeyedCommand;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +42,7 @@ final class IdempotencyKeys implements BeanPostProcessor {
     private final Set<String> warnings = ConcurrentHashMap.newKeySet();
 
     private final Set<String> packages = ConcurrentHashMap.newKeySet();
+    private final PresentRequest requests = new PresentRequest();
     private final AtomicLong begunStrayCount = new AtomicLong();
     private final AtomicLong runningStrayCount = new AtomicLong();
     private final AtomicLong runStrayCount = new AtomicLong();
@@ -65,7 +69,7 @@ final class IdempotencyKeys implements BeanPostProcessor {
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
         if (bean instanceof WatchShutdown clients) {
-            clients.wrapCommands(IdempotencyKeys::ofOtherClient);
+            clients.wrapCommands(this::ofOtherClient);
         }
         return mode != RaftProperties.KeyMode.OFF && bean instanceof ServiceClient client
                 ? client.withKeysFrom(new Source(null, ""))
@@ -73,13 +77,12 @@ final class IdempotencyKeys implements BeanPostProcessor {
     }
 
     /** Counts a command of the recipes, of a state machine, or of a service's client that is not a bean. */
-    private static Mono<?> ofOtherClient(Object command, Mono<?> call) {
+    private <R> Mono<R> ofOtherClient(Object command, Mono<R> call) {
         if (command.getClass().getNestHost().isAnnotationPresent(Bookkeeping.class)) {
             return call;
         }
-        KeyedRequest ofCaller = PresentRequest.ofThread();
-        return Mono.deferContextual(context -> {
-            KeyedRequest request = PresentRequest.find(context, ofCaller);
+        return requests.defer((found, context) -> {
+            KeyedRequest request = found.orElse(null);
             if (request == null || context.hasKey(Source.class)) {
                 return call;
             }
@@ -134,19 +137,20 @@ final class IdempotencyKeys implements BeanPostProcessor {
         public <R> Mono<R> submit(Command<R> command, Object shard, Function<Optional<String>, Mono<R>> send) {
             packages.add(command.getClass().getPackageName());
             Mono<R> plain = send.apply(Optional.empty());
-            return CommandNumbers.deferOnce(inRequest(
-                    request -> request.submit(command, (Calls) shard, name, bound != null, plain),
-                    context -> stray(plain, context)));
+            // The first subscription chooses the key, so that the result still stands for one command.
+            AtomicReference<@Nullable Mono<R>> chosen = new AtomicReference<>();
+            return inRequest((found, context) -> Objects.requireNonNull(chosen.updateAndGet(first -> first != null
+                    ? first
+                    : found.map(request -> request.submit(command, (Calls) shard, name, bound != null, plain))
+                            .orElseGet(() -> stray(plain, context)))));
         }
 
         @Override
         public <R> Mono<R> around(Mono<R> call, Optional<String> key) {
-            return Mono.deferContextual(
-                    key.isEmpty()
-                            ? inRequest(request -> call, context -> call)
-                            : inRequest(
-                                    request -> request.counted(call, Protection.UNKNOWN),
-                                    context -> stray(call, context)));
+            return inRequest((found, context) -> key.isEmpty()
+                    ? call
+                    : found.map(request -> request.counted(call, Protection.UNKNOWN))
+                            .orElseGet(() -> stray(call, context)));
         }
 
         @Override
@@ -154,16 +158,9 @@ final class IdempotencyKeys implements BeanPostProcessor {
             return new Source(bound, CommandNumbers.nested(name, inner));
         }
 
-        private <R> Function<ContextView, Mono<R>> inRequest(
-                Function<KeyedRequest, Mono<R>> call, Function<ContextView, Mono<R>> otherwise) {
-            KeyedRequest ofCaller = PresentRequest.ofThread();
-            return context -> {
-                KeyedRequest request = bound == null ? PresentRequest.find(context, ofCaller) : bound;
-                return request == null
-                        ? otherwise.apply(context)
-                        : Mono.fromDirect(PresentRequest.carry(
-                                request, call.apply(request).contextWrite(Context.of(Source.class, this))));
-            };
+        private <R> Mono<R> inRequest(BiFunction<Optional<KeyedRequest>, ContextView, Mono<R>> call) {
+            return requests.defer((found, context) -> call.apply(bound == null ? found : Optional.of(bound), context)
+                    .contextWrite(Context.of(Source.class, this)));
         }
     }
 }

@@ -16,7 +16,7 @@ import org.springframework.util.ReflectionUtils;
 /** Refuses a controller whose {@code @JsonView} would be ignored, because Jackson does not read or write that JSON. */
 record JsonViewCheck(boolean readsBodies) implements BeanPostProcessor {
 
-    private static final String VIEW = "com.fasterxml.jackson.annotation.JsonView";
+    static final String VIEW = "com.fasterxml.jackson.annotation.JsonView";
 
     @Override
     public Object postProcessBeforeInitialization(Object bean, String name) {

@@ -10,6 +10,7 @@ import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.tables.internal.client.Calls;
 import io.github.reactiveraft.tables.internal.client.CommandNumbers;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
@@ -18,8 +19,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.method.HandlerMethod;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
 
 /** An HTTP request: gives keys to its commands, and knows which of them ran or may have run. For any thread. */
@@ -40,7 +44,7 @@ final class KeyedRequest {
     private @Nullable Protection weakest;
 
     private volatile boolean hasBoundClient;
-    private volatile boolean hasEnded;
+    private final Disposable.Composite atEnd = Disposables.composite();
 
     /** Whether a repetition runs nothing twice; the values of the header {@code Idempotency-Protected}. */
     enum Protection {
@@ -92,7 +96,7 @@ final class KeyedRequest {
                         failure -> !needsKey && LegacyLeader.hasRejectedKey(failure),
                         failure -> withoutKey("the cluster is not at feature level 2 yet", plain));
         Mono<R> counted = counted(sent, given.dependsOnCredentials() ? Protection.UNKNOWN : Protection.TRUE);
-        return isBound ? sequence.inTurn(counted) : counted;
+        return hasBoundClient ? sequence.inTurn(counted) : counted;
     }
 
     private <R> Mono<R> send(Command<R> command, Calls shard, String present, String former) {
@@ -138,7 +142,7 @@ final class KeyedRequest {
 
     /** Whether a command ran meanwhile that belongs to no known request, and so perhaps to this one. */
     boolean mayHaveUnseenCommands() {
-        return !onlyReads && !hasBoundClient && mayStrayHaveRun.getAsBoolean();
+        return !onlyReads && mayStrayHaveRun.getAsBoolean();
     }
 
     boolean hasKey() {
@@ -161,16 +165,28 @@ final class KeyedRequest {
 
     /** A command on a thread that knows nothing of the request cannot be refused, but it can be reported. */
     void end() {
-        hasEnded = true;
+        atEnd.dispose();
         if (hasKey() && mayHaveUnseenCommands() && !isLeftToController()) {
             warn(
                     "has got an " + HEADER
-                            + ", and meanwhile a command without a key has run on another thread. If that was its own, submit it through an @Idempotent ServiceClient parameter");
+                            + ", and meanwhile a command without a key has run on another thread. If that was its own, submit it through an @Idempotent ServiceClient parameter; if not, through client.detached()");
         }
     }
 
-    boolean hasEnded() {
-        return hasEnded;
+    void atEnd(Disposable cleanup) {
+        if (!atEnd.add(cleanup)) {
+            cleanup.dispose();
+        }
+    }
+
+    /** The {@code @JsonView} of its controller's method. */
+    Optional<Class<?>> view() {
+        return handler.get() instanceof HandlerMethod method
+                ? MergedAnnotations.from(method.getMethod(), MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
+                        .get(JsonViewCheck.VIEW)
+                        .getValue("value", Class[].class)
+                        .flatMap(views -> Stream.<Class<?>>of(views).findFirst())
+                : Optional.empty();
     }
 
     private boolean isStrict() {

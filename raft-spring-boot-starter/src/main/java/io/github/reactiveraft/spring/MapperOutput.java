@@ -38,18 +38,33 @@ final class MapperOutput {
     /** For a value whose whole content the mapper shows. */
     private static final Object ALL = new Object();
 
-    private static final List<Object> SAMPLES =
-            List.of("x", true, 'x', (byte) 1, (short) 1, 1, 1L, 1f, 1d, List.of("x"), Set.of("x"), Map.of("x", "x"));
+    private static final List<Object> SAMPLES = List.of(
+            "x",
+            true,
+            'x',
+            (byte) 1,
+            (short) 1,
+            1,
+            1L,
+            1f,
+            1d,
+            new byte[1],
+            List.of("x"),
+            Set.of("x"),
+            Map.of("x", "x"));
 
     private final Object mapper;
+    private final Object withView;
     private final Method writer;
     private final JacksonRules rules;
     private final Map<Class<?>, List<Optional<JacksonRules.Property>>> properties = new ConcurrentHashMap<>();
     private final Map<Class<?>, List<@Nullable Object>> constants = new ConcurrentHashMap<>();
 
-    MapperOutput(Object mapper) {
+    MapperOutput(Object mapper, Optional<Class<?>> view) {
+        this.withView = view.map(type -> JacksonRules.ask(mapper, "writerWithView", type))
+                .orElse(mapper);
         this.mapper = mapper;
-        this.writer = ClassUtils.getMethod(mapper.getClass(), "writeValueAsString", Object.class);
+        this.writer = ClassUtils.getMethod(withView.getClass(), "writeValueAsString", Object.class);
         this.rules = new JacksonRules(mapper, true);
     }
 
@@ -59,7 +74,7 @@ final class MapperOutput {
 
     private @Nullable Object written(Object value) {
         try {
-            return JsonTrees.parse((String) writer.invoke(mapper, value));
+            return JsonTrees.parse((String) writer.invoke(withView, value));
         } catch (ReflectiveOperationException failed) {
             throw new IllegalStateException(
                     "The application's Jackson cannot write " + value.getClass().getName()
@@ -150,9 +165,20 @@ final class MapperOutput {
                     return this;
                 }
             }
-            // It has a form of its own, such as an array, one value, or a wrapper with the name of its type.
+            // A wrapper names the type or the root.
+            if (tree instanceof Map<?, ?> wrapper
+                    && wrapper.size() == 1
+                    && wrapper.values().iterator().next() instanceof Map<?, ?> inner) {
+                return new Node(inner, inRecord).matchRecord(record, own);
+            }
+            // It has a form of its own, such as an array or one value. For a record without fields, that value masks
+            // its type.
             List<String> written = new ArrayList<>(leaves(tree).toList());
-            return leaves(own.get()).allMatch(written::remove) ? new Node(ALL, inRecord) : null;
+            List<String> content = leaves(own.get()).toList();
+            return (tree instanceof Map || !content.isEmpty())
+                            && content.stream().allMatch(written::remove)
+                    ? new Node(ALL, inRecord)
+                    : null;
         }
 
         private boolean showsKeys(Map<?, ?> entries, Map<?, ?> written) {
@@ -190,6 +216,9 @@ final class MapperOutput {
                 return false;
             }
             Object wanted = comparable(value);
+            if (written instanceof Long millis && Objects.equals(wanted, Math.floorDiv(millis, 1_000L))) {
+                return true;
+            }
             return Objects.equals(wanted, comparable(readBack(written, value.getClass())))
                     || Objects.equals(wanted, comparable(inRecord.get()));
         }
@@ -197,7 +226,11 @@ final class MapperOutput {
         @Override
         public @Nullable Shown part(Object whole, Object part) {
             if (tree instanceof List<?> items) {
-                return new Node(items.get((Integer) part), () -> null);
+                return new Node(
+                        items.get((Integer) part),
+                        () -> inRecord.get() instanceof List<?> read && read.size() == items.size()
+                                ? read.get((Integer) part)
+                                : null);
             } else if (!(tree instanceof Map<?, ?> written)) {
                 return this;
             } else if (whole instanceof Map) {

@@ -6,6 +6,7 @@ import io.github.reactiveraft.tables.Refusal;
 import io.github.reactiveraft.tables.internal.json.JsonTrees;
 import io.github.reactiveraft.tables.internal.protocol.RangeKeys;
 import java.net.URI;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
+import org.springframework.web.context.request.async.AsyncRequestTimeoutException;
 
 /**
  * Answers the errors of a service with problem details (RFC 9457). It has the lowest precedence, and is registered
@@ -47,14 +49,15 @@ final class ProblemAdvice {
         Refusal.class,
         RaftException.class,
         HandlerException.class,
-        RequestBodies.UnreadableException.class
+        RequestBodies.UnreadableException.class,
+        AsyncRequestTimeoutException.class
     })
     ResponseEntity<ProblemDetail> answer(
             Exception thrown,
             @RequestAttribute(name = KeyedRequest.NAME, required = false) @Nullable KeyedRequest request)
             throws Exception {
         boolean isOfFuture = thrown instanceof CompletionException || thrown instanceof ExecutionException;
-        ProblemDetail problem = describe(isOfFuture ? thrown.getCause() : thrown);
+        ProblemDetail problem = describe(isOfFuture ? thrown.getCause() : thrown, request);
         if (problem == null) {
             // The application has wrapped the error to give it another meaning.
             throw thrown;
@@ -89,14 +92,21 @@ final class ProblemAdvice {
         return whole;
     }
 
-    private @Nullable ProblemDetail describe(@Nullable Throwable failure) {
+    private @Nullable ProblemDetail describe(@Nullable Throwable failure, @Nullable KeyedRequest request) {
+        // Spring's own answer is a plain 503, which callers repeat.
+        if (failure instanceof AsyncRequestTimeoutException && request != null && request.hasRunCommands()) {
+            return problem(503, "unavailable", null);
+        }
         if (failure instanceof Refusal page && RangeKeys.isBadPage(page)) {
             return problem(400, "rejected", page.getMessage());
         }
         if (failure instanceof Refusal whole) {
-            Refusal refusal = refusals.shown(whole);
+            Refusal refusal = refusals.shown(whole, Optional.ofNullable(request).flatMap(KeyedRequest::view));
             ProblemDetail problem = refusal.reason(Refusal.KeyReused.class).isPresent()
-                    ? problem(422, "key-reused", "The idempotency key was used for another request. Send a new key.")
+                    ? problem(
+                            422,
+                            "key-reused",
+                            "The idempotency key was used for another request. If this is a new one, send a new key.")
                     : problem(409, "refused", refusal.getMessage());
             problem.setProperty("reason", refusal.type());
             problem.setProperty("fields", JsonTrees.parse(refusal.json()));

@@ -14,6 +14,7 @@ import org.springframework.http.codec.ServerSentEvent;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
+import reactor.util.context.ContextView;
 
 /**
  * Streams the rows and the events of a service to a browser's {@code EventSource}, which continues on any instance of
@@ -25,8 +26,8 @@ import reactor.core.scheduler.Scheduler;
  * }
  * }</pre>
  *
- * <p>The JSON leaves out what the application's Jackson would not write. It has fields with their default too, and a
- * number that JavaScript would round is a string.
+ * <p>The JSON omits and masks what the application's Jackson does. It has fields with their default too, and a number
+ * that JavaScript would round is a string.
  *
  * <p>A stream has a comment every 15 s, so that proxies keep it open. It completes when the application begins to shut
  * down. It never fails, because an {@code EventSource} gives up after an error status: an error is logged, and the
@@ -73,11 +74,19 @@ public final class ServerSentEvents {
      *     a reset
      */
     public Flux<ServerSentEvent<String>> follow(Table<?, ?> table, Range range, HttpHeaders request) {
-        Function<Object, String> keys = web.writerOf(table.keyType());
-        Function<Object, String> values = web.writerOf(table.valueType());
-        return serve(client.follow(table, range, request.getFirst(LAST_EVENT_ID))
-                .map(update ->
-                        message(json(update, keys, values), update.position().orElse(NO_POSITION))));
+        String last = request.getFirst(LAST_EVENT_ID);
+        return serve(Flux.deferContextual(context -> {
+            Function<Object, String> keys = writerOf(table.keyType(), context);
+            Function<Object, String> values = writerOf(table.valueType(), context);
+            return client.follow(table, range, last)
+                    .map(update -> message(
+                            json(update, keys, values), update.position().orElse(NO_POSITION)));
+        }));
+    }
+
+    private Function<Object, String> writerOf(Class<?> type, ContextView context) {
+        return web.writerOf(
+                type, context.<KeyedRequest>getOrEmpty(KeyedRequest.NAME).flatMap(KeyedRequest::view));
     }
 
     private static String json(Update<?, ?> update, Function<Object, String> keys, Function<Object, String> values) {
@@ -127,8 +136,10 @@ public final class ServerSentEvents {
     }
 
     private Flux<ServerSentEvent<String>> messages(Class<?> type, String position) {
-        Function<Object, String> values = web.writerOf(type);
-        return client.events(type, position).map(event -> message(values.apply(event.value()), event.position()));
+        return Flux.deferContextual(context -> {
+            Function<Object, String> values = writerOf(type, context);
+            return client.events(type, position).map(event -> message(values.apply(event.value()), event.position()));
+        });
     }
 
     private static ServerSentEvent<String> message(String json, String position) {

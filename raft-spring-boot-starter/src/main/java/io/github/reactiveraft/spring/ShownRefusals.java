@@ -39,14 +39,14 @@ final class ShownRefusals {
     }
 
     /** It has no fields if it is not clear what may be shown. */
-    Refusal shown(Refusal refusal) {
+    Refusal shown(Refusal refusal, Optional<Class<?>> view) {
         List<Class<?>> types = refusal.type().startsWith(BuiltIn.PREFIX)
                 ? List.of()
                 : records.computeIfAbsent(refusal.type(), this::find);
         Set<String> forms = new HashSet<>();
         try {
             for (Class<?> type : types) {
-                reasonAs(type, refusal).map(web.writerOf(type)).ifPresent(forms::add);
+                reasonAs(type, refusal).map(web.writerOf(type, view)).ifPresent(forms::add);
             }
             Assert.state(types.isEmpty() || forms.size() == 1, () -> "It does not fit exactly one of " + types);
         } catch (IllegalStateException | IllegalArgumentException unclear) {

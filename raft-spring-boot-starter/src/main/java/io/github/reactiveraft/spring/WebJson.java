@@ -36,17 +36,13 @@ final class WebJson {
             "org.springframework.http.codec.ServerCodecConfigurer");
 
     private final Supplier<List<Object>> mappers;
-    private final Supplier<Optional<MapperOutput>> output;
+    private final Map<Optional<Class<?>>, Optional<MapperOutput>> outputsByView = new ConcurrentHashMap<>();
     private final Map<JsonType, Scope> reading = new ConcurrentHashMap<>();
     private final Map<JsonType, Scope> writing = new ConcurrentHashMap<>();
 
     /** @param mappers the first is the one that writes responses */
     WebJson(Supplier<List<Object>> mappers) {
         this.mappers = SingletonSupplier.of(mappers);
-        this.output = SingletonSupplier.of(() -> this.mappers.get().stream()
-                .findFirst()
-                .map(WebJson::withModules)
-                .map(MapperOutput::new));
     }
 
     /**
@@ -118,11 +114,17 @@ final class WebJson {
 
     /** Fails at once if the rules cannot be found out. */
     Function<Object, String> writerOf(Class<?> type) {
+        return writerOf(type, Optional.empty());
+    }
+
+    Function<Object, String> writerOf(Class<?> type, Optional<Class<?>> view) {
+        Optional<MapperOutput> output = outputsByView.computeIfAbsent(
+                view,
+                first -> mappers.get().stream().findFirst().map(mapper -> new MapperOutput(withModules(mapper), view)));
         JsonType json = TypeMapper.of(type);
         Scope scope = writing.computeIfAbsent(json, first -> scopeOf(json, true));
         return value -> Json.text(json.encode(
-                value,
-                scope.showing(output.get().map(mapper -> mapper.of(value)).orElse(null))));
+                value, scope.showing(output.map(mapper -> mapper.of(value)).orElse(null))));
     }
 
     private Scope scopeOf(JsonType type, boolean isWriting) {

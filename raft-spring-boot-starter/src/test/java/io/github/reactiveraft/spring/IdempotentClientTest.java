@@ -24,7 +24,6 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 /** An answer is its status, its {@code Idempotency-Protected}, and its body. */
@@ -47,30 +46,35 @@ class IdempotentClientTest extends ApplicationFixture {
         }
         // end
 
-        private static Mono<Integer> twice(ServiceClient client, String item, Scheduler between) {
+        private static Mono<Integer> twice(ServiceClient client, String item) {
             return client.submit(new Stock.Add(item, 1, 1))
-                    .publishOn(between)
+                    .publishOn(Schedulers.single())
                     .flatMap(first -> client.submit(new Stock.Add(item, 1, 1)));
         }
 
         @PostMapping("/bound/{item}")
         CompletableFuture<Integer> bound(@PathVariable String item, @Idempotent ServiceClient once) {
-            return twice(once, item, Schedulers.single()).toFuture();
+            return twice(once, item).toFuture();
         }
 
         @PostMapping("/lost/{item}")
         CompletableFuture<Integer> lost(@PathVariable String item) {
-            return twice(stock, item, Schedulers.single()).toFuture();
+            // A cached call may serve other requests too, so what follows it is not known to be of this one.
+            return stock.submit(new Stock.Add(item, 1, 1))
+                    .cache()
+                    .publishOn(Schedulers.single())
+                    .flatMap(first -> stock.submit(new Stock.Add(item, 1, 1)))
+                    .toFuture();
         }
 
         @PostMapping("/future")
         CompletableFuture<Integer> future(@RequestBody String item) {
-            return twice(stock, item, Schedulers.immediate()).toFuture();
+            return twice(stock, item).toFuture();
         }
 
         @PostMapping("/entity/{item}")
         ResponseEntity<Mono<Integer>> entity(@PathVariable String item) {
-            return ResponseEntity.ok(twice(stock, item, Schedulers.single()));
+            return ResponseEntity.ok(twice(stock, item));
         }
 
         @PostMapping("/outage/{count}")
@@ -82,8 +86,7 @@ class IdempotentClientTest extends ApplicationFixture {
 
         @PostMapping("/unseen")
         Mono<Integer> unseen() {
-            return Mono.fromFuture(
-                            () -> twice(stock, "unseen", Schedulers.single()).toFuture())
+            return Mono.fromFuture(() -> twice(stock, "unseen").toFuture())
                     .subscribeOn(Schedulers.single())
                     .then(outage(-100));
         }
@@ -103,7 +106,7 @@ class IdempotentClientTest extends ApplicationFixture {
             assertThat(twice(path, newKey())).as(path).containsOnly("200 true 2");
         }
         assertThat(twice("/move/a/c", "01JGZ3Q8V4W6X9K2M5N7P0R1ST")).containsOnly("200 true 1");
-        assertThat(twice("/lost/d", newKey())).containsExactly("200 unknown 2", "200 unknown 3");
+        assertThat(twice("/lost/d", newKey())).allMatch(answer -> answer.matches("200 (unknown|false) ."));
         assertThat(twice("/entity/e", "17")).containsExactly("200 false 2", "200 false 4");
         assertThat(post("/bound/f", "17", "")).startsWith("400");
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.annotation.JsonView;
 import java.net.URI;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -112,5 +113,23 @@ class MapperOutputTest {
         assertThatThrownBy(() -> shown(new JsonMapper(), new Card("ann", "4000", "1234", false, 0, List.of())))
                 .hasMessageContaining("Card")
                 .hasMessageContaining("'public'");
+    }
+
+    sealed interface Illness {
+        record Flu() implements Illness {}
+    }
+
+    @Test
+    void viewAppliesAndAMaskHidesTheSubtype() {
+        record Patient(
+                @JsonView(String.class) @JsonSerialize(using = Mask.class)
+                Illness illness,
+
+                @JsonView(Long.class) String name) {}
+
+        assertThat(new WebJson(() -> List.of(mapper))
+                        .writerOf(Patient.class, Optional.of(String.class))
+                        .apply(new Patient(new Illness.Flu(), "ann")))
+                .isEqualTo("{\"illness\":\"****\"}");
     }
 }

@@ -202,10 +202,11 @@ public final class ServiceClient {
 
     /**
      * A client for one part of a request {@link #withIdempotencyKey with a key}. Its commands are numbered apart from
-     * those of other names, so the parts may run in any order. Without a key, the name has no effect.
+     * those of other names, so the parts may run in any order. Without a key, the name has no effect. Name a part by
+     * its position or purpose, not by its content, so that a changed content is refused.
      *
      * <pre>{@code
-     * Flux.fromIterable(items).flatMap(item -> once.named(item.id()).submit(new Reserve(item)))
+     * Flux.range(0, items.size()).flatMap(i -> once.named("item " + i).submit(new Reserve(items.get(i))))
      * }</pre>
      */
     public ServiceClient named(String name) {
@@ -216,6 +217,14 @@ public final class ServiceClient {
     /** A client that shares this one's session, and lets the source choose the key of each command that has none. */
     public ServiceClient withKeysFrom(KeySource source) {
         return new ServiceClient(router, Objects.requireNonNull(source, "source"));
+    }
+
+    /**
+     * A client that takes keys from nowhere. Use it for background work, so that Spring does not count its commands to
+     * any request.
+     */
+    public ServiceClient detached() {
+        return new ServiceClient(router);
     }
 
     /** A linearizable read. */

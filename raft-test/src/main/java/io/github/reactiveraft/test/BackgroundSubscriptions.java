@@ -11,6 +11,7 @@ import java.lang.reflect.Proxy;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -20,6 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscription;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.CorePublisher;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
@@ -33,6 +36,7 @@ import reactor.util.context.Context;
  */
 final class BackgroundSubscriptions {
 
+    private static final Logger LOG = LoggerFactory.getLogger(BackgroundSubscriptions.class);
     private static final String REMEDY =
             "The test waits for a simulated cluster whose time does not run. Wait with block() or a StepVerifier, wrap the publisher in cluster.drive(..), or call cluster.advance(..) before waiting";
 
@@ -51,9 +55,10 @@ final class BackgroundSubscriptions {
     private final ClusterRun run;
     private final Thread owner = Thread.currentThread();
     private final Set<Open<?>> open = Collections.synchronizedSet(new LinkedHashSet<>());
+    private final Optional<String> creator = outermostMethod(owner);
     private volatile boolean isOfRunningTest;
     private volatile long subscribedAtMove = -1;
-    private volatile boolean isWatched;
+    private volatile boolean isWatched = true;
 
     // Used only by the checks.
     private long seenMoveCount;
@@ -62,6 +67,7 @@ final class BackgroundSubscriptions {
 
     BackgroundSubscriptions(ClusterRun run) {
         this.run = run;
+        checkLater(new WeakReference<>(this));
     }
 
     /** A proxy that notes the subscriptions to all publishers of a client, and of the clients that it returns. */
@@ -74,7 +80,6 @@ final class BackgroundSubscriptions {
         return !open.isEmpty();
     }
 
-    /** Only the thread of a running test is interrupted, because that of a forgotten cluster may run another test. */
     void belongToRunningTest() {
         isOfRunningTest = true;
     }
@@ -92,6 +97,9 @@ final class BackgroundSubscriptions {
     private <T> Publisher<T> noted(CorePublisher<T> source) {
         return subscriber -> {
             try {
+                if (!run.isOwner()) {
+                    run.requireNoStall();
+                }
                 run.simulation().requireOwner();
                 run.catchUp();
             } catch (IllegalStateException | AssertionError unserved) {
@@ -100,10 +108,6 @@ final class BackgroundSubscriptions {
             }
             if (!run.simulation().isRunning()) {
                 subscribedAtMove = run.moveCount();
-            }
-            if (!isWatched) {
-                isWatched = true;
-                checkLater(new WeakReference<>(this));
             }
             source.subscribe(new Open<>(Operators.toCoreSubscriber(subscriber)));
         };
@@ -121,9 +125,11 @@ final class BackgroundSubscriptions {
 
     private void check() {
         long moveCount = run.moveCount();
-        waitedMillis = moveCount == seenMoveCount && isAnyOpen() && isOwnerWaiting() ? waitedMillis + CHECK_MILLIS : 0;
+        waitedMillis = moveCount == seenMoveCount && (isAnyOpen() || isCreatorRunning()) && isOwnerWaiting()
+                ? waitedMillis + CHECK_MILLIS
+                : 0;
         seenMoveCount = moveCount;
-        if (waitedMillis >= (subscribedAtMove == moveCount ? NEW_TIMEOUT_MILLIS : OLD_TIMEOUT_MILLIS)) {
+        if (waitedMillis >= (subscribedAtMove == moveCount && isAnyOpen() ? NEW_TIMEOUT_MILLIS : OLD_TIMEOUT_MILLIS)) {
             AssertionError failure = new AssertionError(REMEDY);
             failure.setStackTrace(owner.getStackTrace());
             run.stalled(failure);
@@ -133,20 +139,37 @@ final class BackgroundSubscriptions {
             teller.setDaemon(true);
             teller.start();
             hasFailed = true;
+            waitedMillis = 0;
         } else if (hasFailed) {
             hasFailed = false;
-            if (isOfRunningTest && isOwnerWaiting()) {
+            if (isCreatorRunning() && isOwnerWaiting()) {
+                LOG.error(REMEDY);
                 owner.interrupt();
             }
         }
     }
 
-    /** A StepVerifier polls instead of parking. */
+    /** The thread of a cluster that nobody has closed may run another test by now, which must not be interrupted. */
+    private boolean isCreatorRunning() {
+        return isOfRunningTest || (creator.isPresent() && creator.equals(outermostMethod(owner)));
+    }
+
+    /** The method that a test framework has called, or else the first of the thread. */
+    private static Optional<String> outermostMethod(Thread thread) {
+        return Stream.of(thread.getStackTrace())
+                .map(frame -> frame.getClassName() + "." + frame.getMethodName())
+                .takeWhile(name -> !name.startsWith("jdk.internal.reflect."))
+                .filter(name -> !name.startsWith("java."))
+                .reduce((inner, outer) -> outer);
+    }
+
+    /** A StepVerifier polls instead of parking, and a sleep ends by itself. */
     private boolean isOwnerWaiting() {
-        return owner.getState() == Thread.State.WAITING
-                || owner.getState() == Thread.State.TIMED_WAITING
-                || Stream.of(owner.getStackTrace())
-                        .anyMatch(frame -> frame.getMethodName().equals("pollTaskEventOrComplete"));
+        boolean isParked = owner.getState() == Thread.State.WAITING || owner.getState() == Thread.State.TIMED_WAITING;
+        List<String> methods = Stream.of(owner.getStackTrace())
+                .map(StackTraceElement::getMethodName)
+                .toList();
+        return (isParked && !methods.contains("sleep")) || methods.contains("pollTaskEventOrComplete");
     }
 
     private record Calls(BackgroundSubscriptions all, Object client) implements InvocationHandler {

@@ -31,6 +31,7 @@ final class ClusterRun {
     private final Thread owner = Thread.currentThread();
     private final AtomicLong moveCount = new AtomicLong();
     private long callCount;
+    private Runnable beforeUse = () -> {};
 
     /** Time that has passed for the test, and is simulated only when the cluster is used again. */
     private Duration postponed = Duration.ZERO;
@@ -72,14 +73,23 @@ final class ClusterRun {
         return moveCount.get();
     }
 
+    /** Sets what may still {@link #postpone} time when the cluster is about to be used. */
+    void beforeUse(Runnable check) {
+        beforeUse = check;
+    }
+
     void postpone(Duration duration) {
         postponed = postponed.plus(duration);
     }
 
     /** Simulates the time that was postponed. */
     void catchUp() {
+        if (!isOwner() || simulation.isRunning()) {
+            return;
+        }
+        beforeUse.run();
         Duration due = postponed;
-        if (!due.isZero() && isOwner() && !simulation.isRunning()) {
+        if (!due.isZero()) {
             postponed = Duration.ZERO;
             requireSimulable(due);
             advance(due);
@@ -99,12 +109,16 @@ final class ClusterRun {
         stall = failure;
     }
 
-    /** Throws if the run has failed or replicas differ. */
-    void check() {
+    void requireNoStall() {
         AssertionError waitedInVain = stall;
         if (waitedInVain != null) {
             throw waitedInVain;
         }
+    }
+
+    /** Throws if the run has failed or replicas differ. */
+    void check() {
+        requireNoStall();
         cluster.compareReplicas();
         simulation().failure().ifPresent(failure -> {
             throw failure;

@@ -116,8 +116,9 @@ final class TimeDriver {
     /** Moves time for the test's thread, which waits, also inside of a driven subscription. */
     void moveFor(@Nullable Wait wait, Duration duration, BooleanSupplier isOver) {
         if (run.simulation().isRunning()) {
-            throw new IllegalStateException("This call blocks inside a callback of the cluster, where it would block a"
-                    + " node's thread in production: compose it with flatMap instead");
+            throw new IllegalStateException(
+                    "This call blocks inside a callback of the cluster, where it would block a"
+                            + " node's thread in production: compose it with flatMap instead. Within Recipes.blocking it is fine in production, but cannot be simulated");
         }
         Mode before = mode;
         mode = before == Mode.STANDING ? Mode.ADVANCING : before;

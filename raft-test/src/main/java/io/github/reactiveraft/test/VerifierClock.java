@@ -22,11 +22,13 @@ final class VerifierClock extends CountDownLatch {
 
     private final Object verifier;
     private final Wait wait;
+    private final Queue<?> steps;
     private final BooleanSupplier isDoneOrHasStep;
 
     private VerifierClock(CorePublisher<Object> chain, Object verifier, List<TimeDriver> drivers, Queue<?> steps) {
         super(1);
         this.verifier = verifier;
+        this.steps = steps;
         this.wait = new Wait(chain, drivers, "a StepVerifier still waits for a signal", () -> !steps.isEmpty());
         this.isDoneOrHasStep = () -> isDone() || !steps.isEmpty();
     }
@@ -55,12 +57,16 @@ final class VerifierClock extends CountDownLatch {
                 wait.proceed(isDoneOrHasStep);
             } else if (!isDone()) {
                 wait.pass(Duration.of(timeout, unit.toChronoUnit()), this::isDone);
+            } else if (unit != TimeUnit.NANOSECONDS && isVirtual) {
+                wait.postpone(Duration.of(timeout, unit.toChronoUnit()));
             }
         } catch (AssertionError failure) {
             cancel(verifier);
             throw failure;
         }
-        return super.await(isVirtual ? 0 : timeout, unit);
+        // A verifier that hears of the end drops the steps that it has not run, and with them their time.
+        return super.await(isVirtual ? 0 : timeout, unit)
+                && !(isVirtual && unit == TimeUnit.NANOSECONDS && !steps.isEmpty());
     }
 
     private boolean isDone() {

@@ -43,6 +43,11 @@ final class Wait {
     private final BooleanSupplier hasStep;
     private final CountDownLatch never = new CountDownLatch(1);
     private @Nullable VirtualTimeScheduler reactorTime;
+
+    /** How much of that time the clusters have had, or will get. */
+    private long reactorNanos;
+
+    private boolean hasLastTask;
     private boolean isSubscribed;
     private Duration virtualTime = Duration.ZERO;
     private Duration realTime = Duration.ZERO;
@@ -72,6 +77,21 @@ final class Wait {
     /** Keeps the scheduler of {@code withVirtualTime} at the pace of the clusters. */
     void keepPace(VirtualTimeScheduler scheduler) {
         reactorTime = scheduler;
+        reactorNanos = scheduler.now(NANOSECONDS);
+        baselines.forEach(baseline -> baseline.driver().run().beforeUse(this::noteOtherAdvances));
+    }
+
+    /** A step may advance that scheduler by hand. */
+    private void noteOtherAdvances() {
+        long ahead = Objects.requireNonNull(reactorTime).now(NANOSECONDS) - reactorNanos;
+        if (ahead > 0) {
+            reactorNanos += ahead;
+            postpone(Duration.ofNanos(ahead));
+        }
+    }
+
+    void postpone(Duration duration) {
+        baselines.forEach(baseline -> baseline.driver().run().postpone(duration));
     }
 
     /** Runs the subscription, so that the clusters know whom its demand belongs to. */
@@ -115,6 +135,10 @@ final class Wait {
         List<TimeDriver> needed = needed();
         boolean isSure = !needed.isEmpty();
         List<TimeDriver> clusters = isSure ? needed : suspected();
+        if (clusters.isEmpty() && reactorTime != null) {
+            // Nothing else would ever advance that time.
+            clusters = drivers(this::isNewest);
+        }
         if (clusters.isEmpty()) {
             awaitOtherThreads();
             return;
@@ -184,8 +208,7 @@ final class Wait {
                     || (isMeant && (reactorTime == null || passed.compareTo(driver.limit()) < 0))) {
                 return true;
             }
-            boolean isOfThisTest =
-                    isMeant || driver.isOfRunningTest() || baseline.equals(baselines.get(baselines.size() - 1));
+            boolean isOfThisTest = isMeant || driver.isOfRunningTest() || isNewest(baseline);
             if (isOfThisTest && driver.background().isAnyOpen()) {
                 driver.run().requireSimulable(passed);
                 return true;
@@ -196,13 +219,18 @@ final class Wait {
         });
     }
 
+    private boolean isNewest(Baseline baseline) {
+        return baseline.equals(baselines.get(baselines.size() - 1));
+    }
+
     boolean hasBackgroundWork() {
         return !observed(List.of(), Duration.ZERO).isEmpty();
     }
 
     /** Advances Reactor's time just as it would without any cluster. */
     void skip(Duration duration) {
-        baselines.forEach(baseline -> baseline.driver().run().postpone(duration));
+        postpone(duration);
+        reactorNanos += duration.toNanos();
         Objects.requireNonNull(reactorTime).advanceTimeBy(duration);
     }
 
@@ -211,7 +239,11 @@ final class Wait {
         VirtualTimeScheduler scheduler = reactorTime;
         if (scheduler != null && !isOver.getAsBoolean()) {
             // Without a task, the scheduler would save the time up, and later timers would fire at once.
-            scheduler.schedule(() -> {}, length.toNanos(), NANOSECONDS);
+            if (!hasLastTask) {
+                hasLastTask = true;
+                scheduler.schedule(() -> {}, Long.MAX_VALUE / 2, NANOSECONDS);
+            }
+            reactorNanos += length.toNanos();
             scheduler.advanceTimeBy(length);
         }
     }

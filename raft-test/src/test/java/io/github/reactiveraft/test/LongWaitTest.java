@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
+import reactor.test.scheduler.VirtualTimeScheduler;
 
 /** A wait is simulated whole, or the test fails with the remedy. */
 @Tag("slow")
@@ -100,5 +101,20 @@ class LongWaitTest {
     @Test
     void waitForAFutureFailsWithTheRemedy() {
         assertThatThrownBy(background.submit(new Hold()).toFuture()::join).hasMessageContaining("cluster.drive");
+    }
+
+    @Test
+    void timeAfterTheResultAndTimeThatAStepAdvancesCount() {
+        StepVerifier.withVirtualTime(() -> driving.submit(new Hold()))
+                .expectNext("held")
+                .thenAwait(LATER)
+                .verifyComplete();
+        assertThat(driving.read(new IsHeld()).block()).isFalse();
+
+        driving.submit(new Hold()).block();
+        StepVerifier.withVirtualTime(() -> Mono.delay(LATER).then(driving.read(new IsHeld())))
+                .then(() -> VirtualTimeScheduler.get().advanceTimeBy(LATER))
+                .expectNext(false)
+                .verifyComplete();
     }
 }

@@ -7,6 +7,7 @@ import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscription;
 import reactor.core.CorePublisher;
 import reactor.core.CoreSubscriber;
+import reactor.core.Scannable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
@@ -26,7 +27,7 @@ import reactor.util.context.Context;
  * </ul>
  */
 public final class UserCodeGuard<T> extends AtomicReference<@Nullable Subscription>
-        implements CoreSubscriber<T>, Subscription {
+        implements CoreSubscriber<T>, Subscription, Scannable {
 
     private static final long serialVersionUID = 1L;
 
@@ -148,6 +149,12 @@ public final class UserCodeGuard<T> extends AtomicReference<@Nullable Subscripti
         } else {
             stop(thrown);
         }
+    }
+
+    @Override
+    @SuppressWarnings("rawtypes") // As in Scannable.
+    public @Nullable Object scanUnsafe(Attr key) {
+        return key == Attr.ACTUAL ? actual : null;
     }
 
     @Override

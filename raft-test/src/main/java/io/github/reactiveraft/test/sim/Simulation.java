@@ -280,7 +280,7 @@ public final class Simulation {
                     new IllegalStateException("Thread " + Thread.currentThread().getName()
                             + " reaches into the simulation of thread " + owner.getName()
                             + ": give the operator that went there, such as publishOn, a simulated scheduler:"
-                            + " cluster.scheduler()");
+                            + " cluster.scheduler(). Recipes need it as their timers and their blockingScheduler");
             // The code in between may turn the exception into a misleading one, such as a lost connection.
             foreignCall = refusal;
             throw refusal;

@@ -46,7 +46,7 @@ public final class CommandNumbers {
     }
 
     /** The first subscription chooses what all subscribe to, so that the result still stands for one command. */
-    public static <R> Mono<R> deferOnce(Function<ContextView, Mono<R>> choice) {
+    private static <R> Mono<R> deferOnce(Function<ContextView, Mono<R>> choice) {
         return Mono.deferContextual(new Function<ContextView, Mono<R>>() {
             private @Nullable Mono<R> chosen;
 

@@ -61,7 +61,7 @@ public abstract class JsonType {
         }
         try {
             Shown shown = scope.shown();
-            if (shown == null || value instanceof Optional || this instanceof SealedType) {
+            if (shown == null || value instanceof Optional) {
                 writeValue(value, out, scope);
                 return;
             }
