@@ -33,6 +33,10 @@
             <groupId>io.github.reactiveraft</groupId>
             <artifactId>raft-tables</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.projectreactor.netty</groupId>
+            <artifactId>reactor-netty-http</artifactId>
+        </dependency>
         <!-- Errors are one line; the library logs nothing beside it. -->
         <dependency>
             <groupId>org.slf4j</groupId>

@@ -132,6 +132,16 @@ tests:
       - expr: count(ALERTS{alertname="RaftFailedWork",alertstate="firing"})
         eval_time: 35m
         exp_samples: [{labels: "{}", value: 1}]
+  - interval: 1m
+    input_series:
+      - series: raft_service_quota_usage{raft_cluster="c",node="n1",raft_service="s"}
+        values: 0.5x20 0.9x20
+    alert_rule_test:
+      - {alertname: RaftServiceQuotaNearlyUsed, eval_time: 20m, exp_alerts: []}
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="RaftServiceQuotaNearlyUsed",alertstate="firing"})
+        eval_time: 35m
+        exp_samples: [{labels: "{}", value: 1}]
   # Hosts.
   - interval: 1m
     input_series:

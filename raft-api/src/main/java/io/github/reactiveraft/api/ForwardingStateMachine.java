@@ -1,6 +1,7 @@
 package io.github.reactiveraft.api;
 
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -122,5 +123,10 @@ public abstract class ForwardingStateMachine<C, Q, R> implements StateMachine<C,
     @Override
     public void drawOn(HeapBudget budget) {
         target.drawOn(budget);
+    }
+
+    @Override
+    public Map<String, Long> figures() {
+        return target.figures();
     }
 }

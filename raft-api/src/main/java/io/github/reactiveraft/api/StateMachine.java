@@ -1,6 +1,7 @@
 package io.github.reactiveraft.api;
 
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.Optional;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -148,5 +149,13 @@ public interface StateMachine<C, Q, R> extends Codecs<C, Q, R> {
      */
     default void drawOn(HeapBudget budget) {
         leaderExecution().ifPresent(execution -> execution.drawOn(budget));
+    }
+
+    /**
+     * Numbers that {@code raft ui} shows beside the group, by their names. {@code used} and {@code quota} are shown as
+     * a quota in bytes. It is called like {@link #query}, and must be quick.
+     */
+    default Map<String, Long> figures() {
+        return Map.of();
     }
 }

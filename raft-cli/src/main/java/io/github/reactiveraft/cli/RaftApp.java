@@ -31,6 +31,7 @@ import io.github.reactiveraft.cli.service.FailedCommand;
 import io.github.reactiveraft.cli.service.ServiceStatusCommand;
 import io.github.reactiveraft.cli.service.TableCommand;
 import io.github.reactiveraft.cli.terminal.Terminal;
+import io.github.reactiveraft.cli.ui.UiCommand;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -59,6 +60,7 @@ import picocli.CommandLine.ScopeType;
         subcommands = {
             StatusCommand.class,
             DiagnoseCommand.class,
+            UiCommand.class,
             MembersCommand.class,
             HostsCommand.class,
             GroupsCommand.class,

@@ -269,10 +269,10 @@ class HostCommandsTest extends HostFixture {
         raft(restore + "DIR/node.backup --as c --kind echo --replicas 1").done();
 
         assertThat(List.of("b", "c")).map(this::read).containsOnly("moved");
-        assertThat(List.of("status", "diagnose", "backup DIR/main.backup"))
-                .allSatisfy(command -> assertThat(raft(command).failed(0)).contains("only echo, one of 3 groups"));
+        assertThat(raft("status").failed(0)).contains("exit code covers all");
+        assertThat(raft("backup DIR/main.backup").failed(1)).contains("only echo, one of 3 groups");
         assertThat(root.resolve("main.backup")).isRegularFile();
-        assertThat(raft("status --group main").failed(0)).isEmpty();
+        assertThat(raft("status --group main").failed(0)).doesNotContain("covers");
 
         raft("groups create d --kind greeter --replicas 1").done();
         disableAHandler("d");

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -49,6 +50,7 @@ abstract class HostFixture {
     final List<Integer> ports = FreePorts.find(5);
     final Map<Integer, RaftHost> running = new TreeMap<>();
     int initialCount;
+    UnaryOperator<HostServer> moreKinds = server -> server;
 
     @TempDir
     Path root = Path.of("given by JUnit");
@@ -92,11 +94,12 @@ abstract class HostFixture {
         for (int peer = 1; peer <= initialCount; peer++) {
             transport = transport.peer("h" + peer, address(peer));
         }
-        HostServer server = HostServer.of(
+        HostServer server = moreKinds
+                .apply(HostServer.of(
                         RaftSettings.of(spec -> (host <= initialCount ? spec.members(initial) : spec.joining())
                                 .cluster("shop")
                                 .node("h" + host)
-                                .timing(Duration.ofMillis(40), electionTimeout, electionTimeout.plusMillis(200))))
+                                .timing(Duration.ofMillis(40), electionTimeout, electionTimeout.plusMillis(200)))))
                 .kind("echo", group -> new Echo())
                 .kind("bank", ShardCommandsTest.BANK::machineFor)
                 .kind("greeter", group -> greeter.machine())

@@ -86,7 +86,7 @@ class RaftAppTest {
         assertThat(raft("members --prefer").done()).doesNotContain("preferred");
         assertThat(raft("status").done()).containsPattern("n1 .* LEADER .*\nn2 .* FOLLOWER");
         assertThat(raft("transfer --json").done()).isEqualTo("{\"leader\":\"n2\"}\n");
-        assertThat(raft("versions --json").done()).isEqualTo("{\"inForce\":1,\"understood\":{\"n1\":1,\"n2\":1}}\n");
+        assertThat(raft("versions --json").done()).startsWith("{\"inForce\":1,\"understood\":{\"n1\":1,\"n2\":1},");
         assertThat(raft("transfer n1").done()).isEqualTo("n1 leads\n");
         assertThat(raft("members --json --set n1 --learner n2").done())
                 .contains("{\"member\":\"n2\",\"kind\":\"DEMOTED\"", "{\"node\":\"n2\",\"voter\":false");

@@ -262,7 +262,8 @@ class ServiceCommandsTest {
         String from = raft("service --json").field("handlersMayChangeFrom");
 
         assertThat(raft("service").done().lines())
-                .containsExactly(
+                .anyMatch(line -> line.matches("Uses +27.\\.. KiB for table places"))
+                .startsWith(
                         "Service   seats",
                         "Revision  1",
                         "Commands  Close, Crash, Hold, Huge, Open",

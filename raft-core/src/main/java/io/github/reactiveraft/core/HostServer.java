@@ -20,6 +20,7 @@ import io.github.reactiveraft.core.host.internal.HostRuntime;
 import io.github.reactiveraft.core.host.internal.HostThreads;
 import io.github.reactiveraft.core.host.internal.StoredNode;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogMachine;
+import io.github.reactiveraft.core.host.internal.replica.HostLevels;
 import io.github.reactiveraft.core.host.internal.replica.HostedReplica;
 import io.github.reactiveraft.core.host.internal.replica.SerialScheduler;
 import io.github.reactiveraft.core.runtime.IoLane;
@@ -283,6 +284,7 @@ public final class HostServer {
                 threads.io(),
                 setup.node.time,
                 setup.memoryBytes,
+                new HostLevels(setup.node.options.maxFeatureLevel()),
                 adopted,
                 setup.observers,
                 (replica, own) -> startReplica(replica, own, storage, threads, seeds.split()));

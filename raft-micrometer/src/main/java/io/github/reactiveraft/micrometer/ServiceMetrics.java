@@ -56,7 +56,9 @@ public final class ServiceMetrics implements MeterBinder, AutoCloseable {
     record Status(
             String service,
             Map<String, Long> consumers,
-            @Default("0") long failed) {}
+            @Default("0") long failed,
+            long usedBytes,
+            long quotaBytes) {}
 
     /** For a node that runs a service, with more tags for every meter, such as the name of the cluster. */
     public ServiceMetrics(RaftNode<ServiceMessage, ServiceMessage, ServiceMessage> node, Iterable<Tag> tags) {
@@ -144,6 +146,16 @@ public final class ServiceMetrics implements MeterBinder, AutoCloseable {
             latest.put(node, status);
             String service = status.service();
             if (registered.add(List.of(service))) {
+                meters.gauge(
+                        "raft.service.quota.usage",
+                        "The part of its quota that the fullest group of a service has used, from 0 to 1",
+                        () -> latest.values().stream()
+                                .filter(each -> each.service().equals(service) && each.quotaBytes() > 0)
+                                .mapToDouble(each -> (double) each.usedBytes() / each.quotaBytes())
+                                .max()
+                                .orElse(0),
+                        "raft_service",
+                        service);
                 meters.gauge(
                         "raft.failed.work",
                         "Timers, events and rows of migrations that have failed",

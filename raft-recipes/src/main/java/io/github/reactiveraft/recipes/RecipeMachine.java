@@ -13,6 +13,7 @@ import io.github.reactiveraft.recipes.MessageTypes.Refused;
 import io.github.reactiveraft.tables.internal.store.StoredState;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -185,5 +186,11 @@ public final class RecipeMachine
     @Override
     public Codec<RecipeMessage> resultCodec() {
         return RESULTS;
+    }
+
+    @Override
+    public Map<String, Long> figures() {
+        RecipeUsage now = usage;
+        return Map.of("used", now.usedBytes(), "quota", now.quotaBytes());
     }
 }

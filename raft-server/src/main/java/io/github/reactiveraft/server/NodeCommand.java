@@ -167,7 +167,7 @@ final class NodeCommand extends RunCommand<NodeCommand.Service> {
                         http,
                         backups == null
                                 ? Disposables.disposed()
-                                : backups.start(host, registry, tags, Schedulers.single(), System::currentTimeMillis)));
+                                : backups.start(host, registry, own, Schedulers.single(), System::currentTimeMillis)));
     }
 
     /** Shows a task that keeps failing in the diagnosis and the meters of each replica of this member. */

@@ -49,7 +49,8 @@ class RolesTest {
     @TempDir
     private Path directory = Path.of("");
 
-    private void start(boolean isHosting) throws IOException {
+    static NodeCommand.Service startSecured(Path directory, String address, boolean isHosting, String... more)
+            throws IOException {
         Process openssl = new ProcessBuilder("sh", "-c", """
                         command -v openssl || exit 99
                         openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -subj /CN=n1 \
@@ -76,9 +77,15 @@ class RolesTest {
                 // A host creates its group after the start, and the first call has to outlast that.
                 "--timeout=" + LIMIT.toSeconds() + "s",
                 "--admin=nobody, root");
-        var service = await(CommandLine.populateCommand(
-                        new NodeCommand(), Stream.concat(files, others).toArray(String[]::new))
+        return await(CommandLine.populateCommand(
+                        new NodeCommand(),
+                        Stream.concat(Stream.concat(files, others), Stream.of(more))
+                                .toArray(String[]::new))
                 .start());
+    }
+
+    private void start(boolean isHosting) throws IOException {
+        var service = startSecured(directory, address, isHosting);
         closing.push(service.close());
         await(service.host()
                 .group(RecipeGroups.NAME, new RecipeMachine())

@@ -142,7 +142,8 @@ class ServerAppTest {
     void readyMemberSavesABackupAndCountsIt(boolean isHosting, String meter, String file) throws IOException {
         var service = start(new NodeCommand(), node(0, "--backups=DIR/backups", "--hosting=" + isHosting));
 
-        String metrics = metricsWith(service, "raft_backups_total{outcome=\"saved\",raft_cluster=\"recipes\"} 1");
+        String metrics =
+                metricsWith(service, "raft_backups_total{node=\"n1\",outcome=\"saved\",raft_cluster=\"recipes\"} 1");
 
         assertThat(metrics).contains(meter, "jvm_memory_used_bytes");
         assertThat(get(service, "/health/ready")).startsWith("200 {\"readiness\":\"ready\"");

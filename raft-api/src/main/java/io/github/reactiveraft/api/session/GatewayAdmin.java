@@ -9,18 +9,20 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.PlannedStep;
 import io.github.reactiveraft.api.RaftAdmin;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.host.internal.MemberReport;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Signal;
 
 /** The operators' calls of a {@link GatewayClient}. */
-final class GatewayAdmin implements RaftAdmin {
+final class GatewayAdmin implements RaftAdmin, MemberReport.Source {
 
     private final Supplier<GatewayClient.Attachment<?>> attachment;
     private final Retries retries;
@@ -122,5 +124,10 @@ final class GatewayAdmin implements RaftAdmin {
     private <T> Mono<T> asked(Function<ClientGateway, Mono<T>> question) {
         Mono<T> once = Mono.defer(() -> question.apply(attachment.get().gateway()));
         return Mono.defer(() -> retries.work(left -> once, () -> {}, () -> {}));
+    }
+
+    @Override
+    public Mono<List<MemberReport>> reports(@Nullable NodeId through) {
+        return UserCodeGuard.around(asked(cluster -> MemberReport.from(cluster, through)));
     }
 }

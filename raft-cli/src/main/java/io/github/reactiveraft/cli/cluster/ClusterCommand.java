@@ -11,6 +11,6 @@ abstract class ClusterCommand extends ConnectedCommand {
 
     @Override
     protected final int run() {
-        return connected(ANY_BYTES, this::run);
+        return withOneGroup(this::run);
     }
 }

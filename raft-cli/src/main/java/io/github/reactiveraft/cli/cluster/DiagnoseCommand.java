@@ -2,12 +2,15 @@ package io.github.reactiveraft.cli.cluster;
 
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftClient;
+import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.connection.ConnectedCommand;
-import io.github.reactiveraft.cli.connection.Hosts;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
@@ -25,27 +28,46 @@ public final class DiagnoseCommand extends ConnectedCommand {
 
     @Override
     protected int run() {
-        return check(
-                client -> show(await(client.admin().diagnose()), clusterIdOf(client)),
-                hosts -> show(ofAllGroups(hosts), hosts.clusterId()));
-    }
-
-    private static Diagnosis ofAllGroups(Hosts hosts) {
-        List<String> problems = hosts.problems();
-        if (problems.isEmpty()) {
-            return new Diagnosis(
+        return check(this::ofMain, hosts -> {
+            Diagnosis catalog = Objects.requireNonNull(hosts.catalog());
+            Diagnosis healthy = new Diagnosis(
                     Diagnosis.Cause.HEALTHY,
                     List.of(),
                     "Nothing is wrong with any host or group. Hosts: "
                             + hosts.placement().hosts().size() + ", groups: "
                             + hosts.placement().groups().size());
-        }
-        Diagnosis catalog = Objects.requireNonNull(hosts.catalog());
-        return new Diagnosis(
-                catalog.isHealthy() ? Diagnosis.Cause.UNEXPLAINED : catalog.cause(),
-                catalog.members(),
-                PrintableText.of(problems.get(0))
-                        + (problems.size() == 1 ? "" : ". And " + (problems.size() - 1) + " more: see 'raft hosts'"));
+            return show(conclusion(await(hosts.report()), catalog.isHealthy() ? healthy : catalog), hosts.clusterId());
+        });
+    }
+
+    private int ofMain(RaftClient<?, ?, ?> client, Optional<ClusterReport> ofHosts) {
+        Diagnosis own = await(client.admin().diagnose());
+        ClusterReport report =
+                ofHosts.orElseGet(() -> reportOf(client, await(client.admin().memberStatuses())));
+        report.failures().stream()
+                .map(ClusterReport.Problem::text)
+                .filter(text -> !own.isHealthy() && !text.contains(own.sentence()))
+                .limit(MAX_PROBLEMS)
+                .forEach(this::tell);
+        return show(own.isHealthy() ? conclusion(report, own) : own, clusterIdOf(client));
+    }
+
+    private Diagnosis conclusion(ClusterReport report, Diagnosis ofOne) {
+        tellWarnings(report);
+        List<ClusterReport.Problem> problems = report.failures();
+        return problems.isEmpty()
+                ? ofOne
+                : new Diagnosis(
+                        ofOne.isHealthy() ? Diagnosis.Cause.UNEXPLAINED : ofOne.cause(),
+                        ofOne.isHealthy()
+                                ? Stream.ofNullable(problems.get(0).member())
+                                        .map(NodeId::of)
+                                        .toList()
+                                : ofOne.members(),
+                        PrintableText.of(problems.get(0).text())
+                                + (problems.size() == 1
+                                        ? ""
+                                        : ". And " + (problems.size() - 1) + " more: see 'raft hosts'"));
     }
 
     private int show(Diagnosis diagnosis, @Nullable String id) {

@@ -3,19 +3,27 @@ package io.github.reactiveraft.cli.cluster;
 import io.github.reactiveraft.api.MemberStatus;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.connection.ConnectedCommand;
 import io.github.reactiveraft.cli.hosts.HostsCommand;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.cli.report.TextTable;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 @Command(
         name = "status",
         description = "Shows role and progress of every member. Works without a leader.",
         footer = "Exit code 1: nobody leads, or a member has a problem.")
 public final class StatusCommand extends ConnectedCommand {
+
+    @Option(
+            names = "--wide",
+            description = "Add each member's release, lag and free disk; with --json, print the whole report.")
+    private boolean isWide;
 
     private record Status(List<Row> members, @Nullable String clusterId) {}
 
@@ -30,8 +38,12 @@ public final class StatusCommand extends ConnectedCommand {
             @Nullable Long lastApplied,
             @Nullable String problem) {
 
-        static Row of(MemberStatus member) {
+        static Row of(MemberStatus member, ClusterReport report) {
             String node = member.node().value();
+            Optional<String> told = report.failures().stream()
+                    .filter(problem -> node.equals(problem.member()))
+                    .map(ClusterReport.Problem::text)
+                    .findFirst();
             return member.status()
                     .map(status -> new Row(
                             node,
@@ -41,7 +53,7 @@ public final class StatusCommand extends ConnectedCommand {
                             status.lastIndex(),
                             status.commitIndex(),
                             status.lastApplied(),
-                            member.problem().orElse(null)))
+                            member.problem().or(() -> told).orElse(null)))
                     .orElseGet(() -> new Row(
                             node,
                             member.address(),
@@ -56,12 +68,13 @@ public final class StatusCommand extends ConnectedCommand {
 
     @Override
     protected int run() {
-        return check(this::show, hosts -> HostsCommand.show(this, hosts));
+        return check(this::show, hosts -> HostsCommand.show(this, hosts, isWide));
     }
 
-    private int show(RaftClient<?, ?, ?> client) {
-        List<Row> rows =
-                await(client.admin().memberStatuses()).stream().map(Row::of).toList();
+    private int show(RaftClient<?, ?, ?> client, Optional<ClusterReport> ofHosts) {
+        List<MemberStatus> members = await(client.admin().memberStatuses());
+        ClusterReport report = ofHosts.orElseGet(() -> reportOf(client, members));
+        List<Row> rows = members.stream().map(member -> Row.of(member, report)).toList();
         TextTable table = new TextTable("NODE", "ADDRESS", "ROLE", "TERM", "LAST", "COMMITTED", "APPLIED", "PROBLEM");
         rows.forEach(row -> table.add(
                 row.node(),
@@ -73,8 +86,19 @@ public final class StatusCommand extends ConnectedCommand {
                 row.lastApplied(),
                 row.problem()));
         String id = clusterIdOf(client);
-        print(new Status(rows, id), withClusterId(table.toString(), id));
-        boolean isWell = rows.stream().anyMatch(row -> row.role() == Role.LEADER)
+        print(
+                isWide ? report : new Status(rows, id),
+                withClusterId(table + (isWide ? System.lineSeparator() + report.memberTable() : ""), id));
+        report.failures().stream()
+                .filter(problem -> report.hasHosts() || problem.member() == null)
+                .limit(MAX_PROBLEMS)
+                .forEach(problem -> tell(problem.text()));
+        tellWarnings(report);
+        if (report.groups().size() > 2) {
+            tell("The table shows the main group, and the exit code covers all: 'raft groups' lists them");
+        }
+        boolean isWell = report.failures().isEmpty()
+                && rows.stream().anyMatch(row -> row.role() == Role.LEADER)
                 && rows.stream().allMatch(row -> row.problem() == null);
         return isWell ? ExitCodes.DONE : ExitCodes.REFUSED;
     }

@@ -3,6 +3,8 @@ package io.github.reactiveraft.cli.connection;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.Codecs;
+import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.MemberStatus;
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.host.GroupSpec;
@@ -11,6 +13,7 @@ import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.internal.SingleGroupClient;
+import io.github.reactiveraft.api.host.internal.SingleGroupReport;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.cli.report.ReportingCommand;
 import io.github.reactiveraft.cli.terminal.Terminal;
@@ -21,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToIntBiFunction;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -30,6 +34,8 @@ import reactor.core.publisher.Mono;
 
 /** Connects to one group or to a whole cluster, of single nodes or of hosts, and closes the connection in the end. */
 public abstract class ConnectedCommand extends ReportingCommand {
+
+    protected static final int MAX_PROBLEMS = 10;
 
     protected static final Codecs<byte[], byte[], byte[]> ANY_BYTES =
             new AnyBytes(Codec.bytes(), Codec.bytes(), Codec.bytes());
@@ -50,6 +56,10 @@ public abstract class ConnectedCommand extends ReportingCommand {
 
     protected final Duration timeout() {
         return connection.timeout();
+    }
+
+    protected final String clusterName() {
+        return connection.cluster(program(Terminal.class));
     }
 
     protected final String group() {
@@ -94,10 +104,7 @@ public abstract class ConnectedCommand extends ReportingCommand {
             return work.applyAsInt(client);
         } catch (RaftException.Unavailable failure) {
             if (String.valueOf(failure.getMessage()).contains("is a host, and knows no group")) {
-                throw new IllegalArgumentException(
-                        "These are hosts, and they know no group " + group
-                                + ": name a group or shard with --group. A shard is named like orders.0of4. 'raft groups' lists them, and 'raft hosts' shows the hosts",
-                        failure);
+                throw noSuchGroup(group, failure);
             }
             throw failure;
         } finally {
@@ -122,7 +129,7 @@ public abstract class ConnectedCommand extends ReportingCommand {
                 .orElseGet(() -> connected(ANY_BYTES, client -> {
                     HostClient nodes = new SingleGroupClient(client, ANY_BYTES, group(), Hosts.MAIN);
                     Placement placement = await(nodes.admin().placement());
-                    return work.applyAsInt(new Hosts(nodes, placement, null, clusterIdOf(client)));
+                    return work.applyAsInt(new Hosts(nodes, client.admin(), placement, null, clusterIdOf(client)));
                 }));
     }
 
@@ -145,27 +152,82 @@ public abstract class ConnectedCommand extends ReportingCommand {
     }
 
     /** A probe that has covered a whole cluster of single nodes goes on doing so when they have become hosts. */
-    protected final int check(ToIntFunction<RaftClient<?, ?, ?>> one, ToIntFunction<Hosts> all) {
+    protected final int check(
+            ToIntBiFunction<RaftClient<?, ?, ?>, Optional<ClusterReport>> one, ToIntFunction<Hosts> all) {
         return withMainOrAll(
-                hosts -> {
-                    hosts.ifPresent(found -> tellOfOtherGroups(found, "'raft hosts' covers all"));
-                    int exitCode = connected(ANY_BYTES, one::applyAsInt);
-                    Optional<String> problem = hosts.filter(Hosts::hasAdopted)
-                            .flatMap(found -> found.problems().stream().findFirst());
-                    problem.ifPresent(this::tell);
-                    return problem.isPresent() ? ExitCodes.REFUSED : exitCode;
-                },
+                hosts -> connected(
+                        ANY_BYTES, client -> one.applyAsInt(client, hosts.map(found -> await(found.report())))),
                 all,
                 false);
     }
 
+    /** The report of one group, from the statuses of its members. */
+    protected final ClusterReport reportOf(RaftClient<?, ?, ?> client, List<MemberStatus> members) {
+        Placement placement = SingleGroupReport.ofAnswers(group(), members)
+                .placement(Optional.empty(), new Diagnosis(Diagnosis.Cause.HEALTHY, List.of(), ""), Optional.empty());
+        return await(ClusterReport.ask(client.admin(), placement, null, clusterIdOf(client)));
+    }
+
+    public final void tellWarnings(ClusterReport report) {
+        List<ClusterReport.Problem> all = report.problems().stream()
+                .filter(ClusterReport.Problem::warning)
+                .toList();
+        all.stream().limit(MAX_PROBLEMS).forEach(warning -> tell("Warning: " + warning.text()));
+        if (all.size() > MAX_PROBLEMS) {
+            tell("And " + (all.size() - MAX_PROBLEMS) + " more warnings: see 'raft ui'");
+        }
+    }
+
+    /**
+     * Works with one group. If none is named and the cluster has several, it says that it has covered only the main
+     * one, and fails.
+     */
+    protected final int withOneGroup(ToIntFunction<RaftClient<?, ?, byte[]>> work) {
+        ToIntFunction<Optional<Hosts>> one =
+                hosts -> unlessPartial(hosts, "name the group with --group", connected(ANY_BYTES, work::applyAsInt));
+        // A host can have a main group by its own settings, which the catalog does not know.
+        return withMainOrAll(one, hosts -> one.applyAsInt(Optional.of(hosts)), false);
+    }
+
+    protected final int unlessPartial(Optional<Hosts> hosts, String advice, int exitCode) {
+        hosts.ifPresent(found -> tellOfOtherGroups(found, advice));
+        return exitCode == ExitCodes.DONE
+                        && hosts.filter(found -> found.placement().groups().size() > 1)
+                                .isPresent()
+                ? ExitCodes.REFUSED
+                : exitCode;
+    }
+
+    /** Works with each of these groups, also after one has failed, and returns the highest exit code. */
+    protected final int withEach(List<String> groups, ToIntFunction<String> work) {
+        int exitCode = ExitCodes.DONE;
+        for (String name : groups) {
+            try {
+                exitCode = Math.max(exitCode, work.applyAsInt(name));
+            } catch (RaftException failure) {
+                report(failure, (groups.size() > 1 ? name + ": " : "") + failure.getMessage());
+                exitCode = Math.max(exitCode, exitCode(failure));
+            }
+        }
+        return exitCode;
+    }
+
+    private static IllegalArgumentException noSuchGroup(String group, @Nullable Throwable cause) {
+        return new IllegalArgumentException(
+                "These are hosts, and they know no group " + group
+                        + ": name a group or shard with --group. A shard is named like orders.0of4. 'raft groups' lists them, and 'raft hosts' shows the hosts",
+                cause);
+    }
+
     protected final void tellOfOtherGroups(Hosts hosts, String others) {
         int count = hosts.placement().groups().size();
-        hosts.placement()
-                .mainGroup()
-                .filter(main -> count > 1)
-                .ifPresent(main ->
-                        tell("This covers only " + main.id().name() + ", one of " + count + " groups: " + others));
+        if (count > 1) {
+            tell("This covers only "
+                    + hosts.placement()
+                            .mainGroup()
+                            .map(main -> main.id().name())
+                            .orElse("the main group") + ", one of " + count + " groups: " + others);
+        }
     }
 
     /** Empty if the catalog does not answer for an expected reason. */
@@ -178,7 +240,8 @@ public abstract class ConnectedCommand extends ReportingCommand {
                     .zipWhen(answered -> client.admin().placement())
                     .onErrorComplete(failure -> failure instanceof RaftException known && isExpected.test(known))
                     .blockOptional()
-                    .map(now -> work.apply(new Hosts(client, now.getT2(), now.getT1(), clusterIdOf(catalog))));
+                    .map(now -> work.apply(
+                            new Hosts(client, catalog.admin(), now.getT2(), now.getT1(), clusterIdOf(catalog))));
         } finally {
             client.close().block();
         }

@@ -2,6 +2,7 @@ package io.github.reactiveraft.cli.connection;
 
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftAdmin;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.HostAdmin;
@@ -9,16 +10,18 @@ import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
 
 /**
  * The connection to a whole cluster, and what that looked like when it was made. Single nodes are hosts with one group.
  *
+ * @param members of the catalog, or of the one group
  * @param catalog null for single nodes
  */
 public record Hosts(
         HostClient client,
+        RaftAdmin members,
         Placement placement,
         @Nullable Diagnosis catalog,
         @Nullable String clusterId) {
@@ -40,17 +43,19 @@ public record Hosts(
                 && (!placement.groups().isEmpty() || (catalog != null && catalog.isHealthy()));
     }
 
-    /** Whether the main group is the one that these hosts had as single nodes. */
-    boolean hasAdopted() {
-        return placement.mainGroup().isPresent() && !placement.groups().containsKey(MAIN);
+    /** Asks all members. */
+    public Mono<ClusterReport> report() {
+        return ClusterReport.ask(members, placement, catalog, clusterId);
     }
 
-    /** Those of the catalog, the hosts and the groups, in this order. */
-    public List<String> problems() {
-        Stream<String> ofCatalog = Stream.ofNullable(catalog)
-                .filter(diagnosis -> !diagnosis.isHealthy())
-                .map(diagnosis -> "The catalog (group " + HostAdmin.CATALOG_GROUP + "): " + diagnosis.sentence());
-        return Stream.concat(ofCatalog, placement.problems().stream()).toList();
+    /** The same connection, with what the cluster looks like now. */
+    public Mono<Hosts> refreshed() {
+        return hasCatalog()
+                ? admin().placement()
+                        .zipWith(
+                                members.diagnose(),
+                                (now, diagnosis) -> new Hosts(client, members, now, diagnosis, clusterId))
+                : admin().placement().map(now -> new Hosts(client, members, now, null, clusterId));
     }
 
     /** The group or all shards of a name; empty if there are none. */

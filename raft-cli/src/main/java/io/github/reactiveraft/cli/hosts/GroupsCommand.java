@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.GroupStatus;
+import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.connection.ConnectedCommand;
 import io.github.reactiveraft.cli.connection.Hosts;
 import io.github.reactiveraft.cli.report.ExitCodes;
@@ -17,7 +18,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,6 +47,9 @@ public final class GroupsCommand extends ConnectedCommand {
     @Option(names = "--problems", description = "List only the groups that have a problem.")
     private boolean isFiltered;
 
+    @Option(names = "--wide", description = "Add the feature level, the size on disk and the lag of each group.")
+    private boolean isWide;
+
     private record Row(
             String group,
             String kind,
@@ -55,9 +63,12 @@ public final class GroupsCommand extends ConnectedCommand {
             @Nullable String problem,
             List<String> learners,
             List<String> readyLearners,
-            List<String> preferred) {
+            List<String> preferred,
+            @Nullable Long level,
+            @Nullable Long diskBytes,
+            @Nullable Long lag) {
 
-        static Row of(GroupStatus group, String directory) {
+        static Row of(GroupStatus group, ClusterReport.Group numbers, String directory, @Nullable String problem) {
             return new Row(
                     group.id().name(),
                     group.spec().kind(),
@@ -68,10 +79,13 @@ public final class GroupsCommand extends ConnectedCommand {
                     !group.spec().hosts().isEmpty(),
                     directory,
                     group.clusterId().map(ClusterId::toString).orElse(null),
-                    group.problem().orElse(null),
+                    problem,
                     names(group.spec().learners()),
                     names(group.readyLearners()),
-                    names(group.spec().preferredLeaders()));
+                    names(group.spec().preferredLeaders()),
+                    ClusterReport.known(numbers.level()),
+                    ClusterReport.known(numbers.diskBytes()),
+                    ClusterReport.known(numbers.lag()));
         }
 
         private static List<String> names(Collection<NodeId> ids) {
@@ -98,15 +112,43 @@ public final class GroupsCommand extends ConnectedCommand {
     }
 
     private int list(Hosts hosts) {
+        ClusterReport report = await(hosts.report());
+        Map<String, ClusterReport.Group> numbers =
+                report.groups().stream().collect(Collectors.toMap(ClusterReport.Group::name, group -> group));
+        Map<@Nullable String, String> problems = new HashMap<>();
+        report.failures().forEach(problem -> problems.putIfAbsent(problem.group(), problem.text()));
+        tellWarnings(report);
         List<Row> rows = hosts.placement().groups().values().stream()
-                .filter(group -> !isFiltered || group.problem().isPresent())
+                .filter(group -> !isFiltered || problems.containsKey(group.id().name()))
                 .sorted(Comparator.comparing((GroupStatus group) -> group.spec().name())
                         .thenComparingInt(group -> group.id().shard()))
-                .map(group -> Row.of(group, hosts.hasCatalog() ? "groups/" + group.id() : "."))
+                .map(group -> Row.of(
+                        group,
+                        Objects.requireNonNull(numbers.get(group.id().name())),
+                        hosts.hasCatalog() ? "groups/" + group.id() : ".",
+                        problems.get(group.id().name())))
                 .toList();
-        TextTable table = new TextTable("GROUP", "KIND", "LEADER", "HOSTS", "READY", "PROBLEM");
-        rows.forEach(row ->
-                printRow(row, table, row.group(), row.kind(), row.leader(), row.place(), row.ready(), row.problem()));
+        TextTable table = isWide
+                ? new TextTable("GROUP", "KIND", "LEADER", "HOSTS", "READY", "LEVEL", "SIZE", "LAG", "PROBLEM")
+                : new TextTable("GROUP", "KIND", "LEADER", "HOSTS", "READY", "PROBLEM");
+        for (Row row : rows) {
+            if (isWide) {
+                printRow(
+                        row,
+                        table,
+                        row.group(),
+                        row.kind(),
+                        row.leader(),
+                        row.place(),
+                        row.ready(),
+                        row.level(),
+                        ClusterReport.size(Objects.requireNonNullElse(row.diskBytes(), -1L)),
+                        row.lag(),
+                        row.problem());
+            } else {
+                printRow(row, table, row.group(), row.kind(), row.leader(), row.place(), row.ready(), row.problem());
+            }
+        }
         printRows(table);
         return rows.stream().allMatch(row -> row.problem() == null) ? ExitCodes.DONE : ExitCodes.REFUSED;
     }

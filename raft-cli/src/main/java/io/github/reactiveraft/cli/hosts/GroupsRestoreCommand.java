@@ -1,9 +1,12 @@
 package io.github.reactiveraft.cli.hosts;
 
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.Placement;
+import io.github.reactiveraft.api.host.internal.CatalogCodecs;
+import io.github.reactiveraft.api.host.internal.Fields;
 import io.github.reactiveraft.cli.backup.BackupManifest;
 import io.github.reactiveraft.cli.connection.Hosts;
 import io.github.reactiveraft.cli.report.ExitCodes;
@@ -72,10 +75,39 @@ final class GroupsRestoreCommand extends HostClusterCommand {
             for (Wanted wanted : all) {
                 restore(hosts, imports, wanted);
             }
-            return ExitCodes.DONE;
+            // A group that is restored under another name is a copy.
+            String main = Files.isDirectory(source) && newName == null
+                    ? BackupManifest.read(source).mainGroup()
+                    : null;
+            return main != null
+                            && !main.equals(Hosts.MAIN)
+                            && all.stream()
+                                    .anyMatch(wanted -> wanted.spec().name().equals(main))
+                    ? makeMain(hosts, main)
+                    : ExitCodes.DONE;
         } catch (IOException failed) {
             throw new UncheckedIOException("Cannot restore into " + directory + ": " + failed, failed);
         }
+    }
+
+    private int makeMain(Hosts hosts, String name) {
+        if (await(hosts.admin().placement())
+                .mainGroup()
+                .filter(main -> main.id().name().equals(name))
+                .isEmpty()) {
+            String refusal = await(hosts.client()
+                    .group(HostAdmin.CATALOG_GROUP, new CatalogCodecs())
+                    .submit(Fields.line(CatalogCodecs.MAKE_MAIN, name))
+                    .onErrorReturn(
+                            RaftException.NewerVersion.class,
+                            "Repeat this command when all hosts run, and allow feature level "
+                                    + CatalogCodecs.FORMER_NAMES));
+            if (!refusal.equals(CatalogCodecs.DONE)) {
+                tell(name + " is restored, but clients that name no group do not reach it. " + refusal);
+                return ExitCodes.REFUSED;
+            }
+        }
+        return ExitCodes.DONE;
     }
 
     private Wanted fromFile() {
@@ -162,10 +194,7 @@ final class GroupsRestoreCommand extends HostClusterCommand {
         String name = wanted.spec().name();
         hosts.admin().createGroup(wanted.spec()).block();
         // Somebody may have deleted it since the first check, and an empty group must not pass for the backup.
-        requireNoOtherGroup(
-                new Hosts(hosts.client(), await(hosts.admin().placement()), hosts.catalog(), hosts.clusterId()),
-                imports,
-                wanted);
+        requireNoOtherGroup(await(hosts.refreshed()), imports, wanted);
         print(
                 new Skipped(name),
                 name

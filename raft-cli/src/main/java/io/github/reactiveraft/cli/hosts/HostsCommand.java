@@ -3,6 +3,7 @@ package io.github.reactiveraft.cli.hosts;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
+import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.connection.ConnectedCommand;
 import io.github.reactiveraft.cli.connection.Hosts;
 import io.github.reactiveraft.cli.report.ExitCodes;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -29,7 +31,10 @@ import picocli.CommandLine.Parameters;
         })
 public final class HostsCommand extends ConnectedCommand {
 
-    private static final int MAX_PROBLEMS = 10;
+    @Option(
+            names = "--wide",
+            description = "Add each host's release, lag and free disk; with --json, print the whole report.")
+    private boolean isWide;
 
     private record Status(
             List<Row> hosts,
@@ -75,10 +80,10 @@ public final class HostsCommand extends ConnectedCommand {
 
     @Override
     protected int run() {
-        return withAllGroups(hosts -> show(this, hosts));
+        return withAllGroups(hosts -> show(this, hosts, isWide));
     }
 
-    public static int show(ConnectedCommand command, Hosts hosts) {
+    public static int show(ConnectedCommand command, Hosts hosts, boolean isWide) {
         Placement now = hosts.placement();
         List<Row> rows = now.hosts().values().stream().map(Row::of).toList();
         TextTable table = new TextTable("HOST", "ADDRESS", "ZONE", "STATE", "CATALOG", "REPLICAS", "LEADERS", "KINDS");
@@ -91,8 +96,14 @@ public final class HostsCommand extends ConnectedCommand {
                 row.replicas(),
                 row.leaders(),
                 String.join(",", row.kinds())));
-        List<String> problems = hosts.problems();
+        ClusterReport report = await(hosts.report());
+        command.tellWarnings(report);
+        List<String> problems =
+                report.failures().stream().map(ClusterReport.Problem::text).toList();
         StringJoiner text = new StringJoiner(System.lineSeparator()).add(table.toString());
+        if (isWide) {
+            text.add(report.memberTable().toString());
+        }
         text.add("Groups: " + now.groups().size() + (now.isBalanced() ? ", balanced" : ", not balanced")
                 + (now.isBalancingPaused() ? "; balancing is paused until 'raft hosts resume'" : ""));
         problems.stream().limit(MAX_PROBLEMS).map(PrintableText::of).forEach(text::add);
@@ -100,13 +111,15 @@ public final class HostsCommand extends ConnectedCommand {
             text.add("And " + (problems.size() - MAX_PROBLEMS) + " more: see 'raft groups --problems'");
         }
         command.print(
-                new Status(
-                        rows,
-                        now.groups().size(),
-                        now.isBalanced(),
-                        now.isBalancingPaused(),
-                        problems,
-                        hosts.clusterId()),
+                isWide
+                        ? report
+                        : new Status(
+                                rows,
+                                now.groups().size(),
+                                now.isBalanced(),
+                                now.isBalancingPaused(),
+                                problems,
+                                hosts.clusterId()),
                 withClusterId(text.toString(), hosts.clusterId()));
         return problems.isEmpty() ? ExitCodes.DONE : ExitCodes.REFUSED;
     }

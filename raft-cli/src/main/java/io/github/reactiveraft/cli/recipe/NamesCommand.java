@@ -53,4 +53,9 @@ public final class NamesCommand extends RecipeCommand {
                 usage.quotaBytes() / MIB));
         return ExitCodes.DONE;
     }
+
+    @Override
+    boolean isSurvey() {
+        return true;
+    }
 }

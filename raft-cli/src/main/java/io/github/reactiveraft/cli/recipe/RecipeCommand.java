@@ -2,9 +2,11 @@ package io.github.reactiveraft.cli.recipe;
 
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.cli.connection.ConnectedCommand;
+import io.github.reactiveraft.cli.connection.Hosts;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.recipes.RecipeMachine;
 import io.github.reactiveraft.recipes.Recipes;
+import java.util.Optional;
 
 /** Works with a running cluster that serves the recipes. */
 public abstract class RecipeCommand extends ConnectedCommand {
@@ -19,6 +21,31 @@ public abstract class RecipeCommand extends ConnectedCommand {
 
     @Override
     protected final int run() {
+        int exitCode = runOnGroup();
+        return isGroupGiven() || !isSurvey()
+                ? exitCode
+                : onHosts(
+                                hosts -> unlessPartial(
+                                        Optional.of(hosts).filter(RecipeCommand::hasSeveralRecipes),
+                                        "name the group with --group",
+                                        exitCode),
+                                failure -> true)
+                        .orElse(exitCode);
+    }
+
+    /** Whether it lists all that there is, instead of working with a name that the caller has given. */
+    boolean isSurvey() {
+        return false;
+    }
+
+    private static boolean hasSeveralRecipes(Hosts hosts) {
+        return hosts.placement().groups().values().stream()
+                        .filter(group -> group.spec().kind().equals("recipes"))
+                        .count()
+                > 1;
+    }
+
+    private int runOnGroup() {
         return connected(new RecipeMachine(), client -> {
             Recipes recipes = configure(Recipes.builder(client)).build();
             try {

@@ -29,4 +29,9 @@ public final class SessionsCommand extends RecipeCommand {
         printRows(table);
         return ExitCodes.DONE;
     }
+
+    @Override
+    boolean isSurvey() {
+        return true;
+    }
 }

@@ -52,8 +52,8 @@ public final class BackupCommand extends SavingCommand {
         }
         return withMainOrAll(
                 hosts -> {
-                    hosts.ifPresent(found -> tellOfOtherGroups(found, OTHERS));
-                    return connected(ANY_BYTES, this::saveOne);
+                    int ofCoverage = unlessPartial(hosts, OTHERS, ExitCodes.DONE);
+                    return Math.max(ofCoverage, connected(ANY_BYTES, this::saveOne));
                 },
                 this::saveAll,
                 schedule != null);

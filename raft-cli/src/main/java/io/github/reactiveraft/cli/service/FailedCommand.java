@@ -66,7 +66,20 @@ public final class FailedCommand extends ServiceCommand {
         if (isChange && id == null && (prefix == null || prefix.isEmpty())) {
             throw new IllegalArgumentException("--retry and --discard need an id, or a --prefix such as timer/");
         }
-        return withService((client, status) -> {
+        if (!isChange && id == null) {
+            List<String> groups = services();
+            return withEach(groups, group -> {
+                if (groups.size() > 1) {
+                    tell("Group " + group);
+                }
+                return handle(group, false);
+            });
+        }
+        return withOneGroup(main -> handle(group(), isChange));
+    }
+
+    private int handle(String group, boolean isChange) {
+        return withService(group, (client, status) -> {
             long count = 0;
             boolean isAllDone = true;
             List<Work> page = pageAfter("", client);

@@ -2,13 +2,18 @@ package io.github.reactiveraft.cli.service;
 
 import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.session.SharedSchedulers;
+import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.connection.ConnectedCommand;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.util.RawValue;
 
@@ -32,6 +37,33 @@ abstract class ServiceCommand extends ConnectedCommand {
 
     final int withService(String group, Work work) {
         return connected(group, ServiceMessage.codecs(), client -> work.run(client, status(client)));
+    }
+
+    /** The group or the shards that --group names. Without that option, all services of a cluster of hosts. */
+    final List<String> services() {
+        List<String> found = isGroupGiven()
+                ? shardsOfGroup()
+                : onHosts(hosts -> servicesIn(await(hosts.report())), RaftException.Rejected.class::isInstance)
+                        .orElse(List.of());
+        return found.isEmpty() ? List.of(group()) : found;
+    }
+
+    private List<String> servicesIn(ClusterReport report) {
+        Set<String> kinds = report.groups().stream()
+                .filter(ClusterReport.Group::runsService)
+                .map(ClusterReport.Group::kind)
+                .collect(Collectors.toSet());
+        report.groups().stream()
+                .filter(group -> group.commitIndex() < 0
+                        && !kinds.contains(group.kind())
+                        && !group.name().equals(HostAdmin.CATALOG_GROUP))
+                .findFirst()
+                .ifPresent(group -> tell("This may not cover all services, because " + group.name()
+                        + " has given no report: name each with --group"));
+        return report.groups().stream()
+                .filter(group -> kinds.contains(group.kind()))
+                .map(ClusterReport.Group::name)
+                .toList();
     }
 
     /** Throws {@link IllegalArgumentException} if the group runs no service. */

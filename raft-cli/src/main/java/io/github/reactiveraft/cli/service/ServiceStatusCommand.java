@@ -1,5 +1,7 @@
 package io.github.reactiveraft.cli.service;
 
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.json.Json;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.cli.report.TextTable;
@@ -36,15 +38,16 @@ public final class ServiceStatusCommand extends ServiceCommand {
 
     @Override
     protected int run() {
-        List<String> shards = shardsOfGroup();
-        int exitCode = ExitCodes.DONE;
-        for (String group : shards.isEmpty() ? List.of(group()) : shards) {
-            if (dropped != null && drop(group, dropped) != ExitCodes.DONE) {
-                exitCode = ExitCodes.REFUSED;
+        // Nothing is deleted from a group that was not named.
+        List<String> groups = dropped == null || isGroupGiven() ? services() : List.of(group());
+        return withEach(groups, group -> {
+            int exitCode = dropped == null ? ExitCodes.DONE : drop(group, dropped);
+            if (!isGroupGiven() && groups.size() > 1) {
+                tell("Group " + group);
             }
             show(group);
-        }
-        return exitCode;
+            return exitCode;
+        });
     }
 
     private int drop(String group, String element) {
@@ -70,7 +73,21 @@ public final class ServiceStatusCommand extends ServiceCommand {
             } else if (isJsonWanted()) {
                 printJson(status);
             } else {
-                printRows(summary(status));
+                TextTable lines = summary(status);
+                client.admin()
+                        .memberStatuses()
+                        .onErrorComplete(RaftException.class)
+                        .blockOptional()
+                        .map(members -> reportOf(client, members))
+                        .ifPresent(report -> {
+                            report.groups().get(0).figuresOf("bytes").entrySet().stream()
+                                    .filter(part -> part.getValue() > 0)
+                                    .sorted(Map.Entry.<String, Long>comparingByValue()
+                                            .reversed())
+                                    .forEach(part -> lines.add(
+                                            "Uses", ClusterReport.size(part.getValue()) + " for " + part.getKey()));
+                        });
+                printRows(lines);
             }
             return ExitCodes.DONE;
         });

@@ -28,8 +28,13 @@ import tools.jackson.databind.json.JsonMapper;
  * Lists what a directory of backups contains. It is written last, so an interrupted backup has none.
  *
  * @param checksums by the name of the group or shard; lacks those that could not be saved
+ * @param mainGroup the one that answered clients which name no group
  */
-public record BackupManifest(int format, List<Group> groups, Map<String, String> checksums) {
+public record BackupManifest(
+        int format,
+        List<Group> groups,
+        Map<String, String> checksums,
+        @Nullable String mainGroup) {
 
     static final int FORMAT = 1;
     private static final String NAME = "manifest.json";

@@ -140,7 +140,8 @@ public final class GroupsBackup {
             new BackupManifest(
                             BackupManifest.FORMAT,
                             specs.stream().map(BackupManifest.Group::of).toList(),
-                            checksums)
+                            checksums,
+                            now.mainGroup().map(main -> main.id().name()).orElse(null))
                     .write(directory);
         } catch (IOException failed) {
             throw new UncheckedIOException("Cannot write into " + directory + ": " + failed, failed);

@@ -1,11 +1,14 @@
 package io.github.reactiveraft.cli.log;
 
 import io.github.reactiveraft.cli.json.Json;
+import io.github.reactiveraft.core.host.internal.AdoptedFiles;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import java.io.File;
-import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -18,7 +21,7 @@ import picocli.CommandLine.Spec;
         name = "compact",
         sortOptions = false,
         description =
-                "Makes room on a full disk: deletes the older snapshot of a node or a replica, and the log that only it needs. No data is lost.",
+                "Makes room on a full disk: deletes the older snapshot of a node, or of each replica of a host, and the log that only it needs. No data is lost.",
         footer =
                 "Exit code 0: done. 1: the directory is damaged, and nothing was deleted. 2: it is in use or cannot be read.")
 public final class CompactCommand implements Callable<Integer> {
@@ -36,24 +39,41 @@ public final class CompactCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return InspectCommand.run(spec.commandLine(), directory, this::compact);
+        List<Path> all = new ArrayList<>(List.of(directory));
+        AtomicLong freed = new AtomicLong();
+        int worst = InspectCommand.run(spec.commandLine(), directory, (storage, out) -> {
+            all.addAll(ReplicaDirectories.in(directory));
+            return compact(storage, AdoptedFiles.catalogIn(directory), freed);
+        });
+        if (worst == InspectCommand.CANNOT_READ || (worst != InspectCommand.SOUND && all.size() == 1)) {
+            return worst;
+        }
+        for (Path replica : all.subList(1, all.size())) {
+            worst = Math.max(
+                    worst,
+                    InspectCommand.run(
+                            spec.commandLine(), replica, (storage, out) -> compact(storage, replica, freed)));
+        }
+        spec.commandLine()
+                .getOut()
+                .println(
+                        isJsonWanted
+                                ? Json.line(new Compacted(freed.get()))
+                                : freed.get() == 0
+                                        ? "There is no older snapshot to delete: enlarge the disk, or free other files on it"
+                                        : "Freed " + ((freed.get() + 1023) >> 10) + " KiB");
+        return worst;
     }
 
-    private int compact(RaftStorage storage, PrintWriter out) {
-        long before = byteCount();
+    private static int compact(RaftStorage storage, Path files, AtomicLong freed) {
+        long before = byteCount(files);
         storage.compact();
-        long freed = before - byteCount();
-        out.println(
-                isJsonWanted
-                        ? Json.line(new Compacted(freed))
-                        : freed == 0
-                                ? "There is no older snapshot to delete: enlarge the disk, or free other files on it"
-                                : "Freed " + ((freed + 1023) >> 10) + " KiB");
+        freed.addAndGet(before - byteCount(files));
         return InspectCommand.SOUND;
     }
 
-    private long byteCount() {
-        return Stream.ofNullable(directory.toFile().listFiles(File::isFile))
+    private static long byteCount(Path files) {
+        return Stream.ofNullable(files.toFile().listFiles(File::isFile))
                 .flatMap(Stream::of)
                 .mapToLong(File::length)
                 .sum();

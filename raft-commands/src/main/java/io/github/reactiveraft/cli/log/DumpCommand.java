@@ -4,6 +4,8 @@ import io.github.reactiveraft.api.model.Proposal;
 import io.github.reactiveraft.cli.json.Json;
 import io.github.reactiveraft.core.storage.RaftStorage;
 import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -48,7 +50,15 @@ public non-sealed class DumpCommand extends InspectCommand {
                 .takeWhile(line -> line.index() % CHECK_INTERVAL != 0 || !out.checkError())
                 .doOnNext(line -> out.println(isJsonWanted() ? Json.line(line.fields()) : line.text()))
                 .blockLast();
-        return SOUND;
+        List<Path> replicas = ReplicaDirectories.in(directory());
+        if (!replicas.isEmpty()) {
+            out.flush();
+            commandLine()
+                    .getErr()
+                    .println("This covers only the catalog of a host: for a group, name its directory, such as "
+                            + replicas.get(0));
+        }
+        return replicas.isEmpty() ? SOUND : CANNOT_READ;
     }
 
     /** What an application knows of an entry, as more fields of its line; nothing by default. */

@@ -81,7 +81,15 @@ public final class UnsafeRecoverCommand implements Callable<Integer> {
             } else {
                 report.lines().forEach(out::println);
             }
-            return InspectCommand.SOUND;
+            if (directories.stream()
+                    .allMatch(each -> ReplicaDirectories.in(each).isEmpty())) {
+                return InspectCommand.SOUND;
+            }
+            spec.commandLine()
+                    .getErr()
+                    .println(
+                            "This covers only the catalog of a host, and none of its groups: use 'raft log unsafe-recover-host' for all");
+            return InspectCommand.CANNOT_READ;
         } catch (StorageException refusal) {
             String hint = refusal.reason() == Reason.IO && directories.size() == 1
                     ? NodeDirectoryHint.in(directories.get(0))

@@ -49,7 +49,7 @@ public abstract class ReportingCommand implements Callable<Integer> {
         }
     }
 
-    private static int exitCode(RaftException failure) {
+    protected static int exitCode(RaftException failure) {
         if (failure instanceof RaftException.Denied) {
             return ExitCodes.DENIED;
         }

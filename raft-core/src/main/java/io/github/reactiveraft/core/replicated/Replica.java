@@ -13,6 +13,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -304,5 +306,10 @@ public final class Replica<C, R> {
     /** The size of the results that the sessions keep. */
     public long replyBytes() {
         return sessions.replyBytes();
+    }
+
+    /** See {@link StateMachine#figures}. */
+    public SortedMap<String, Long> figures() {
+        return new TreeMap<>(machine.figures());
     }
 }

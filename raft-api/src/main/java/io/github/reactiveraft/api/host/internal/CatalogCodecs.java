@@ -17,11 +17,20 @@ public class CatalogCodecs implements Codecs<String, String, String> {
      */
     public static final int FULL_SPECS = 2;
 
+    /** The command version that brought {@link #MAKE_MAIN}, and the feature level that it needs. */
+    public static final int FORMER_NAMES = 3;
+
+    /** The command that lets a group, whose name follows, answer clients that name none. */
+    public static final String MAKE_MAIN = "make-main";
+
     private static final Pattern FULL_SPEC = Pattern.compile("^(create|update) ([^ :\n]*:){6}", Pattern.MULTILINE);
 
     /** A host that knows only command version 1 would refuse a full spec while the others carry it out. */
     @Override
     public int commandVersionOf(String command) {
+        if (command.lines().anyMatch(line -> line.startsWith(MAKE_MAIN))) {
+            return FORMER_NAMES;
+        }
         return FULL_SPEC.matcher(command).find() ? FULL_SPECS : 1;
     }
 

@@ -1,6 +1,9 @@
 package io.github.reactiveraft.api.host.internal;
 
 import io.github.reactiveraft.api.NodeId;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Optional;
@@ -75,5 +78,14 @@ public final class Fields {
                 .ifPresent(text ->
                         set.addAll(Stream.of(text.split(",", -1)).map(element).toList()));
         return Collections.unmodifiableSortedSet(set);
+    }
+
+    /** Makes any text one field, or one element of a set. */
+    static String escape(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    static String unescape(String text) {
+        return URLDecoder.decode(text, StandardCharsets.UTF_8);
     }
 }

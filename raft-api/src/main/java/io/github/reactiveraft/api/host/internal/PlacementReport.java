@@ -1,5 +1,8 @@
 package io.github.reactiveraft.api.host.internal;
 
+import static io.github.reactiveraft.api.host.internal.Fields.escape;
+import static io.github.reactiveraft.api.host.internal.Fields.unescape;
+
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.LeaderChange;
 import io.github.reactiveraft.api.NodeId;
@@ -9,9 +12,6 @@ import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.internal.compat.PlainSpecs;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -100,7 +100,7 @@ public record PlacementReport(
                     host.isCatalogVoter(),
                     host.replicaCount(),
                     host.leaderCount(),
-                    host.problem().map(PlacementReport::escape)));
+                    host.problem().map(Fields::escape)));
         }
         for (GroupStatus group : groups.values()) {
             GroupSpec plain = PlainSpecs.of(group.spec());
@@ -114,7 +114,7 @@ public record PlacementReport(
                     group.readyHosts(),
                     group.leader().term(),
                     group.leader().leader(),
-                    group.problem().map(PlacementReport::escape));
+                    group.problem().map(Fields::escape));
             lines.add(plain.equals(group.spec()) ? line : Fields.line(line, group.spec(), group.readyLearners()));
         }
         return String.join("\n", lines);
@@ -137,7 +137,7 @@ public record PlacementReport(
                         in.flag(),
                         (int) in.number(),
                         (int) in.number(),
-                        in.optional().map(PlacementReport::unescape));
+                        in.optional().map(Fields::unescape));
                 hosts.put(host.id(), host);
             } else if (type.equals("group")) {
                 Group group = new Group(
@@ -148,7 +148,7 @@ public record PlacementReport(
                         in.hosts(),
                         in.hosts(),
                         new LeaderChange(in.number(), in.optional().map(NodeId::of)),
-                        in.optional().map(PlacementReport::unescape));
+                        in.optional().map(Fields::unescape));
                 groups.put(group.id().name(), in.hasMore() ? withFullSpec(group, in) : group);
             }
         }
@@ -173,14 +173,6 @@ public record PlacementReport(
                 plain.leader(),
                 plain.problem(),
                 in.hosts());
-    }
-
-    private static String escape(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8);
-    }
-
-    private static String unescape(String text) {
-        return URLDecoder.decode(text, StandardCharsets.UTF_8);
     }
 
     /** One line of progress, for people. */

@@ -18,7 +18,6 @@ import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,10 +30,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Describes the members of a cluster of single nodes as hosts with one group. */
-final class SingleGroupReport {
+public final class SingleGroupReport {
 
     /** The causes whose members do not answer. */
-    private static final Set<Cause> SILENCE = EnumSet.of(
+    public static final Set<Cause> SILENCE = Set.of(
             Cause.STOPPED,
             Cause.NOT_STARTED,
             Cause.UNREACHABLE,
@@ -74,7 +73,7 @@ final class SingleGroupReport {
     }
 
     /** From what all members have answered. */
-    static SingleGroupReport ofAnswers(String kind, List<MemberStatus> members) {
+    public static SingleGroupReport ofAnswers(String kind, List<MemberStatus> members) {
         List<Seen> seen = members.stream()
                 .map(member -> new Seen(
                         member.node(),
@@ -121,7 +120,7 @@ final class SingleGroupReport {
     }
 
     /** @param members empty if it is unknown which of them vote */
-    Placement placement(Optional<Members> members, Diagnosis diagnosis, Optional<ClusterId> clusterId) {
+    public Placement placement(Optional<Members> members, Diagnosis diagnosis, Optional<ClusterId> clusterId) {
         SortedMap<NodeId, HostStatus> hosts = new TreeMap<>();
         seen.forEach(member -> hosts.put(member.id(), host(member)));
         SortedSet<NodeId> voters = members.map(Members::voters).orElseGet(() -> named(any -> true));

@@ -7,6 +7,7 @@ import io.github.reactiveraft.api.model.PeerMessage;
 import io.github.reactiveraft.core.host.internal.plan.HeapReport;
 import io.github.reactiveraft.core.host.internal.plan.HostReport;
 import io.github.reactiveraft.core.host.internal.plan.LeaderPlanner;
+import io.github.reactiveraft.core.host.internal.replica.HostLevels;
 import io.github.reactiveraft.core.host.internal.replica.IdleBeat;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -37,12 +38,13 @@ final class HeartbeatCodec {
     /** @param knownReport the number of the receiver's report that the sender has, or 0 */
     record Request(ClusterId cluster, long knownReport, List<IdleBeat> beats, List<LeaderPlanner.Transfer> transfers) {}
 
-    /** @param report null if the sender of the request has it; the heap is then left out too */
+    /** @param report null if the sender of the request has it; the heap and the level are then left out too */
     record Reply(
             List<IdleBeat.Answer> answers,
             long reportNumber,
             @Nullable HostReport report,
-            HeapReport heap) {}
+            HeapReport heap,
+            int maxLevel) {}
 
     private HeartbeatCodec() {}
 
@@ -79,7 +81,9 @@ final class HeartbeatCodec {
                             .put(STATES.indexOf(replica.state()))
                             .put(replica.problem()));
             codec.put(report.problem());
-            codec.putHeap(reply.heap());
+            if (reply.maxLevel() != HostLevels.UNTOLD) {
+                codec.put(reply.maxLevel()).putHeap(reply.heap());
+            }
         }
         return Bytes.copyOf(codec.out.flip());
     }
@@ -101,10 +105,11 @@ final class HeartbeatCodec {
         List<IdleBeat.Answer> answers = in.list(() -> in.oneOf(ANSWERS));
         long reportNumber = in.number();
         if (in.number() == 0) {
-            return new Reply(answers, reportNumber, null, HeapReport.NONE);
+            return new Reply(answers, reportNumber, null, HeapReport.NONE, HostLevels.UNTOLD);
         }
         HostReport report = new HostReport(in.number(), in.number() != 0, in.number() != 0, replicas(in), in.text());
-        return new Reply(answers, reportNumber, report, heap(in));
+        int maxLevel = in.bytes.hasRemaining() ? in.atMost(Integer.MAX_VALUE) : HostLevels.UNTOLD;
+        return new Reply(answers, reportNumber, report, heap(in), maxLevel);
     }
 
     private void putHeap(HeapReport heap) {

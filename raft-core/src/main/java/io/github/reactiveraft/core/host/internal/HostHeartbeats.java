@@ -162,6 +162,7 @@ final class HostHeartbeats {
                     HostReport report = Objects.requireNonNullElse(reply.report(), known.report());
                     if (reply.report() != null) {
                         heaps.heard(host, reply.heap());
+                        parts.levels().heard(host, reply.maxLevel());
                     }
                     heard.put(host, new Heard(sentAt, loop.tick(), reply.reportNumber(), report, answers));
                     if (connections.onAnswer(host, loop.tick())) {
@@ -183,7 +184,11 @@ final class HostHeartbeats {
         return new Forwarded(
                 Forwarded.Outcome.DONE,
                 HeartbeatCodec.encode(new HeartbeatCodec.Reply(
-                        answers, ownNumber, request.knownReport() == ownNumber ? null : own, ownHeap)),
+                        answers,
+                        ownNumber,
+                        request.knownReport() == ownNumber ? null : own,
+                        ownHeap,
+                        parts.levels().own())),
                 "",
                 null);
     }

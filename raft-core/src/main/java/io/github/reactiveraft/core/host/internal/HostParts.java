@@ -10,6 +10,7 @@ import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.spi.HostTransport;
 import io.github.reactiveraft.api.spi.NodeTime;
+import io.github.reactiveraft.core.host.internal.replica.HostLevels;
 import io.github.reactiveraft.core.host.internal.replica.HostedReplica;
 import io.github.reactiveraft.core.runtime.IoLane;
 import io.github.reactiveraft.core.runtime.RunningNode;
@@ -43,6 +44,7 @@ public record HostParts(
         Scheduler io,
         NodeTime time,
         long memoryBytes,
+        HostLevels levels,
         @Nullable StoredNode adopted,
         Function<GroupId, StepObserver> observers,
         BiFunction<HostedReplica, RaftSettings, Mono<RunningNode<?, ?, ?>>> starter) {

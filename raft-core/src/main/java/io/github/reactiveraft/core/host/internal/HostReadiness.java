@@ -5,7 +5,10 @@ import io.github.reactiveraft.api.RaftNode;
 import io.github.reactiveraft.core.host.internal.catalog.Catalog;
 import io.github.reactiveraft.core.host.internal.plan.ClusterView;
 import io.github.reactiveraft.core.host.internal.plan.HostReport;
+import io.github.reactiveraft.core.host.internal.plan.Placements;
 import io.github.reactiveraft.core.host.internal.plan.StartupReadiness;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How far a host has got since its start, and whether it is ready. On the host's loop, except where it says otherwise.
@@ -100,6 +103,21 @@ final class HostReadiness {
         boolean serves = node.status().problem().isEmpty()
                 && view.reports().getOrDefault(parts.self(), HostReport.NONE).replicas().values().stream()
                         .anyMatch(HostReport.Replica::isReady);
-        return serves ? new Health(Health.Readiness.READY, true, own.reason()) : own;
+        Optional<String> problem = firstProblem(view);
+        String whole = problem.map(text ->
+                        node.diagnosis().isHealthy() && own.isReady() ? text : own.reason() + ". Besides: " + text)
+                .orElse(own.reason());
+        return new Health(serves ? Health.Readiness.READY : own.readiness(), true, whole);
+    }
+
+    /** What the report of the cluster would say, as far as this host knows it. */
+    private Optional<String> firstProblem(ClusterView view) {
+        return Placements.firstProblem(view, parts.self())
+                .or(() -> replicas.allRouted().stream()
+                        .flatMap(replica -> Stream.of(replica.node().diagnosis())
+                                .filter(found -> !found.isHealthy())
+                                .map(found -> "Group " + replica.group().name() + " on " + parts.self() + ": "
+                                        + found.sentence()))
+                        .findFirst());
     }
 }

@@ -86,6 +86,11 @@ public final class HostRuntime implements RaftHost {
         adoption = new Adoption(parts, loop, replicas);
         readiness = new HostReadiness(parts, loop, node, sync, replicas);
         schedule = new SyncSchedule(parts, loop, replicas, readiness);
+        node.control()
+                .reporter()
+                .include(() -> replicas.allRouted().stream()
+                        .map(replica -> replica.control().reporter())
+                        .toList());
         client = CatalogClient.lazy(parts.transport().connector(parts.settings()));
     }
 
@@ -136,6 +141,11 @@ public final class HostRuntime implements RaftHost {
 
     private void tick() {
         boolean areIdle = heartbeats.tick(catalogLoop.view());
+        parts.levels()
+                .update(
+                        catalogLoop.view().membership().members().keySet(),
+                        node.control().reporter().versionInForce(),
+                        catalog().adopted().isPresent());
         boolean hasNews = catalog().version() != view.catalog().version();
         if (hasNews || !readiness.hasCaughtUp() || replicas.isStarting() || !areIdle) {
             schedule.awake();

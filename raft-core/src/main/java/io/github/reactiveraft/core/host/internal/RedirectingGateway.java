@@ -46,8 +46,12 @@ record RedirectingGateway(NodeId self, CatalogGroup group, ClusterView view, Flu
     /** So a client that cannot reach the leader finds a replica that forwards its requests. */
     @Override
     public Flux<Members> knownMembers() {
-        return Flux.just(Members.of(
-                group.assignment().voters().stream().map(NodeId::value).toArray(String[]::new)));
+        return views.mapNotNull(now -> now.catalog().group(group.id()))
+                .map(now -> now.assignment().voters())
+                .filter(voters -> !voters.isEmpty())
+                .distinctUntilChanged()
+                .map(voters -> Members.of(voters.stream().map(NodeId::value).toArray(String[]::new)))
+                .onBackpressureLatest();
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.github.reactiveraft.core.host.internal.replica.SerialScheduler;
 import io.github.reactiveraft.core.runtime.internal.group.OneWayPeers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
@@ -95,6 +96,11 @@ final class Replicas {
     @Nullable
     HostedReplica routed(String group) {
         return routes.get(group);
+    }
+
+    /** From any thread. */
+    Collection<HostedReplica> allRouted() {
+        return routes.values();
     }
 
     Flux<LocalReplica> started() {
@@ -218,6 +224,7 @@ final class Replicas {
                 parts.transport(),
                 budgets,
                 oneWay,
+                parts.levels(),
                 parts.timing(),
                 parts.observers().apply(slot.id));
         if (!slot.hasDirectory) {

@@ -10,4 +10,7 @@ public interface WatchedDirectory {
 
     /** Throws a {@link StorageException} if the next start would not find the data; on the io thread. */
     void requireFiles();
+
+    /** Where it is; a path of the real file system if it {@link #isWatched}. */
+    String directory();
 }

@@ -45,7 +45,7 @@ class HeartbeatCodecTest {
                 new TreeMap<>(Map.of(-4L, new HostReport.Replica(2, HostReport.State.READY, "Grüße"))),
                 "why");
         HeartbeatCodec.Reply reply =
-                new HeartbeatCodec.Reply(List.of(IdleBeat.Answer.values()), 8, report, HeapReport.NONE);
+                new HeartbeatCodec.Reply(List.of(IdleBeat.Answer.values()), 8, report, HeapReport.NONE, 0);
         Bytes bytes = HeartbeatCodec.encode(reply);
 
         assertThat(HeartbeatCodec.reply(bytes)).isEqualTo(reply);
@@ -79,7 +79,8 @@ class HeartbeatCodecTest {
                 List.of(IdleBeat.Answer.SAME, IdleBeat.Answer.DIFFERENT, IdleBeat.Answer.ABSENT),
                 8,
                 new HostReport(9, true, false, new TreeMap<>(replicas), "why"),
-                HeapReport.NONE);
+                HeapReport.NONE,
+                0);
         Bytes golden = hex("03 000102 08 01", "09 01 00", "04 0a000002c3bc 01000100 01070200 02000300", "03776879");
 
         assertThat(HeartbeatCodec.encode(reply)).isEqualTo(golden);
@@ -88,7 +89,7 @@ class HeartbeatCodecTest {
 
     @Test
     void replyWithoutReportKeepsItsBytesAndMayGrow() {
-        HeartbeatCodec.Reply reply = new HeartbeatCodec.Reply(List.of(), 8, null, HeapReport.NONE);
+        HeartbeatCodec.Reply reply = new HeartbeatCodec.Reply(List.of(), 8, null, HeapReport.NONE, 0);
 
         assertThat(HeartbeatCodec.encode(reply)).isEqualTo(hex("00 08 00"));
         assertThat(HeartbeatCodec.reply(hex("00 08 00", "ff"))).isEqualTo(reply);
@@ -101,7 +102,7 @@ class HeartbeatCodecTest {
                 5,
                 new TreeMap<>(
                         Map.of(10L, new HeapReport.State(7, false, true), 12L, new HeapReport.State(9, true, false))));
-        HeartbeatCodec.Reply reply = new HeartbeatCodec.Reply(List.of(), 8, HostReport.NONE, heap);
+        HeartbeatCodec.Reply reply = new HeartbeatCodec.Reply(List.of(), 8, HostReport.NONE, heap, 3);
         Bytes golden = hex("00 08 01", "00 00 00 00 00", "64 05", "02 0a0702 020901");
 
         assertThat(HeartbeatCodec.encode(reply)).isEqualTo(golden);

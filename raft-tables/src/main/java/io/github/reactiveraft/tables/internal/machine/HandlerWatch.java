@@ -66,6 +66,9 @@ final class HandlerWatch {
         }
     }
 
+    /** A handler that has taken at least so long. */
+    record SlowRun(String name, Duration duration, long logTime) {}
+
     HandlerWatch(Definition definition) {
         this.definition = definition;
     }
@@ -174,6 +177,15 @@ final class HandlerWatch {
                 unlogged.clear();
             }
             isClosed = true;
+        }
+
+        /** The present run, if it has been seen twice; on the node's loop. */
+        Optional<SlowRun> slowRun(long logTime) {
+            Run run = running;
+            Duration watched = run == null ? null : run.watched;
+            return run == null || watched == null || watched.isZero()
+                    ? Optional.empty()
+                    : Optional.of(new SlowRun(run.name, watched, logTime));
         }
 
         boolean isClosed() {

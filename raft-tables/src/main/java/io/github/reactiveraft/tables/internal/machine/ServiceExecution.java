@@ -35,6 +35,7 @@ final class ServiceExecution implements LeaderExecution {
     private final HandlerWatch queryWatch;
     private final boolean holdsSwitch;
     private @Nullable HandlerInspector inspector;
+    private volatile HandlerWatch.@Nullable SlowRun slowRun;
     private volatile int version = 1;
     private volatile boolean isRolledBack;
     private volatile HeapBudget budget = HeapBudget.UNLIMITED;
@@ -84,6 +85,11 @@ final class ServiceExecution implements LeaderExecution {
     /** The command version in force. */
     int version() {
         return version;
+    }
+
+    /** The latest handler that has delayed other commands. */
+    Optional<HandlerWatch.SlowRun> slowRun() {
+        return Optional.ofNullable(slowRun);
     }
 
     HeapBudget budget() {
@@ -210,7 +216,9 @@ final class ServiceExecution implements LeaderExecution {
         @Override
         public boolean isOverdueAfter(Duration step) {
             boolean hasTouchedRow = drafted.takeTouch();
-            return runs.isOverdueAfter(step, hasTouchedRow) || reads.isOverdueAfter(step, hasTouchedRow);
+            boolean isOverdue = runs.isOverdueAfter(step, hasTouchedRow) || reads.isOverdueAfter(step, hasTouchedRow);
+            runs.slowRun(drafted.position().time()).ifPresent(run -> slowRun = run);
+            return isOverdue;
         }
 
         @Override

@@ -23,6 +23,7 @@ import io.github.reactiveraft.tables.internal.store.StoredState;
 import io.github.reactiveraft.tables.internal.value.MessageBytes;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -361,5 +362,10 @@ public final class ServiceMachine
     @Override
     public long digest() {
         return state.digest();
+    }
+
+    @Override
+    public Map<String, Long> figures() {
+        return new ServiceStatus(state, execution.version(), this::whyCommandsAreLogged).figures(execution.slowRun());
     }
 }

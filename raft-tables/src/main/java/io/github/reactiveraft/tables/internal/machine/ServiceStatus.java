@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -88,6 +89,35 @@ record ServiceStatus(ServiceState state, int version, Supplier<String> whyComman
                 size(OwnTables.FAILED),
                 state.log().flatMap(ServiceState.LogState::handlersMayChangeFrom),
                 Optional.of(warnings()).filter(warnings -> !warnings.isEmpty()));
+    }
+
+    Map<String, Long> figures(Optional<HandlerWatch.SlowRun> slow) {
+        Map<String, Long> figures = new TreeMap<>(Map.of(
+                "used",
+                Capacity.usedBytes(state),
+                "quota",
+                state.binding().schema().quota(),
+                "failed",
+                size(OwnTables.FAILED)));
+        state.definition().tables().stream()
+                .filter(table -> table.topic() != null)
+                .forEach(table -> figures.put("bytes table " + table.name(), bytes(table.table())));
+        state.definition().outboxes().forEach((name, outbox) -> {
+            figures.put("backlog " + name, size(outbox.table()));
+            figures.put("bytes events for " + name, bytes(outbox.table()));
+        });
+        figures.put("bytes timers", bytes(OwnTables.TIMERS));
+        figures.put("bytes idempotency keys", bytes(OwnTables.KEYS) + bytes(OwnTables.OUTCOMES));
+        slow.ifPresent(run ->
+                figures.putAll(Map.of("slow " + run.name(), run.duration().toMillis(), "slow-at", run.logTime())));
+        if (state.definition().isHeld()) {
+            figures.put("holds-upgrade", 1L);
+        }
+        return figures;
+    }
+
+    private long bytes(Table<?, ?> table) {
+        return state.data(table.name()).byteCount();
     }
 
     private List<String> warnings() {

@@ -4,6 +4,7 @@ import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.GroupSpec;
+import io.github.reactiveraft.api.host.internal.CatalogCodecs;
 import io.github.reactiveraft.api.host.internal.Fields;
 import java.util.List;
 import java.util.Optional;
@@ -72,6 +73,7 @@ public final class CatalogChange {
             case "pause" -> isPaused = in.flag();
             case "register" -> register(in.host(), in.text(), in.set(kind -> kind));
             case AdoptionOffer.COMMAND -> offer(AdoptionOffer.read(in));
+            case CatalogCodecs.MAKE_MAIN -> makeMain(existing(in.text()).get(0));
             case "forget" -> forget(in.host());
             case "move" -> ifPresent(in, group -> move(group, in.hosts(), in.hosts()));
             case "settle" -> ifPresent(in, group -> settle(group, in));
@@ -148,6 +150,19 @@ public final class CatalogChange {
         put(group.with(Assignment.settled(offer.voters(), 0), Optional.of(offer.log())));
         adopted = Optional.of(new AdoptedGroup(group.id(), offer.log()));
         offers.clear();
+    }
+
+    private void makeMain(CatalogGroup group) {
+        CatalogGroup main = before.forClients(AdoptedGroup.FORMER_NAME);
+        if (!group.equals(main)) {
+            require(
+                    main == null && adopted.isEmpty() && offers.isEmpty(),
+                    "This cluster has or had another main group");
+            require(
+                    group.isServing() && group.spec().shards() == 1,
+                    "Only a group without shards that is serving can be the main one");
+            adopted = Optional.of(new AdoptedGroup(group.id(), group.clusterId().orElseThrow()));
+        }
     }
 
     private void delete(GroupId id) {

@@ -33,13 +33,13 @@ public final class CatalogMachine extends CatalogCodecs implements StateMachine<
 
     @Override
     public int commandVersion() {
-        return FULL_SPECS;
+        return FORMER_NAMES;
     }
 
     /** A host that knows only command version 1 could not follow a catalog that has adopted a group. */
     @Override
     public int commandVersionAt(int featureLevel) {
-        return featureLevel >= FULL_SPECS || catalog.adopted().isPresent() ? FULL_SPECS : 1;
+        return Math.max(catalog.adopted().isPresent() ? FULL_SPECS : 1, Math.min(featureLevel, FORMER_NAMES));
     }
 
     @Override

@@ -65,6 +65,17 @@ public final class Placements {
                         .orElse(AdoptedGroup.FORMER_NAME));
     }
 
+    /** That of this host, or else of a group, or else of another host. */
+    public static Optional<String> firstProblem(ClusterView view, NodeId self) {
+        return problem(view, view.catalog().host(self))
+                .or(() -> view.catalog().groups().values().stream()
+                        .flatMap(group -> problem(view, group).stream())
+                        .findFirst())
+                .or(() -> view.hosts().stream()
+                        .flatMap(host -> problem(view, host).stream())
+                        .findFirst());
+    }
+
     /** Whether the hosts have nothing left to do without an operator. */
     private static boolean isSettled(ClusterView view) {
         return !view.reports().isEmpty()

@@ -49,6 +49,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
     private final GroupTransport transport;
     private final HostBudgets budgets;
     private final OneWayPeers oneWay;
+    private final HostLevels levels;
     private final HeapAccount heap;
     private final AtomicInteger backgroundTicks = new AtomicInteger();
 
@@ -68,6 +69,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
             HostTransport host,
             HostBudgets budgets,
             OneWayPeers oneWay,
+            HostLevels levels,
             RaftTiming timing,
             StepObserver observer) {
         this.group = entry.id();
@@ -75,6 +77,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
         this.loop = loop;
         this.budgets = budgets;
         this.oneWay = oneWay;
+        this.levels = levels;
         this.heap = budgets.newAccount();
         this.pause = new ReplicaPause(loop, observer);
         this.idle = new IdleTracker(group.number(), loop, pause, timing);
@@ -295,5 +298,10 @@ public final class HostedReplica implements LocalReplica, GroupHost {
     @Override
     public <T> Mono<T> admitFetch(Mono<T> fetch) {
         return budgets.admitFetch(fetch, loop);
+    }
+
+    @Override
+    public int allowedLevel(boolean isNew) {
+        return levels.allowed(isNew);
     }
 }

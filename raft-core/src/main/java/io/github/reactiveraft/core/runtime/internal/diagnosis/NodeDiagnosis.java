@@ -94,7 +94,8 @@ public final class NodeDiagnosis {
                 : new Diagnosis(found.cause(), found.members(), found.sentence() + ". Besides, " + sentence);
     }
 
-    private Diagnosis diagnose(RaftStatus status) {
+    /** Without the failing tasks. */
+    public Diagnosis diagnose(RaftStatus status) {
         Diagnosis identity = status.hasEnded() ? null : problems.identity().get();
         if (identity == null) {
             NodeFacts facts = facts(status, message(problems.lostData().get()));

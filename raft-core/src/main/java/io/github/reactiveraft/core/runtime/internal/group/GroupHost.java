@@ -76,4 +76,13 @@ public interface GroupHost {
     default <T> Mono<T> admitFetch(Mono<T> fetch) {
         return fetch;
     }
+
+    /**
+     * The highest feature level that all hosts allow, also those without a replica of this group.
+     *
+     * @param isNew whether the group has no commands yet, and so does not wait for hosts that have never answered
+     */
+    default int allowedLevel(boolean isNew) {
+        return Integer.MAX_VALUE;
+    }
 }

@@ -66,7 +66,7 @@ final class VersionSwitch {
     /** Tries after each election timeout, until this node's own version is in force. */
     Flux<CommandVersions> attempts() {
         Mono<CommandVersions> attempt = Mono.delay(group.timing().electionTimeoutMax(), group.loop())
-                .filter(waited -> loop.view().role() == Role.LEADER)
+                .filter(waited -> loop.view().role() == Role.LEADER && allowedByHosts() > replica.commandVersion())
                 .flatMap(waited -> raise())
                 .onErrorResume(RaftException.class, refused -> {
                     LOG.debug(
@@ -74,6 +74,11 @@ final class VersionSwitch {
                     return Mono.empty();
                 });
         return isAhead() ? attempt.repeat(this::isAhead) : Flux.empty();
+    }
+
+    private int allowedByHosts() {
+        return replica.allowedVersion(group.host()
+                .allowedLevel(replica.execution().filter(LeaderExecution::isNew).isPresent()));
     }
 
     private boolean isAhead() {
@@ -144,8 +149,7 @@ final class VersionSwitch {
         }
         int common = members.stream()
                 .mapToInt(node -> understood.getOrDefault(node, 0))
-                .min()
-                .orElseThrow();
+                .reduce(allowedByHosts(), Math::min);
         if (common <= replica.commandVersion()) {
             return Mono.empty();
         }

@@ -20,6 +20,7 @@ final class AdminParts {
     final MembershipRequests memberships;
     final MemberStatusCollector survey;
     final NodeDiagnosis diagnosis;
+    final Reporter reporter;
     final OperatorRequests operators;
 
     AdminParts(
@@ -39,6 +40,7 @@ final class AdminParts {
         survey = new MemberStatusCollector(group, transport, peers::members, loop::view, publisher);
         NodeDiagnosis.Problems problems = identity.problems(publisher::status, base.logClock::problem);
         diagnosis = new NodeDiagnosis(group, transport, peers::members, loop::view, base.contacts, problems);
+        reporter = new Reporter(group, storage, base, publisher, diagnosis, state.replica);
         operators = new OperatorRequests(
                 group,
                 storage,

@@ -18,6 +18,7 @@ public record GroupControl(
         LogCache log,
         WatchRegistry<?> watches,
         MembershipRequests memberships,
+        Reporter reporter,
         BooleanSupplier isReady) {
     /** Frees what only a busy group needs; on the loop only. */
     public void releaseBuffers() {

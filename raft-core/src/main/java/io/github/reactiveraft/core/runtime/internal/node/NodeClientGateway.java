@@ -17,6 +17,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.StateMachine;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.host.internal.MemberReport;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.Ticket;
@@ -47,7 +48,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 /** The node as clients in other processes see it: all values are encoded, and each client has its own session. */
-public final class NodeClientGateway<C, Q, R> implements ClientGateway {
+public final class NodeClientGateway<C, Q, R> implements ClientGateway, MemberReport.Source {
 
     private final StateMachine<C, Q, R> machine;
     private final ClientFrontend<C, Q, R> frontend;
@@ -213,6 +214,11 @@ public final class NodeClientGateway<C, Q, R> implements ClientGateway {
     @Override
     public Mono<List<MemberStatus>> cluster() {
         return UserCodeGuard.around(Mono.defer(admin.survey::ask));
+    }
+
+    @Override
+    public Mono<List<MemberReport>> reports(@Nullable NodeId through) {
+        return UserCodeGuard.around(Mono.defer(admin.reporter::ofAllMembers));
     }
 
     @Override

@@ -140,7 +140,15 @@ public final class NodeRuntime<C, Q, R> {
                 router());
         effects = new EffectRunner(group, loop, log, rpcs, roles, frontend, state);
         control = new GroupControl(
-                group, storage, loop, roles, log.cache, state.watches, members.requests(), this::isReady);
+                group,
+                storage,
+                loop,
+                roles,
+                log.cache,
+                state.watches,
+                members.requests(),
+                admin.reporter,
+                this::isReady);
     }
 
     private RequestRouter router() {
@@ -149,6 +157,7 @@ public final class NodeRuntime<C, Q, R> {
                 roles.electionTimer(),
                 roles.connections(),
                 group.heap(),
+                admin.reporter,
                 members.answers(),
                 upgrades,
                 admin.operators,

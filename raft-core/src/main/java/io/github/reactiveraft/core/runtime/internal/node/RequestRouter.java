@@ -37,6 +37,7 @@ record RequestRouter(
         ElectionTimer electionTimer,
         ConnectionCheck connections,
         HeapAccount heap,
+        Reporter reporter,
         MembershipRequestHandler memberships,
         UpgradeCommandSwitch<?> upgrades,
         OperatorRequests operators,
@@ -86,6 +87,7 @@ record RequestRouter(
             case UPGRADE_COMMAND -> upgrades.answer(message.payload());
             case CHECK_CHANGE -> memberships.check(message.payload());
             case HEAP -> Mono.just(MemberHeaps.answer(heap));
+            case REPORT -> reporter.answer();
             case PING -> Mono.just(Bytes.empty());
             case CALL_BACK -> connections.callBack(from);
             case CAN_LEAD -> connections.answerCanLead(from, message.payload());

@@ -36,6 +36,8 @@ public enum MessageType {
 
     /** Asks any node for its memory budget, and for how much of that is in use. */
     HEAP(10),
+    /** Asks any member for the report of itself and of its replicas. */
+    REPORT(11),
     /** Asks the leader to hand over, perhaps to a member that the payload names. */
     TRANSFER('T');
 

@@ -290,7 +290,8 @@ public final class FileLogStorage implements LogStorage, WatchedDirectory {
         }
     }
 
-    private String directory() {
+    @Override
+    public String directory() {
         return disk.locate("");
     }
 

@@ -14,6 +14,7 @@ import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.api.TraceContext;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.host.internal.MemberReport;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.spi.BatchItem;
@@ -31,7 +32,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** The gateway of a remote client. It sends each request once, and chooses which commands and reads share a batch. */
-public final class ClientCalls implements ClientGateway {
+public final class ClientCalls implements MemberReport.Source, ClientGateway {
 
     private final ClusterLinks links;
     private final ClientSettings settings;
@@ -198,5 +199,10 @@ public final class ClientCalls implements ClientGateway {
     @Override
     public Flux<Bytes> unsafeLocalBackup(NodeId member) {
         return operator.backup(ClientRequest.Operation.LOCAL_BACKUP, member);
+    }
+
+    @Override
+    public Mono<List<MemberReport>> reports(@Nullable NodeId through) {
+        return operator.reports(through);
     }
 }

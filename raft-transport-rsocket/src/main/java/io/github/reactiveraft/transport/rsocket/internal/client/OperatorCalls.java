@@ -1,9 +1,11 @@
 package io.github.reactiveraft.transport.rsocket.internal.client;
 
+import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.host.internal.MemberReport;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.transport.rsocket.compat.OlderMembers;
 import io.github.reactiveraft.transport.rsocket.internal.connection.Endpoint;
@@ -15,6 +17,7 @@ import io.github.reactiveraft.transport.rsocket.internal.wire.MembersTextCodec;
 import io.github.reactiveraft.transport.rsocket.internal.wire.WireFormat;
 import io.rsocket.Payload;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
@@ -40,6 +43,13 @@ final class OperatorCalls {
 
     Mono<NodeId> transfer(@Nullable NodeId voter) {
         return ask(leader(), request(Operation.TRANSFER, voter), answer -> NodeId.of(MembersTextCodec.text(answer)));
+    }
+
+    Mono<List<MemberReport>> reports(@Nullable NodeId through) {
+        return ask(
+                locate(through, Operation.REPORT),
+                ClientRequest.of(Operation.REPORT),
+                answer -> MemberReport.decode(Codec.utf8().decode(answer.buffer())));
     }
 
     Mono<CommandVersions> commandVersions() {

@@ -21,7 +21,7 @@ final class ClientClaims {
             case TOPIC -> Authorizer.Request.ofTopic(TopicRange.topicOf(request.topic()));
             case WATCH -> Authorizer.Request.ofAllChanges();
             case SESSION -> Authorizer.Request.of(Access.WRITE);
-            case CLUSTER -> Authorizer.Request.of(Access.READ);
+            case CLUSTER, REPORT -> Authorizer.Request.of(Access.READ);
             case MEMBERS -> Authorizer.Request.of(isStream ? Access.ADMIN : Access.READ);
             case PLAN, TRANSFER, SNAPSHOT, BACKUP, LOCAL_BACKUP -> Authorizer.Request.of(Access.ADMIN);
             case BATCH, LEADERS, VERSIONS, IDENTITY -> null;

@@ -6,6 +6,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftException.Denied;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
+import io.github.reactiveraft.api.host.internal.MemberReport;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.session.NodeReport;
 import io.github.reactiveraft.api.spi.BatchItem;
@@ -137,7 +138,8 @@ final class ClientRequestHandler implements RSocket {
     /** For a question about the members, the node has to ask others. */
     private static int cost(ClientRequest request) {
         return switch (request.operation()) {
-            case BATCH, MEMBERS, PLAN, CLUSTER, TRANSFER, SNAPSHOT, BACKUP, LOCAL_BACKUP, VERSIONS -> Batch.MAX_COUNT;
+            case BATCH, MEMBERS, PLAN, CLUSTER, TRANSFER, SNAPSHOT, BACKUP, LOCAL_BACKUP, VERSIONS, REPORT ->
+                Batch.MAX_COUNT;
             default -> 1;
         };
     }
@@ -167,6 +169,7 @@ final class ClientRequestHandler implements RSocket {
             case READ -> read(request);
             case BATCH -> batch(request);
             case IDENTITY -> text(request, NodeReport.of(self, gateway).map(NodeReport::toString));
+            case REPORT -> text(request, MemberReport.from(gateway, null).map(MemberReport::encode));
             case VERSIONS -> text(request, gateway.commandVersions().map(CommandVersions::toString));
             case TRANSFER ->
                 text(request, gateway.transferLeadership(request.member()).map(NodeId::value));

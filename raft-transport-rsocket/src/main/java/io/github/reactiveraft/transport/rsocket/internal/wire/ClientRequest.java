@@ -86,7 +86,8 @@ public record ClientRequest(
         VERSIONS,
         TOPIC,
         IDENTITY,
-        LOCAL_BACKUP;
+        LOCAL_BACKUP,
+        REPORT;
 
         private final String route = name().toLowerCase(Locale.ROOT);
 

@@ -1,4 +1,4 @@
-// The functions that counter.html and hosts.html share.
+// The functions that the status page and the demos share.
 "use strict";
 const byId = id => document.getElementById(id);
 

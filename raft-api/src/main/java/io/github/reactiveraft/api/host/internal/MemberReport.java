@@ -1,0 +1,161 @@
+package io.github.reactiveraft.api.host.internal;
+
+import static io.github.reactiveraft.api.host.internal.Fields.escape;
+import static io.github.reactiveraft.api.host.internal.Fields.unescape;
+
+import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.Role;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/**
+ * What one node or host says of itself and of its replicas; {@code docs/reference/protocol.md} has its form as text. A
+ * number is -1 if it is not known.
+ *
+ * @param maxLevel the highest feature level that its release and its settings allow
+ */
+public record MemberReport(
+        NodeId node, String release, int maxLevel, long freeBytes, long totalBytes, List<Replica> replicas) {
+
+    public static final String RELEASE = "0.5";
+
+    /** The highest feature level of this release. */
+    public static final int LATEST_LEVEL = 3;
+
+    /** A gateway or an admin that can ask for reports. */
+    public interface Source {
+
+        /**
+         * The reports of all members that answer. If the group is the catalog, they have all replicas of their hosts.
+         *
+         * @param through the member that asks the others; null for any
+         */
+        Mono<List<MemberReport>> reports(@Nullable NodeId through);
+    }
+
+    /**
+     * One replica.
+     *
+     * @param level the lowest feature level that has all which is in force
+     * @param diagnosis without the failing tasks
+     * @param figures see {@link io.github.reactiveraft.api.StateMachine#figures}
+     */
+    public record Replica(
+            String group,
+            Role role,
+            long commitIndex,
+            long lastApplied,
+            long diskBytes,
+            int level,
+            int versionInForce,
+            int understoodVersion,
+            Diagnosis diagnosis,
+            List<String> failingTasks,
+            SortedMap<String, Long> figures) {}
+
+    /** Asks a {@link Source}. Anything else, such as a host without a replica of the group, is unavailable. */
+    public static Mono<List<MemberReport>> from(Object source, @Nullable NodeId through) {
+        return source instanceof Source known
+                ? known.reports(through)
+                : Mono.error(new RaftException.Unavailable("This node gives no report of that group: ask another one"));
+    }
+
+    /** Of a member that answers, but does not know the question. */
+    public static MemberReport ofOlderRelease(NodeId node) {
+        return new MemberReport(node, "before 0.5", -1, -1, -1, List.of());
+    }
+
+    public MemberReport with(List<Replica> more) {
+        return new MemberReport(
+                node,
+                release,
+                maxLevel,
+                freeBytes,
+                totalBytes,
+                Stream.concat(replicas.stream(), more.stream()).toList());
+    }
+
+    public static String encode(List<MemberReport> reports) {
+        StringJoiner lines = new StringJoiner("\n");
+        for (MemberReport member : reports) {
+            for (Replica one : member.replicas()) {
+                lines.add(Fields.line(
+                        "replica",
+                        escape(one.group()),
+                        one.role(),
+                        one.commitIndex(),
+                        one.lastApplied(),
+                        one.diskBytes(),
+                        one.level(),
+                        one.versionInForce(),
+                        one.understoodVersion(),
+                        one.diagnosis().cause(),
+                        one.diagnosis().members(),
+                        escape(one.diagnosis().sentence()),
+                        one.failingTasks().stream().map(Fields::escape).toList(),
+                        one.figures().entrySet().stream()
+                                .map(figure -> escape(figure.getKey()) + "=" + figure.getValue())
+                                .toList()));
+            }
+            lines.add(Fields.line(
+                    "member",
+                    member.node(),
+                    escape(member.release()),
+                    member.maxLevel(),
+                    member.freeBytes(),
+                    member.totalBytes()));
+        }
+        return lines.toString();
+    }
+
+    /** Ignores the lines and trailing fields of later releases. Throws {@link IllegalArgumentException}. */
+    public static List<MemberReport> decode(String text) {
+        List<MemberReport> reports = new ArrayList<>();
+        List<Replica> replicas = new ArrayList<>();
+        text.lines().map(Fields::new).forEach(in -> {
+            String type = in.text();
+            if (type.equals("replica")) {
+                replicas.add(new Replica(
+                        unescape(in.text()),
+                        Role.valueOf(in.text()),
+                        in.number(),
+                        in.number(),
+                        in.number(),
+                        (int) in.number(),
+                        (int) in.number(),
+                        (int) in.number(),
+                        new Diagnosis(Diagnosis.Cause.valueOf(in.text()), List.copyOf(in.hosts()), unescape(in.text())),
+                        List.copyOf(in.set(Fields::unescape)),
+                        figures(in)));
+            } else if (type.equals("member")) {
+                reports.add(new MemberReport(
+                        in.host(),
+                        unescape(in.text()),
+                        (int) in.number(),
+                        in.number(),
+                        in.number(),
+                        List.copyOf(replicas)));
+                replicas.clear();
+            }
+        });
+        return reports;
+    }
+
+    private static SortedMap<String, Long> figures(Fields in) {
+        SortedMap<String, Long> figures = new TreeMap<>();
+        for (String pair : in.<String>set(text -> text)) {
+            Fields figure = new Fields(pair.replace('=', ' '));
+            figures.put(unescape(figure.text()), figure.number());
+        }
+        return Collections.unmodifiableSortedMap(figures);
+    }
+}

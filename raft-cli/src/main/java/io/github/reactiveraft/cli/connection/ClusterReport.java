@@ -1,0 +1,266 @@
+package io.github.reactiveraft.cli.connection;
+
+import io.github.reactiveraft.api.Diagnosis;
+import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftAdmin;
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.Role;
+import io.github.reactiveraft.api.host.HostAdmin;
+import io.github.reactiveraft.api.host.HostStatus;
+import io.github.reactiveraft.api.host.Placement;
+import io.github.reactiveraft.api.host.internal.MemberReport;
+import io.github.reactiveraft.cli.report.TextTable;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * All that is known of a cluster at one moment; the commands and the page only show it. Single nodes are hosts with one
+ * group. A number is -1 if it is not known.
+ *
+ * @param groups with the catalog, if there is one
+ * @param problems warnings last
+ */
+public record ClusterReport(
+        @Nullable String clusterId,
+        boolean hasHosts,
+        List<Member> members,
+        List<Group> groups,
+        List<Problem> problems) {
+
+    /**
+     * A node or a host.
+     *
+     * @param release null if it has given no report
+     * @param lag the most of any of its replicas
+     */
+    public record Member(
+            String name,
+            String address,
+            String zone,
+            boolean up,
+            @Nullable String release,
+            int maxLevel,
+            long freeBytes,
+            long totalBytes,
+            int replicas,
+            int leaders,
+            long lag) {}
+
+    /** A group, with the largest numbers among its replicas, and the figures of the foremost one. */
+    public record Group(
+            String name,
+            String kind,
+            @Nullable String leader,
+            int level,
+            long commitIndex,
+            long diskBytes,
+            long lag,
+            List<Replica> replicas,
+            SortedMap<String, Long> figures) {
+
+        /** The figures whose names begin with this word, by the rest of their names. */
+        public SortedMap<String, Long> figuresOf(String word) {
+            SortedMap<String, Long> some = new TreeMap<>();
+            figures.subMap(word + " ", word + "!")
+                    .forEach((name, value) -> some.put(name.substring(word.length() + 1), value));
+            return some;
+        }
+
+        public boolean runsService() {
+            return figures.containsKey("failed") && figures.containsKey("bytes timers");
+        }
+    }
+
+    /**
+     * One replica.
+     *
+     * @param role null if it has given no report
+     * @param lag the committed entries that it has not applied
+     */
+    public record Replica(String member, @Nullable Role role, long lag, int understoodVersion, boolean holdsUpgrade) {}
+
+    /**
+     * Something that is wrong.
+     *
+     * @param member null unless one member tells it, or is its subject
+     * @param text the cause, and the next step
+     * @param warning whether it is only worth a look, and so fails no command
+     */
+    public record Problem(@Nullable String group, @Nullable String member, String text, boolean warning) {}
+
+    /** Asks the members. If the first one cannot give a report, because of its release, it tries the others. */
+    public static Mono<ClusterReport> ask(
+            RaftAdmin admin, Placement placement, @Nullable Diagnosis catalog, @Nullable String clusterId) {
+        Flux<List<MemberReport>> throughOthers = Flux.fromIterable(
+                        placement.hosts().values())
+                .filter(HostStatus::isUp)
+                .flatMap(host -> MemberReport.from(admin, host.id())
+                        .onErrorReturn(ClusterReport::isOlder, List.of(MemberReport.ofOlderRelease(host.id())))
+                        .onErrorComplete(RaftException.class));
+        return MemberReport.from(admin, null)
+                .flux()
+                .onErrorResume(ClusterReport::isOlder, older -> throughOthers)
+                .onErrorComplete(RaftException.class)
+                .flatMapIterable(reports -> reports)
+                .collectMap(MemberReport::node, report -> report, TreeMap::new)
+                .map(reports -> of(placement, catalog, reports, clusterId));
+    }
+
+    private static boolean isOlder(Throwable failure) {
+        return failure instanceof RaftException.Rejected && !(failure instanceof RaftException.Denied);
+    }
+
+    static ClusterReport of(
+            Placement placement,
+            @Nullable Diagnosis catalog,
+            Map<NodeId, MemberReport> reports,
+            @Nullable String clusterId) {
+        Map<String, Map<NodeId, MemberReport.Replica>> byGroup = new HashMap<>();
+        reports.forEach((node, report) -> report.replicas()
+                .forEach(replica -> byGroup.computeIfAbsent(
+                                catalog == null ? placement.groups().firstKey() : replica.group(),
+                                first -> new TreeMap<>())
+                        .put(node, replica)));
+        Findings findings = new Findings(placement, catalog, reports);
+        List<Group> groups = new ArrayList<>();
+        if (catalog != null) {
+            var told = byGroup.getOrDefault(HostAdmin.CATALOG_GROUP, Map.of());
+            Optional<NodeId> leader = told.entrySet().stream()
+                    .filter(one -> one.getValue().role() == Role.LEADER)
+                    .map(Map.Entry::getKey)
+                    .findFirst();
+            groups.add(group(
+                    HostAdmin.CATALOG_GROUP,
+                    "catalog",
+                    leader,
+                    placement.hosts().keySet(),
+                    told));
+        }
+        placement
+                .groups()
+                .forEach((name, status) -> groups.add(group(
+                        name,
+                        status.spec().kind(),
+                        status.leader().leader(),
+                        Stream.of(
+                                        status.hosts(),
+                                        status.targetHosts(),
+                                        status.spec().learners())
+                                .flatMap(Set::stream)
+                                .toList(),
+                        byGroup.getOrDefault(name, Map.of()))));
+        groups.forEach(group -> findings.add(group, byGroup.getOrDefault(group.name(), Map.of())));
+        List<Member> members = placement.hosts().values().stream()
+                .map(host -> member(host, reports.get(host.id()), groups))
+                .toList();
+        return new ClusterReport(clusterId, catalog != null, members, List.copyOf(groups), findings.all());
+    }
+
+    private static Group group(
+            String name,
+            String kind,
+            Optional<NodeId> leader,
+            Collection<NodeId> hosts,
+            Map<NodeId, MemberReport.Replica> told) {
+        long commitIndex = most(told.values(), MemberReport.Replica::commitIndex);
+        List<Replica> replicas = Stream.concat(hosts.stream(), told.keySet().stream())
+                .distinct()
+                .sorted()
+                .map(host -> Optional.ofNullable(told.get(host))
+                        .map(one -> new Replica(
+                                host.value(),
+                                one.role(),
+                                Math.max(0, commitIndex - one.lastApplied()),
+                                one.understoodVersion(),
+                                one.figures().containsKey("holds-upgrade")))
+                        .orElse(new Replica(host.value(), null, -1, -1, false)))
+                .toList();
+        SortedMap<String, Long> figures = told.values().stream()
+                .filter(one -> !one.figures().isEmpty())
+                .max(Comparator.comparing((MemberReport.Replica one) -> one.role() == Role.LEADER)
+                        .thenComparingLong(MemberReport.Replica::lastApplied))
+                .map(MemberReport.Replica::figures)
+                .orElse(Collections.emptySortedMap());
+        return new Group(
+                name,
+                kind,
+                leader.map(NodeId::value).orElse(null),
+                (int) most(told.values(), MemberReport.Replica::level),
+                commitIndex,
+                most(told.values(), MemberReport.Replica::diskBytes),
+                most(replicas, Replica::lag),
+                replicas,
+                figures);
+    }
+
+    private static Member member(HostStatus host, @Nullable MemberReport report, List<Group> groups) {
+        String name = host.id().value();
+        MemberReport known = Objects.requireNonNullElse(report, MemberReport.ofOlderRelease(host.id()));
+        long lag = most(
+                groups.stream()
+                        .flatMap(group -> group.replicas().stream())
+                        .filter(replica -> replica.member().equals(name))
+                        .toList(),
+                Replica::lag);
+        return new Member(
+                name,
+                host.address(),
+                host.zone(),
+                host.isUp(),
+                report == null ? null : report.release(),
+                known.maxLevel(),
+                known.freeBytes(),
+                known.totalBytes(),
+                host.replicaCount(),
+                host.leaderCount(),
+                lag);
+    }
+
+    private static <T> long most(Collection<T> all, ToLongFunction<T> number) {
+        return all.stream().mapToLong(number).max().orElse(-1);
+    }
+
+    /** The problems that fail a command. */
+    public List<Problem> failures() {
+        return problems.stream().filter(problem -> !problem.warning()).toList();
+    }
+
+    /** What {@code --wide} adds about the members. */
+    public TextTable memberTable() {
+        TextTable table = new TextTable(hasHosts ? "HOST" : "NODE", "RELEASE", "MAX-LEVEL", "LAG", "FREE-DISK");
+        members.forEach(member -> table.add(
+                member.name(),
+                member.release(),
+                known(member.maxLevel()),
+                known(member.lag()),
+                size(member.freeBytes())));
+        return table;
+    }
+
+    public static @Nullable Long known(long number) {
+        return number < 0 ? null : number;
+    }
+
+    public static String size(long bytes) {
+        int unit = bytes >= 1L << 30 ? 3 : bytes >= 1L << 20 ? 2 : 1;
+        return bytes < 0
+                ? "-"
+                : String.format(Locale.ROOT, "%.1f %ciB", (double) bytes / (1L << (10 * unit)), " KMG".charAt(unit));
+    }
+}

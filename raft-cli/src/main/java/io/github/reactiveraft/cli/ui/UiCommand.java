@@ -1,0 +1,110 @@
+package io.github.reactiveraft.cli.ui;
+
+import io.github.reactiveraft.api.RaftException;
+import io.github.reactiveraft.api.session.SharedSchedulers;
+import io.github.reactiveraft.cli.connection.ClusterReport;
+import io.github.reactiveraft.cli.connection.ConnectedCommand;
+import io.github.reactiveraft.cli.connection.Hosts;
+import io.github.reactiveraft.cli.connection.Upgrade;
+import io.github.reactiveraft.cli.json.Json;
+import io.github.reactiveraft.cli.page.PageFile;
+import io.github.reactiveraft.cli.report.ExitCodes;
+import io.netty.handler.codec.http.HttpMethod;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import reactor.core.publisher.Mono;
+import reactor.netty.ChannelBindException;
+import reactor.netty.DisposableServer;
+import reactor.netty.http.server.HttpServer;
+import reactor.netty.http.server.HttpServerRequest;
+import reactor.netty.http.server.HttpServerResponse;
+
+@Command(
+        name = "ui",
+        description = "Serves a status page of the cluster on this machine, until it is stopped. The page only reads.")
+public final class UiCommand extends ConnectedCommand {
+
+    /** However many pages are open, the cluster is asked no more often. */
+    private static final Duration PAUSE = Duration.ofMillis(500);
+
+    /** Another site could point its own name at this machine. Any port is fine, because a tunnel may change that. */
+    private static final Pattern OWN_NAME = Pattern.compile("(?i)(127\\.0\\.0\\.1|localhost)(:\\d+)?");
+
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            defaultValue = "0",
+            description = "The port on 127.0.0.1 (default: any free one).")
+    private int port;
+
+    private record Shown(String cluster, long time, ClusterReport report, List<String> upgrade) {}
+
+    @Override
+    protected int run() {
+        return withAllGroups(hosts -> {
+            Map<String, PageFile> files = PageFile.of(UiCommand.class, "status.html");
+            Mono<PageFile> report = reports(hosts);
+            DisposableServer server;
+            try {
+                server = HttpServer.create()
+                        .host("127.0.0.1")
+                        .port(port)
+                        .handle((request, response) -> answer(request, response, files, report))
+                        .bindNow();
+            } catch (ChannelBindException taken) {
+                throw new IllegalArgumentException("Cannot listen on port " + port + ": choose another --port", taken);
+            }
+            try {
+                String url = "http://127.0.0.1:" + server.port() + "/";
+                print(Map.of("url", url), "The status page is at " + url);
+                server.onDispose().block();
+                return ExitCodes.DONE;
+            } finally {
+                server.dispose();
+            }
+        });
+    }
+
+    private Mono<PageFile> reports(Hosts hosts) {
+        return Mono.defer(hosts::refreshed)
+                .flatMap(Hosts::report)
+                .<Object>map(report -> new Shown(
+                        clusterName(),
+                        System.currentTimeMillis(),
+                        report,
+                        Upgrade.of(report).sentences()))
+                .onErrorResume(
+                        RaftException.class,
+                        failure -> Mono.just(Map.of("message", String.valueOf(failure.getMessage()))))
+                .map(json -> PageFile.of("application/json", Json.line(json)))
+                .cache(PAUSE, SharedSchedulers.timers());
+    }
+
+    private static Mono<Void> answer(
+            HttpServerRequest request,
+            HttpServerResponse response,
+            Map<String, PageFile> files,
+            Mono<PageFile> report) {
+        if (!OWN_NAME.matcher(request.requestHeaders().get("host", "")).matches()) {
+            return send(response.status(403), PageFile.of("text/plain", "Open this page as 127.0.0.1 or localhost."));
+        } else if (!HttpMethod.GET.equals(request.method())) {
+            return send(
+                    response.status(405).header("allow", "GET"), PageFile.of("text/plain", "This page only reads."));
+        } else if (request.fullPath().equals("/report")) {
+            return report.flatMap(json -> send(response, json));
+        }
+        PageFile file = files.get(request.fullPath());
+        return file == null ? response.sendNotFound() : send(response, file);
+    }
+
+    private static Mono<Void> send(HttpServerResponse response, PageFile file) {
+        file.headers().forEach(response::header);
+        return response.sendString(Mono.just(file.content()), StandardCharsets.UTF_8)
+                .then();
+    }
+}

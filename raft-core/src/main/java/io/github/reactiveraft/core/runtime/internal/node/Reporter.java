@@ -1,0 +1,183 @@
+package io.github.reactiveraft.core.runtime.internal.node;
+
+import io.github.reactiveraft.api.Codec;
+import io.github.reactiveraft.api.RaftStatus;
+import io.github.reactiveraft.api.host.internal.MemberReport;
+import io.github.reactiveraft.api.model.Bytes;
+import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
+import io.github.reactiveraft.api.spi.PeerReply;
+import io.github.reactiveraft.core.internal.files.WatchedDirectory;
+import io.github.reactiveraft.core.replicated.Replica;
+import io.github.reactiveraft.core.runtime.internal.diagnosis.NodeDiagnosis;
+import io.github.reactiveraft.core.runtime.internal.group.GroupContext;
+import io.github.reactiveraft.core.runtime.internal.group.GroupStorage;
+import io.github.reactiveraft.core.runtime.internal.loop.RaftLoop;
+import io.github.reactiveraft.core.runtime.internal.loop.StatusPublisher;
+import io.github.reactiveraft.core.runtime.internal.peer.MessageType;
+import io.github.reactiveraft.core.runtime.internal.peer.PeerClient;
+import io.github.reactiveraft.core.runtime.internal.peer.PeerClients;
+import java.io.File;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+
+/**
+ * Makes the {@link MemberReport} of this node, and collects those of the other members. It takes no step of the core,
+ * so it wakes no idle group. For any thread.
+ */
+public final class Reporter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Reporter.class);
+
+    /** What a disk or a state machine has not told by then is left out. */
+    private static final Duration LOCAL_TIMEOUT = Duration.ofSeconds(1);
+
+    private static final Duration PEER_TIMEOUT = Duration.ofSeconds(3);
+
+    /** The files of a snapshot or a store lie no deeper. */
+    private static final int DEPTH = 4;
+
+    private final GroupContext group;
+    private final GroupStorage storage;
+    private final RaftLoop loop;
+    private final PeerClients peers;
+    private final StatusPublisher publisher;
+    private final NodeDiagnosis diagnosis;
+    private final Replica<?, ?> replica;
+    private volatile Supplier<List<Reporter>> hosted = List::of;
+    private volatile boolean isOfCatalog;
+
+    Reporter(
+            GroupContext group,
+            GroupStorage storage,
+            LoopParts base,
+            StatusPublisher publisher,
+            NodeDiagnosis diagnosis,
+            Replica<?, ?> replica) {
+        this.group = group;
+        this.storage = storage;
+        this.loop = base.loop;
+        this.peers = base.peers;
+        this.publisher = publisher;
+        this.diagnosis = diagnosis;
+        this.replica = replica;
+    }
+
+    /** For the catalog: its report also has the other replicas of its host. */
+    public void include(Supplier<List<Reporter>> others) {
+        hosted = others;
+        isOfCatalog = true;
+    }
+
+    public int versionInForce() {
+        return replica.commandVersion();
+    }
+
+    private int maxLevel() {
+        return Math.min(
+                MemberReport.LATEST_LEVEL, loop.view().binding().options().maxLevel());
+    }
+
+    Mono<List<MemberReport>> ofAllMembers() {
+        return Flux.fromIterable(peers.members())
+                .flatMap(Reporter::ask, Membership.MAX_MEMBERS)
+                .mergeWith(own())
+                .collectList();
+    }
+
+    /** The answer to {@link MessageType#REPORT}. */
+    Mono<Bytes> answer() {
+        return own().map(report -> Bytes.of(Codec.utf8().encode(MemberReport.encode(List.of(report)))));
+    }
+
+    private static Flux<MemberReport> ask(PeerClient peer) {
+        return peer.ask(MessageType.REPORT.message(), PEER_TIMEOUT)
+                .map(PeerReply::response)
+                .ofType(Forwarded.class)
+                .flatMapIterable(answer -> answer.message().contains("does not know this question")
+                        ? List.of(MemberReport.ofOlderRelease(peer.id()))
+                        : MemberReport.decode(
+                                Codec.utf8().decode(answer.payload().buffer())));
+    }
+
+    private Mono<MemberReport> own() {
+        Mono<MemberReport> member = onDisk(
+                        directory -> withSpace(directory.getUsableSpace(), directory.getTotalSpace()))
+                .take(LOCAL_TIMEOUT, group.loop())
+                .defaultIfEmpty(withSpace(-1, -1));
+        return Flux.fromIterable(hosted.get())
+                .startWith(this)
+                .flatMap(one -> one.ofReplica(group.loop()), Integer.MAX_VALUE)
+                .collectList()
+                .zipWith(member, (replicas, own) -> own.with(replicas));
+    }
+
+    private MemberReport withSpace(long freeBytes, long totalBytes) {
+        return new MemberReport(group.self(), MemberReport.RELEASE, maxLevel(), freeBytes, totalBytes, List.of());
+    }
+
+    /** @param timers not those of this replica, whose loop may be blocked */
+    private Mono<MemberReport.Replica> ofReplica(Scheduler timers) {
+        Mono<SortedMap<String, Long>> figures = loop.call(() -> true)
+                .flatMap(onLoop -> group.threads().look(replica::figures))
+                .doOnError(failure -> LOG.debug("node={} has no figures to report", group.logName(), failure))
+                .onErrorComplete();
+        // The directory of the catalog contains those of all groups.
+        return Mono.zip(
+                onDisk(directory -> size(directory, isOfCatalog ? 1 : DEPTH))
+                        .take(LOCAL_TIMEOUT, timers)
+                        .defaultIfEmpty(-1L),
+                figures.take(LOCAL_TIMEOUT, timers).defaultIfEmpty(Collections.emptySortedMap()),
+                this::describe);
+    }
+
+    private MemberReport.Replica describe(long diskBytes, SortedMap<String, Long> figures) {
+        RaftStatus status = publisher.status();
+        int inForce = replica.commandVersion();
+        int level = replica.cluster() == null
+                ? 0
+                : IntStream.range(1, MemberReport.LATEST_LEVEL)
+                        .filter(each -> replica.allowedVersion(each) >= inForce)
+                        .findFirst()
+                        .orElse(MemberReport.LATEST_LEVEL);
+        return new MemberReport.Replica(
+                group.settings().group(),
+                status.role(),
+                status.commitIndex(),
+                status.lastApplied(),
+                diskBytes,
+                level,
+                inForce,
+                replica.understoodVersion(),
+                diagnosis.diagnose(status),
+                group.failing().problems(),
+                figures);
+    }
+
+    private <T> Mono<T> onDisk(Function<File, T> look) {
+        return storage.log() instanceof WatchedDirectory files && files.isWatched()
+                ? storage.onIo(() -> look.apply(new File(files.directory())))
+                        .onErrorComplete(RejectedExecutionException.class)
+                : Mono.empty();
+    }
+
+    /** A file that is deleted meanwhile counts as empty. */
+    private static long size(File file, int depth) {
+        File[] children = depth == 0 ? null : file.listFiles();
+        return children == null
+                ? file.length()
+                : Stream.of(children).mapToLong(child -> size(child, depth - 1)).sum();
+    }
+}
