@@ -16,6 +16,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.api.WatchPosition;
+import io.github.reactiveraft.api.host.internal.MemberReport;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Ticket;
 import io.github.reactiveraft.api.session.ClientBounds;
@@ -44,7 +45,7 @@ import reactor.util.function.Tuples;
  * one member for as long as it answers, and then the next one. Now and then it picks another member for no reason, like
  * a client that was restarted. Signals come on the simulation's thread.
  */
-final class SimGateway implements ClientGateway {
+final class SimGateway implements ClientGateway, MemberReport.Source {
 
     /** A call without an answer is given up after this time. */
     private static final Duration SILENCE = Duration.ofSeconds(3);
@@ -163,6 +164,11 @@ final class SimGateway implements ClientGateway {
     @Override
     public Mono<CommandVersions> commandVersions() {
         return query("versions", ClientGateway::commandVersions);
+    }
+
+    @Override
+    public Mono<List<MemberReport>> reports(@Nullable NodeId through) {
+        return query("report", gateway -> MemberReport.from(gateway, null));
     }
 
     @Override

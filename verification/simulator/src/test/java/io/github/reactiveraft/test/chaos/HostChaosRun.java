@@ -1,13 +1,20 @@
 package io.github.reactiveraft.test.chaos;
 
+import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.Health;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftAdmin;
+import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.GroupStatus;
+import io.github.reactiveraft.api.host.HostAdmin;
+import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.RaftHost;
+import io.github.reactiveraft.api.host.internal.CatalogCodecs;
+import io.github.reactiveraft.api.host.internal.MemberReport;
 import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.test.chaos.serving.LastingFaults;
 import io.github.reactiveraft.test.chaos.serving.ServingCheck;
@@ -25,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -58,6 +66,7 @@ final class HostChaosRun {
             converge();
             serveUnderNewFaults();
             converge();
+            requireCompleteReport();
             cluster.compareReplicas();
             failOver();
             return operator.workloads.stream().mapToInt(GroupWorkload::judge).sum();
@@ -271,5 +280,37 @@ final class HostChaosRun {
             }
             Finding.unless(simulation.elapsed().compareTo(end) < 0, () -> complaint + " within " + limit + ": " + left);
         }
+    }
+
+    /** The report of a cluster at rest has every replica, raises no false alarm, and wakes no group. */
+    private void requireCompleteReport() {
+        HostClient client = cluster.client("reader");
+        RaftAdmin catalog =
+                client.group(HostAdmin.CATALOG_GROUP, new CatalogCodecs()).admin();
+        Set<Diagnosis.Cause> harmless =
+                Set.of(Diagnosis.Cause.HEALTHY, Diagnosis.Cause.CLOCK, Diagnosis.Cause.STALLED_LATELY);
+        LongSupplier stepCount = () -> cluster.groups().stream()
+                .mapToLong(id -> cluster.group(id).stepCount())
+                .sum();
+        await("The report is not that of a cluster at rest", RECOVERY, () -> {
+            long before = stepCount.getAsLong();
+            List<MemberReport.Replica> told = new ArrayList<>();
+            MemberReport.from(catalog, null)
+                    .flatMapIterable(reports -> reports)
+                    .flatMapIterable(MemberReport::replicas)
+                    .onErrorComplete(RaftException.class)
+                    .subscribe(told::add);
+            simulation.advance(POLL.multipliedBy(3));
+            int expected = members().stream()
+                    .mapToInt(host -> 1 + host.directory().groups().size())
+                    .sum();
+            return told.size() != expected || stepCount.getAsLong() != before
+                    ? Stream.of(told.size() + " of " + expected + " replicas, " + (stepCount.getAsLong() - before)
+                            + " steps")
+                    : told.stream()
+                            .map(MemberReport.Replica::diagnosis)
+                            .filter(found -> !harmless.contains(found.cause()));
+        });
+        client.close().subscribe();
     }
 }
