@@ -1,5 +1,5 @@
 /** Locks, leader election, maps, queues and more, and adapters for libraries that need them. */
-@SuppressWarnings({"requires-automatic", "requires-transitive-automatic"})
+@SuppressWarnings({"module", "requires-automatic", "requires-transitive-automatic"})
 open module io.github.reactiveraft.recipes {
     requires transitive io.github.reactiveraft.core;
     requires transitive io.github.reactiveraft.transport.rsocket;
@@ -18,4 +18,6 @@ open module io.github.reactiveraft.recipes {
     exports io.github.reactiveraft.recipes.bucket4j;
     exports io.github.reactiveraft.recipes.shedlock;
     exports io.github.reactiveraft.recipes.spring;
+    exports io.github.reactiveraft.recipes.internal to
+            io.github.reactiveraft.spring;
 }

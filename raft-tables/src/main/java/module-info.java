@@ -7,6 +7,8 @@ open module io.github.reactiveraft.tables {
     requires tools.jackson.core;
 
     exports io.github.reactiveraft.tables;
+    exports io.github.reactiveraft.tables.internal.client to
+            io.github.reactiveraft.spring;
     exports io.github.reactiveraft.tables.internal.json to
             io.github.reactiveraft.spring,
             io.github.reactiveraft.test;

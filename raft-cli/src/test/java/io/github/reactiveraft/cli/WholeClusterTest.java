@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.internal.CatalogCodecs;
-import io.github.reactiveraft.api.host.internal.MemberReport;
+import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.recipes.RecipeMachine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -142,6 +142,14 @@ class WholeClusterTest extends HostFixture {
 
         await("versions --group a", "Version 3 is in force");
         assertThat(raft("versions").done()).contains("no longer possible").doesNotContain("held back");
+
+        raft("groups backup DIR/all").done();
+        stop(1);
+        maxFeatureLevel = 2;
+        start(1);
+        until(Placement::isBalanced);
+        assertThat(raft("groups restore DIR/all --as b --directory DIR/h1").failed(1))
+                .contains("needs feature level 3");
     }
 
     @Test

@@ -31,6 +31,14 @@ class HostLevelTest {
         hosts.advance(Duration.ofSeconds(10));
         assertThat(inForce.block()).isOne();
 
+        hosts.createGroup(SERVICE.groupSpec("new").withHosts("h1")).block();
+        assertThat(hosts.group("new", ServiceMessage.codecs())
+                        .admin()
+                        .commandVersions()
+                        .map(CommandVersions::inForce)
+                        .block())
+                .isOne();
+
         hosts.restart("h3", host -> host.maxFeatureLevel(3));
         hosts.advance(Duration.ofSeconds(5));
         assertThat(inForce.block()).isEqualTo(3);

@@ -9,7 +9,6 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.PlannedStep;
 import io.github.reactiveraft.api.RaftAdmin;
 import io.github.reactiveraft.api.RaftException;
-import io.github.reactiveraft.api.host.internal.MemberReport;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.spi.ClientGateway;
 import java.nio.ByteBuffer;

@@ -45,8 +45,10 @@ public final class DiagnoseCommand extends ConnectedCommand {
         ClusterReport report =
                 ofHosts.orElseGet(() -> reportOf(client, await(client.admin().memberStatuses())));
         report.failures().stream()
+                .filter(problem -> own.members().stream()
+                        .noneMatch(member -> member.value().equals(problem.member())))
                 .map(ClusterReport.Problem::text)
-                .filter(text -> !own.isHealthy() && !text.contains(own.sentence()))
+                .filter(text -> own.isHealthy() ? ofHosts.isPresent() : !text.contains(own.sentence()))
                 .limit(MAX_PROBLEMS)
                 .forEach(this::tell);
         return show(own.isHealthy() ? conclusion(report, own) : own, clusterIdOf(client));
@@ -54,7 +56,9 @@ public final class DiagnoseCommand extends ConnectedCommand {
 
     private Diagnosis conclusion(ClusterReport report, Diagnosis ofOne) {
         tellWarnings(report);
-        List<ClusterReport.Problem> problems = report.failures();
+        List<ClusterReport.Problem> problems = report.problems().stream()
+                .filter(problem -> !problem.warning() || problem.full())
+                .toList();
         return problems.isEmpty()
                 ? ofOne
                 : new Diagnosis(

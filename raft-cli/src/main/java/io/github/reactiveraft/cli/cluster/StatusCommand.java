@@ -94,6 +94,9 @@ public final class StatusCommand extends ConnectedCommand {
                 .limit(MAX_PROBLEMS)
                 .forEach(problem -> tell(problem.text()));
         tellWarnings(report);
+        if (rows.stream().noneMatch(row -> row.role() == Role.LEADER)) {
+            tell("There is no leader: 'raft diagnose' says why");
+        }
         if (report.groups().size() > 2) {
             tell("The table shows the main group, and the exit code covers all: 'raft groups' lists them");
         }

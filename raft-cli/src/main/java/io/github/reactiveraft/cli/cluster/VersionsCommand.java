@@ -3,6 +3,7 @@ package io.github.reactiveraft.cli.cluster;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.github.reactiveraft.api.CommandVersions;
 import io.github.reactiveraft.api.NodeId;
+import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.connection.ConnectedCommand;
@@ -22,6 +23,8 @@ import picocli.CommandLine.Command;
                 "Shows each member's release and command version, who holds the feature switch back, and whether a rollback is possible.")
 public final class VersionsCommand extends ConnectedCommand {
 
+    private boolean isDenied;
+
     private record Versions(
             int inForce,
             SortedMap<NodeId, Integer> understood,
@@ -29,22 +32,49 @@ public final class VersionsCommand extends ConnectedCommand {
 
     @Override
     protected int run() {
-        return check(
-                (client, ofHosts) -> {
-                    CommandVersions versions = await(client.admin().commandVersions());
-                    // The versions alone need no permission.
-                    return show(
-                            versions,
-                            ofHosts.or(() -> client.admin()
-                                    .memberStatuses()
-                                    .onErrorComplete(RaftException.Denied.class)
-                                    .blockOptional()
-                                    .map(members -> reportOf(client, members))));
-                },
-                hosts -> show(await(hosts.members().commandVersions()), Optional.of(await(hosts.report()))));
+        // Whether a rollback is possible depends on all groups, whichever one is named.
+        return onHosts(
+                        hosts -> {
+                            Optional<ClusterReport> report = Optional.of(await(hosts.report()));
+                            return isGroupGiven()
+                                            || hosts.placement().mainGroup().isPresent()
+                                    ? connected(ANY_BYTES, group -> show(group, report))
+                                    : show(pinned(hosts).members(), report);
+                        },
+                        failure -> {
+                            isDenied = failure instanceof RaftException.Denied;
+                            return failure instanceof RaftException.Rejected;
+                        })
+                .orElseGet(() -> connected(
+                        ANY_BYTES,
+                        client -> show(
+                                client,
+                                isDenied
+                                        ? Optional.empty()
+                                        : client.admin()
+                                                .memberStatuses()
+                                                .onErrorComplete(RaftException.Denied.class)
+                                                .blockOptional()
+                                                .map(members -> reportOf(client, members)))));
     }
 
-    private int show(CommandVersions versions, Optional<ClusterReport> report) {
+    private int show(RaftClient<?, ?, ?> group, Optional<ClusterReport> report) {
+        CommandVersions versions = group.admin()
+                .commandVersions()
+                .onErrorComplete(failure -> failure instanceof RaftException.Unavailable
+                        && report.isPresent()
+                        && !String.valueOf(failure.getMessage()).contains("knows no group"))
+                .block();
+        if (versions == null) {
+            Upgrade known = Upgrade.of(report.orElseThrow());
+            print(
+                    known,
+                    String.join(
+                            System.lineSeparator(),
+                            known.sentences().stream().map(PrintableText::of).toList()));
+            tell("No leader has told the command version in force: see 'raft diagnose'");
+            return ExitCodes.NO_ANSWER;
+        }
         TextTable table = new TextTable("NODE", "UNDERSTANDS");
         versions.understood().forEach((node, version) -> table.add(node, version == 0 ? "no answer" : version));
         Optional<Upgrade> upgrade = report.map(Upgrade::of);

@@ -8,7 +8,7 @@ import io.github.reactiveraft.api.Role;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
-import io.github.reactiveraft.api.host.internal.MemberReport;
+import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.cli.report.TextTable;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -68,6 +68,7 @@ public record ClusterReport(
             String kind,
             @Nullable String leader,
             int level,
+            boolean awaitsSwitch,
             long commitIndex,
             long diskBytes,
             long lag,
@@ -101,8 +102,15 @@ public record ClusterReport(
      * @param member null unless one member tells it, or is its subject
      * @param text the cause, and the next step
      * @param warning whether it is only worth a look, and so fails no command
+     * @param full whether it warns of a quota that is used up. Only {@code diagnose} fails for that, because the
+     *     restarts that raise a quota wait for {@code status}
      */
-    public record Problem(@Nullable String group, @Nullable String member, String text, boolean warning) {}
+    public record Problem(@Nullable String group, @Nullable String member, String text, boolean warning, boolean full) {
+
+        Problem(@Nullable String group, @Nullable String member, String text, boolean warning) {
+            this(group, member, text, warning, false);
+        }
+    }
 
     /** Asks the members. If the first one cannot give a report, because of its release, it tries the others. */
     public static Mono<ClusterReport> ask(
@@ -202,6 +210,8 @@ public record ClusterReport(
                 kind,
                 leader.map(NodeId::value).orElse(null),
                 (int) most(told.values(), MemberReport.Replica::level),
+                most(told.values(), MemberReport.Replica::understoodVersion)
+                        > most(told.values(), MemberReport.Replica::versionInForce),
                 commitIndex,
                 most(told.values(), MemberReport.Replica::diskBytes),
                 most(replicas, Replica::lag),

@@ -129,7 +129,7 @@ public abstract class ConnectedCommand extends ReportingCommand {
                 .orElseGet(() -> connected(ANY_BYTES, client -> {
                     HostClient nodes = new SingleGroupClient(client, ANY_BYTES, group(), Hosts.MAIN);
                     Placement placement = await(nodes.admin().placement());
-                    return work.applyAsInt(new Hosts(nodes, client.admin(), placement, null, clusterIdOf(client)));
+                    return work.applyAsInt(new Hosts(nodes, client, placement, null, clusterIdOf(client)));
                 }));
     }
 
@@ -155,8 +155,17 @@ public abstract class ConnectedCommand extends ReportingCommand {
     protected final int check(
             ToIntBiFunction<RaftClient<?, ?, ?>, Optional<ClusterReport>> one, ToIntFunction<Hosts> all) {
         return withMainOrAll(
-                hosts -> connected(
-                        ANY_BYTES, client -> one.applyAsInt(client, hosts.map(found -> await(found.report())))),
+                hosts -> {
+                    try {
+                        return connected(
+                                ANY_BYTES, client -> one.applyAsInt(client, hosts.map(found -> await(found.report()))));
+                    } catch (RaftException.Unavailable silent) {
+                        // A main group that does not answer must not hide the others.
+                        all.applyAsInt(hosts.orElseThrow(() -> silent));
+                        tell(String.valueOf(silent.getMessage()));
+                        return ExitCodes.NO_ANSWER;
+                    }
+                },
                 all,
                 false);
     }
@@ -186,7 +195,7 @@ public abstract class ConnectedCommand extends ReportingCommand {
         ToIntFunction<Optional<Hosts>> one =
                 hosts -> unlessPartial(hosts, "name the group with --group", connected(ANY_BYTES, work::applyAsInt));
         // A host can have a main group by its own settings, which the catalog does not know.
-        return withMainOrAll(one, hosts -> one.applyAsInt(Optional.of(hosts)), false);
+        return withMainOrAll(one, hosts -> one.applyAsInt(Optional.of(hosts)), true);
     }
 
     protected final int unlessPartial(Optional<Hosts> hosts, String advice, int exitCode) {
@@ -240,8 +249,7 @@ public abstract class ConnectedCommand extends ReportingCommand {
                     .zipWhen(answered -> client.admin().placement())
                     .onErrorComplete(failure -> failure instanceof RaftException known && isExpected.test(known))
                     .blockOptional()
-                    .map(now -> work.apply(
-                            new Hosts(client, catalog.admin(), now.getT2(), now.getT1(), clusterIdOf(catalog))));
+                    .map(now -> work.apply(new Hosts(client, catalog, now.getT2(), now.getT1(), clusterIdOf(catalog))));
         } finally {
             client.close().block();
         }
@@ -261,7 +269,7 @@ public abstract class ConnectedCommand extends ReportingCommand {
                         || message.contains(named + connection.cluster(program(Terminal.class)) + ","));
     }
 
-    private Hosts pinned(Hosts hosts) {
+    protected final Hosts pinned(Hosts hosts) {
         Optional<String> wanted = connection.clusterId(program(Terminal.class)).map(ClusterId::toString);
         if (wanted.isPresent() && !wanted.get().equals(hosts.clusterId())) {
             throw refused("These hosts have the cluster id " + hosts.clusterId() + ", not " + wanted.get()
@@ -283,11 +291,7 @@ public abstract class ConnectedCommand extends ReportingCommand {
 
     /** The id of the cluster that has answered the client; null if it has none, or no member has answered. */
     protected static @Nullable String clusterIdOf(RaftClient<?, ?, ?> client) {
-        return await(client.clusterIds()
-                        .map(id -> Optional.of(id.toString()))
-                        .mergeWith(Mono.just(Optional.empty()))
-                        .next())
-                .orElse(null);
+        return await(Hosts.idOf(client)).orElse(null);
     }
 
     /** The id comes last, so that the lines before it stay where scripts expect them. */

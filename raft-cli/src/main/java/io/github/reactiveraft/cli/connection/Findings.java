@@ -7,8 +7,8 @@ import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
-import io.github.reactiveraft.api.host.internal.MemberReport;
 import io.github.reactiveraft.api.host.internal.SingleGroupReport;
+import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.cli.connection.ClusterReport.Problem;
 import java.time.Duration;
@@ -36,6 +36,7 @@ final class Findings {
     private static final Duration SLOW_HANDLER_AGE = Duration.ofMinutes(5);
 
     private final Placement placement;
+    private final Set<NodeId> reporting;
     private final boolean hasHosts;
     private final List<Problem> problems = new ArrayList<>();
 
@@ -44,6 +45,7 @@ final class Findings {
 
     Findings(Placement placement, @Nullable Diagnosis catalog, Map<NodeId, MemberReport> reports) {
         this.placement = placement;
+        this.reporting = reports.keySet();
         this.hasHosts = catalog != null;
         if (catalog != null && !catalog.isHealthy()) {
             problems.add(new Problem(
@@ -92,11 +94,15 @@ final class Findings {
                             .isPresent()
                     && Set.of(Cause.NOT_ADDED, Cause.REMOVED, Cause.NOT_STARTED).contains(own.cause());
             boolean isWarning = isMoving || HARMLESS.contains(own.cause());
-            if (!own.isHealthy()
-                    && !isAboutDownMembers(own)
-                    && !known.contains(own.sentence())
-                    && (!isWarning || told.add(node + " " + own.cause()))) {
-                problems.add(new Problem(group.name(), node.value(), subject + own.sentence(), isWarning));
+            boolean isOfOthers = SingleGroupReport.SILENCE.contains(own.cause())
+                    && !own.members().isEmpty();
+            boolean isListed = known.contains(own.sentence())
+                    || (isOfOthers && (areDown(own.members()) || known.contains(" is being ")));
+            NodeId member = isOfOthers ? own.members().get(0) : node;
+            // One line is enough if many replicas miss a member that gives no report either.
+            boolean isOfHost = isWarning || (isOfOthers && !reporting.contains(member));
+            if (!own.isHealthy() && !isListed && (!isOfHost || told.add(member + " " + own.cause()))) {
+                problems.add(new Problem(group.name(), member.value(), subject + own.sentence(), isWarning));
             }
             replica.failingTasks().stream()
                     .filter(task -> !known.contains(node + " " + task))
@@ -106,12 +112,8 @@ final class Findings {
         addFigures(group);
     }
 
-    private boolean isAboutDownMembers(Diagnosis diagnosis) {
-        return SingleGroupReport.SILENCE.contains(diagnosis.cause())
-                && !diagnosis.members().isEmpty()
-                && diagnosis.members().stream()
-                        .map(placement.hosts()::get)
-                        .allMatch(host -> host != null && !host.isUp());
+    private boolean areDown(List<NodeId> members) {
+        return members.stream().map(placement.hosts()::get).allMatch(host -> host != null && !host.isUp());
     }
 
     private void addFigures(ClusterReport.Group group) {
@@ -121,10 +123,16 @@ final class Findings {
         long quota = group.figures().getOrDefault("quota", 0L);
         long percent = quota <= 0 ? 0 : 100 * group.figures().getOrDefault("used", 0L) / quota;
         if (percent >= 80) {
-            add.accept(
-                    " has used " + percent + " % of its quota: remove data, or raise the quota"
-                            + (group.runsService() ? ". 'raft service" + option + "' shows what takes it" : ""),
-                    percent < 99);
+            problems.add(new Problem(
+                    group.name(),
+                    null,
+                    "Group " + group.name() + " has used " + percent
+                            + " % of its quota: remove data, or raise the quota"
+                            + (group.runsService()
+                                    ? ". 'raft service" + option + "' shows what takes it"
+                                    : " of each member"),
+                    true,
+                    percent >= 99));
         }
         if (group.runsService() && group.figures().getOrDefault("failed", 0L) > 0) {
             add.accept(" has failed work: see 'raft failed" + option + "'", true);

@@ -2,7 +2,7 @@ package io.github.reactiveraft.cli.connection;
 
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.NodeId;
-import io.github.reactiveraft.api.RaftAdmin;
+import io.github.reactiveraft.api.RaftClient;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.HostAdmin;
@@ -10,18 +10,19 @@ import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /**
  * The connection to a whole cluster, and what that looked like when it was made. Single nodes are hosts with one group.
  *
- * @param members of the catalog, or of the one group
+ * @param members the client of the catalog, or of the one group
  * @param catalog null for single nodes
  */
 public record Hosts(
         HostClient client,
-        RaftAdmin members,
+        RaftClient<?, ?, ?> members,
         Placement placement,
         @Nullable Diagnosis catalog,
         @Nullable String clusterId) {
@@ -45,17 +46,26 @@ public record Hosts(
 
     /** Asks all members. */
     public Mono<ClusterReport> report() {
-        return ClusterReport.ask(members, placement, catalog, clusterId);
+        return ClusterReport.ask(members.admin(), placement, catalog, clusterId);
     }
 
     /** The same connection, with what the cluster looks like now. */
     public Mono<Hosts> refreshed() {
-        return hasCatalog()
-                ? admin().placement()
-                        .zipWith(
-                                members.diagnose(),
-                                (now, diagnosis) -> new Hosts(client, members, now, diagnosis, clusterId))
-                : admin().placement().map(now -> new Hosts(client, members, now, null, clusterId));
+        Mono<Diagnosis> ofCatalog = hasCatalog() ? members.admin().diagnose() : Mono.empty();
+        return admin().placement()
+                .zipWith(ofCatalog.singleOptional())
+                .zipWhen(
+                        answered -> idOf(members),
+                        (now, id) -> new Hosts(
+                                client, members, now.getT1(), now.getT2().orElse(null), id.orElse(null)));
+    }
+
+    /** The id that a client knows at present. */
+    static Mono<Optional<String>> idOf(RaftClient<?, ?, ?> client) {
+        return client.clusterIds()
+                .map(id -> Optional.of(id.toString()))
+                .mergeWith(Mono.just(Optional.empty()))
+                .next();
     }
 
     /** The group or all shards of a name; empty if there are none. */

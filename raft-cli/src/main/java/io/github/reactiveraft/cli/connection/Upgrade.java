@@ -1,9 +1,9 @@
 package io.github.reactiveraft.cli.connection;
 
-import static io.github.reactiveraft.api.host.internal.MemberReport.LATEST_LEVEL;
+import static io.github.reactiveraft.api.session.MemberReport.LATEST_LEVEL;
 
 import io.github.reactiveraft.api.Role;
-import io.github.reactiveraft.api.host.internal.MemberReport;
+import io.github.reactiveraft.api.session.MemberReport;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,8 +38,8 @@ public record Upgrade(
             releases.computeIfAbsent(
                             Objects.requireNonNullElse(member.release(), "unknown"), first -> new ArrayList<>())
                     .add(member.name());
-            if (member.release() == null && level < LATEST_LEVEL) {
-                holders.add(member.name() + " does not answer: start it, or remove it");
+            if (member.release() == null && report.groups().stream().anyMatch(ClusterReport.Group::awaitsSwitch)) {
+                holders.add(member.name() + " does not answer");
             } else if (member.release() != null && member.maxLevel() < LATEST_LEVEL) {
                 holders.add(member.name()
                         + (member.maxLevel() < 0
@@ -57,7 +57,7 @@ public record Upgrade(
                 releases,
                 level,
                 List.copyOf(holders),
-                level >= LATEST_LEVEL || isKnown ? Boolean.valueOf(level < LATEST_LEVEL) : null);
+                (level >= LATEST_LEVEL || isKnown) ? Boolean.valueOf(level < LATEST_LEVEL) : null);
     }
 
     private static void addHolders(ClusterReport.Group group, Set<String> holders) {
@@ -84,7 +84,7 @@ public record Upgrade(
                 canRollBack == null
                         ? "It is not known whether a rollback is possible: start the members that do not answer"
                         : canRollBack
-                                ? "A rollback to the release before " + MemberReport.RELEASE + " is still possible"
+                                ? "A rollback to " + MemberReport.PREVIOUS_RELEASE + " is still possible"
                                 : "A rollback to the release before " + MemberReport.RELEASE
                                         + " is no longer possible");
         return lines;

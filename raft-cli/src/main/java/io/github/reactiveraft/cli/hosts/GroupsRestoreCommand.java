@@ -6,8 +6,10 @@ import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.internal.CatalogCodecs;
-import io.github.reactiveraft.api.host.internal.Fields;
+import io.github.reactiveraft.api.session.Fields;
+import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.cli.backup.BackupManifest;
+import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.connection.Hosts;
 import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.cli.report.PrintedBackup;
@@ -19,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -68,7 +71,7 @@ final class GroupsRestoreCommand extends HostClusterCommand {
     int run(Hosts hosts) {
         try (ImportDirectory imports = new ImportDirectory(directory, hosts.clusterId())) {
             hosts.requireUp(imports.host());
-            List<Wanted> all = Files.isDirectory(source) ? fromManifest(hosts.placement()) : List.of(fromFile());
+            List<Wanted> all = Files.isDirectory(source) ? fromManifest(hosts) : List.of(fromFile());
             for (Wanted wanted : all) {
                 requireNoOtherGroup(hosts, imports, wanted);
             }
@@ -122,7 +125,8 @@ final class GroupsRestoreCommand extends HostClusterCommand {
         return new Wanted(replicas.applyTo(GroupSpec.of(newName, kind)), List.of(backup));
     }
 
-    private List<Wanted> fromManifest(Placement now) throws IOException {
+    private List<Wanted> fromManifest(Hosts hosts) throws IOException {
+        Placement now = hosts.placement();
         BackupManifest manifest = BackupManifest.read(source);
         List<String> saved =
                 manifest.groups().stream().map(BackupManifest.Group::name).toList();
@@ -143,6 +147,7 @@ final class GroupsRestoreCommand extends HostClusterCommand {
                 && now.hosts().values().stream().noneMatch(host -> host.kinds().contains(Hosts.MAIN))) {
             throw new IllegalArgumentException("A backup of single nodes does not tell its kind: add --kind");
         }
+        requireLevel(manifest, chosen, hosts);
         chosen.forEach(name -> BackupManifest.warningOf(source, name).ifPresent(this::tell));
         return manifest.groups().stream()
                 .filter(group -> chosen.contains(group.name()))
@@ -151,6 +156,25 @@ final class GroupsRestoreCommand extends HostClusterCommand {
                         replicas.applyTo(group.named(Objects.requireNonNullElse(newName, group.name()))),
                         manifest.verified(source, group, this::verify)))
                 .toList();
+    }
+
+    /** A restore must not end a rollback that the operator keeps open. */
+    private static void requireLevel(BackupManifest manifest, List<String> chosen, Hosts hosts) {
+        Map<String, Integer> levels = Objects.requireNonNullElse(manifest.featureLevels(), Map.of());
+        int level = manifest.groups().stream()
+                .filter(group -> chosen.contains(group.name()))
+                .flatMap(group -> group.named(group.name()).groupNames().stream())
+                .mapToInt(shard -> levels.getOrDefault(shard, 0))
+                .max()
+                .orElse(0);
+        for (ClusterReport.Member host : await(hosts.report()).members()) {
+            if (host.release() != null
+                    && level > (host.maxLevel() < 0 ? MemberReport.LATEST_LEVEL - 1 : host.maxLevel())) {
+                throw refused(
+                        "The backup needs feature level " + level + ", which " + host.name()
+                                + " does not allow, so nothing was restored: use an older backup, or finish the upgrade, after which there is no rollback");
+            }
+        }
     }
 
     private Backup verify(Path file) {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.util.RawValue;
 
 @Command(
         name = "failed",
@@ -66,16 +67,9 @@ public final class FailedCommand extends ServiceCommand {
         if (isChange && id == null && (prefix == null || prefix.isEmpty())) {
             throw new IllegalArgumentException("--retry and --discard need an id, or a --prefix such as timer/");
         }
-        if (!isChange && id == null) {
-            List<String> groups = services();
-            return withEach(groups, group -> {
-                if (groups.size() > 1) {
-                    tell("Group " + group);
-                }
-                return handle(group, false);
-            });
-        }
-        return withOneGroup(main -> handle(group(), isChange));
+        return !isChange && id == null
+                ? withServices(group -> handle(group, false))
+                : withOneGroup(main -> handle(group(), isChange));
     }
 
     private int handle(String group, boolean isChange) {
@@ -90,7 +84,7 @@ public final class FailedCommand extends ServiceCommand {
                         isAllDone &= change(work.id(), client);
                     } else {
                         print(
-                                work,
+                                new RawValue(ofGroup(group, Json.line(work))),
                                 PrintableText.of(
                                         String.join("  ", work.id(), work.since(), work.work(), work.cause())));
                     }

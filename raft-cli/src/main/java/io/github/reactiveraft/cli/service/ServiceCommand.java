@@ -6,6 +6,8 @@ import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.cli.connection.ClusterReport;
 import io.github.reactiveraft.cli.connection.ConnectedCommand;
+import io.github.reactiveraft.cli.json.Json;
+import io.github.reactiveraft.cli.report.ExitCodes;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
 import java.time.Duration;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.util.RawValue;
@@ -23,6 +26,9 @@ abstract class ServiceCommand extends ConnectedCommand {
     private static final ServiceMessage STATUS = ServiceMessage.of("{\"raft-status\":{}}");
 
     private static final Duration PAUSE = Duration.ofMillis(200);
+
+    private boolean hasSeveral;
+    private boolean mayLackOne;
 
     /** Does the work, and returns the exit code. */
     interface Work {
@@ -39,13 +45,28 @@ abstract class ServiceCommand extends ConnectedCommand {
         return connected(group, ServiceMessage.codecs(), client -> work.run(client, status(client)));
     }
 
-    /** The group or the shards that --group names. Without that option, all services of a cluster of hosts. */
-    final List<String> services() {
+    /**
+     * Works with the group or the shards that --group names. Without that option, with all services of a cluster of
+     * hosts.
+     */
+    final int withServices(ToIntFunction<String> work) {
         List<String> found = isGroupGiven()
                 ? shardsOfGroup()
                 : onHosts(hosts -> servicesIn(await(hosts.report())), RaftException.Rejected.class::isInstance)
                         .orElse(List.of());
-        return found.isEmpty() ? List.of(group()) : found;
+        hasSeveral = found.size() > 1;
+        int exitCode = withEach(found.isEmpty() ? List.of(group()) : found, group -> {
+            if (hasSeveral) {
+                tell("Group " + group);
+            }
+            return work.applyAsInt(group);
+        });
+        return Math.max(exitCode, mayLackOne ? ExitCodes.REFUSED : ExitCodes.DONE);
+    }
+
+    /** Adds the group to a JSON object, if the output has several. */
+    final String ofGroup(String group, String object) {
+        return hasSeveral ? object.substring(0, object.length() - 1) + ",\"group\":" + Json.line(group) + "}" : object;
     }
 
     private List<String> servicesIn(ClusterReport report) {
@@ -57,9 +78,13 @@ abstract class ServiceCommand extends ConnectedCommand {
                 .filter(group -> group.commitIndex() < 0
                         && !kinds.contains(group.kind())
                         && !group.name().equals(HostAdmin.CATALOG_GROUP))
+                .filter(group -> report.groups().size() > 2)
                 .findFirst()
-                .ifPresent(group -> tell("This may not cover all services, because " + group.name()
-                        + " has given no report: name each with --group"));
+                .ifPresent(group -> {
+                    mayLackOne = true;
+                    tell("This may not cover all services, because " + group.name()
+                            + " has given no report: name each with --group");
+                });
         return report.groups().stream()
                 .filter(group -> kinds.contains(group.kind()))
                 .map(ClusterReport.Group::name)

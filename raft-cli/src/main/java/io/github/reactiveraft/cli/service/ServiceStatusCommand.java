@@ -11,6 +11,7 @@ import io.github.reactiveraft.transport.rsocket.internal.PrintableText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -38,16 +39,13 @@ public final class ServiceStatusCommand extends ServiceCommand {
 
     @Override
     protected int run() {
-        // Nothing is deleted from a group that was not named.
-        List<String> groups = dropped == null || isGroupGiven() ? services() : List.of(group());
-        return withEach(groups, group -> {
+        ToIntFunction<String> work = group -> {
             int exitCode = dropped == null ? ExitCodes.DONE : drop(group, dropped);
-            if (!isGroupGiven() && groups.size() > 1) {
-                tell("Group " + group);
-            }
             show(group);
             return exitCode;
-        });
+        };
+        // Nothing is deleted from a group that was not named.
+        return dropped == null || isGroupGiven() ? withServices(work) : withOneGroup(main -> work.applyAsInt(group()));
     }
 
     private int drop(String group, String element) {
@@ -71,7 +69,7 @@ public final class ServiceStatusCommand extends ServiceCommand {
             if (isSchemaWanted) {
                 printSchema(status);
             } else if (isJsonWanted()) {
-                printJson(status);
+                printJson(new JsonText(ofGroup(group, status.text())));
             } else {
                 TextTable lines = summary(status);
                 client.admin()

@@ -14,6 +14,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -32,8 +35,10 @@ public final class UiCommand extends ConnectedCommand {
     /** However many pages are open, the cluster is asked no more often. */
     private static final Duration PAUSE = Duration.ofMillis(500);
 
+    private static final Duration HOSTS_CHECK_INTERVAL = Duration.ofSeconds(15);
+
     /** Another site could point its own name at this machine. Any port is fine, because a tunnel may change that. */
-    private static final Pattern OWN_NAME = Pattern.compile("(?i)(127\\.0\\.0\\.1|localhost)(:\\d+)?");
+    private static final Pattern OWN_NAME = Pattern.compile("(?i)(127\\.0\\.0\\.1|localhost|\\[::1])(:\\d+)?");
 
     @Option(
             names = "--port",
@@ -48,7 +53,8 @@ public final class UiCommand extends ConnectedCommand {
     protected int run() {
         return withAllGroups(hosts -> {
             Map<String, PageFile> files = PageFile.of(UiCommand.class, "status.html");
-            Mono<PageFile> report = reports(hosts);
+            AtomicReference<Hosts> present = new AtomicReference<>(hosts);
+            Mono<PageFile> report = reports(present);
             DisposableServer server;
             try {
                 server = HttpServer.create()
@@ -62,16 +68,30 @@ public final class UiCommand extends ConnectedCommand {
             try {
                 String url = "http://127.0.0.1:" + server.port() + "/";
                 print(Map.of("url", url), "The status page is at " + url);
-                server.onDispose().block();
-                return ExitCodes.DONE;
+                Function<Hosts, Integer> forGood = found -> {
+                    present.set(found);
+                    return await(server.onDispose().thenReturn(ExitCodes.DONE));
+                };
+                return hosts.hasCatalog() ? forGood.apply(hosts) : whenHosts(forGood);
             } finally {
                 server.dispose();
             }
         });
     }
 
-    private Mono<PageFile> reports(Hosts hosts) {
-        return Mono.defer(hosts::refreshed)
+    /** Single nodes may become hosts while the page is open. */
+    private int whenHosts(Function<Hosts, Integer> work) {
+        Optional<Integer> exitCode = Optional.empty();
+        while (exitCode.isEmpty()) {
+            Mono.delay(HOSTS_CHECK_INTERVAL, SharedSchedulers.timers()).block();
+            exitCode = onHosts(work, failure -> true);
+        }
+        return exitCode.get();
+    }
+
+    private Mono<PageFile> reports(AtomicReference<Hosts> present) {
+        return Mono.fromSupplier(present::get)
+                .flatMap(Hosts::refreshed)
                 .flatMap(Hosts::report)
                 .<Object>map(report -> new Shown(
                         clusterName(),

@@ -29,12 +29,14 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param checksums by the name of the group or shard; lacks those that could not be saved
  * @param mainGroup the one that answered clients which name no group
+ * @param featureLevels by the name of the group or shard, as far as its hosts have told
  */
 public record BackupManifest(
         int format,
         List<Group> groups,
         Map<String, String> checksums,
-        @Nullable String mainGroup) {
+        @Nullable String mainGroup,
+        @Nullable Map<String, Integer> featureLevels) {
 
     static final int FORMAT = 1;
     private static final String NAME = "manifest.json";

@@ -7,8 +7,11 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.RaftStatus;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.GroupStatus;
+import io.github.reactiveraft.api.host.HostAdmin;
 import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.Placement;
+import io.github.reactiveraft.api.host.internal.CatalogCodecs;
+import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.api.session.SharedSchedulers;
 import io.github.reactiveraft.core.Backups;
 import io.github.reactiveraft.core.backup.Backup;
@@ -141,7 +144,8 @@ public final class GroupsBackup {
                             BackupManifest.FORMAT,
                             specs.stream().map(BackupManifest.Group::of).toList(),
                             checksums,
-                            now.mainGroup().map(main -> main.id().name()).orElse(null))
+                            now.mainGroup().map(main -> main.id().name()).orElse(null),
+                            featureLevels())
                     .write(directory);
         } catch (IOException failed) {
             throw new UncheckedIOException("Cannot write into " + directory + ": " + failed, failed);
@@ -321,5 +325,21 @@ public final class GroupsBackup {
 
     private static <T> T await(Mono<T> answer) {
         return Objects.requireNonNull(answer.block());
+    }
+
+    /** Empty for single nodes, and for hosts that give no report. */
+    private Map<String, Integer> featureLevels() {
+        return Mono.usingWhen(
+                        Mono.fromSupplier(() -> hosts.group(HostAdmin.CATALOG_GROUP, new CatalogCodecs())),
+                        catalog -> MemberReport.from(catalog.admin(), null),
+                        RaftClient::close)
+                .onErrorComplete(RaftException.class)
+                .flatMapIterable(reports -> reports)
+                .flatMapIterable(MemberReport::replicas)
+                .filter(replica -> checksums.containsKey(replica.group()))
+                .collect(Collectors.toMap(
+                        MemberReport.Replica::group, MemberReport.Replica::level, Math::max, TreeMap::new))
+                .blockOptional()
+                .orElseThrow();
     }
 }

@@ -25,7 +25,7 @@ class BackupManifestTest {
         GroupSpec spec =
                 GroupSpec.of("a", "k").withReplicasUpTo(3).withLearners("h4").ledBy("h1");
 
-        new BackupManifest(BackupManifest.FORMAT, List.of(BackupManifest.Group.of(spec)), Map.of(), null)
+        new BackupManifest(BackupManifest.FORMAT, List.of(BackupManifest.Group.of(spec)), Map.of(), null, null)
                 .write(directory);
 
         assertThat(restored()).isEqualTo(spec);

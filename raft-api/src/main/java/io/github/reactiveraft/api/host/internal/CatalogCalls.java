@@ -5,6 +5,7 @@ import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.ReadMode;
 import io.github.reactiveraft.api.ReadToken;
 import io.github.reactiveraft.api.host.Placement;
+import io.github.reactiveraft.api.session.Fields;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.function.Predicate;

@@ -1,7 +1,7 @@
 package io.github.reactiveraft.api.host.internal;
 
-import static io.github.reactiveraft.api.host.internal.Fields.escape;
-import static io.github.reactiveraft.api.host.internal.Fields.unescape;
+import static io.github.reactiveraft.api.session.Fields.escape;
+import static io.github.reactiveraft.api.session.Fields.unescape;
 
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.LeaderChange;
@@ -12,6 +12,7 @@ import io.github.reactiveraft.api.host.GroupStatus;
 import io.github.reactiveraft.api.host.HostStatus;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.internal.compat.PlainSpecs;
+import io.github.reactiveraft.api.session.Fields;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -119,7 +119,11 @@ public final class SingleGroupReport {
         return leader.leader().isPresent();
     }
 
-    /** @param members empty if it is unknown which of them vote */
+    /**
+     * The group and its members.
+     *
+     * @param members empty if it is unknown which of them vote
+     */
     public Placement placement(Optional<Members> members, Diagnosis diagnosis, Optional<ClusterId> clusterId) {
         SortedMap<NodeId, HostStatus> hosts = new TreeMap<>();
         seen.forEach(member -> hosts.put(member.id(), host(member)));

@@ -2,8 +2,8 @@ package io.github.reactiveraft.core.host.internal;
 
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.NodeId;
-import io.github.reactiveraft.api.host.internal.Fields;
 import io.github.reactiveraft.api.model.Membership;
+import io.github.reactiveraft.api.session.Fields;
 import io.github.reactiveraft.core.host.internal.catalog.Catalog;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogChange;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;

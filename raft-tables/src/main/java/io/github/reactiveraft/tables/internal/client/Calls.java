@@ -53,7 +53,7 @@ public final class Calls {
         return submit(command, key, null);
     }
 
-    /** @param alias see {@link KeyedCommand} */
+    /** For the alias, see {@link KeyedCommand}. */
     public <R> Mono<R> submit(Command<R> command, @Nullable String key, @Nullable String alias) {
         ServiceMessage message;
         try {

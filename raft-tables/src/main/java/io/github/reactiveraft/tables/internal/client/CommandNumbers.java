@@ -58,7 +58,7 @@ public final class CommandNumbers {
         });
     }
 
-    /** @param name empty, or from {@link #nested} */
+    /** The name is empty, or from {@link #nested}. */
     public Sequence sequence(Object shard, String name) {
         return sequences.computeIfAbsent(List.of(shard, name), first -> new Sequence(name));
     }
@@ -81,7 +81,7 @@ public final class CommandNumbers {
             this.name = name;
         }
 
-        /** @param send gets the end of the key */
+        /** Passes the end of the key to the function that sends the command. */
         public <R> Mono<R> numbered(Command<R> command, Function<String, Mono<R>> send) {
             return deferOnce(context -> {
                 Numbered numbered = next(command);

@@ -10,7 +10,7 @@ import io.github.reactiveraft.tables.internal.schema.TableDefinition;
 import io.github.reactiveraft.tables.internal.store.SortedRows;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
 import io.github.reactiveraft.tables.internal.store.TableData;
-import io.github.reactiveraft.tables.internal.value.ValueChunks;
+import io.github.reactiveraft.tables.internal.store.ValueChunks;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

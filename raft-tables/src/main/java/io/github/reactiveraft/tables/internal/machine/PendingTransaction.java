@@ -19,7 +19,7 @@ import io.github.reactiveraft.tables.internal.store.KeyRange;
 import io.github.reactiveraft.tables.internal.store.SortedRows;
 import io.github.reactiveraft.tables.internal.store.StoredRow;
 import io.github.reactiveraft.tables.internal.store.TableData;
-import io.github.reactiveraft.tables.internal.value.ValueChunks;
+import io.github.reactiveraft.tables.internal.store.ValueChunks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.github.reactiveraft.tables.internal.protocol;
 
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.tables.ServiceMessage;
+import io.github.reactiveraft.tables.internal.store.ValueChunks;
 import io.github.reactiveraft.tables.internal.value.MessageBytes;
-import io.github.reactiveraft.tables.internal.value.ValueChunks;
 import org.jspecify.annotations.Nullable;
 
 /** A message that the library has written. */

@@ -1,6 +1,5 @@
 package io.github.reactiveraft.tables.internal.store;
 
-import io.github.reactiveraft.tables.internal.value.ValueChunks;
 import java.util.zip.CRC32C;
 
 /** A row as bytes, so that no handler can change it in place. Nobody changes its arrays. */

@@ -2,6 +2,7 @@ package io.github.reactiveraft.tables.internal.value;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.github.reactiveraft.tables.internal.store.ValueChunks;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

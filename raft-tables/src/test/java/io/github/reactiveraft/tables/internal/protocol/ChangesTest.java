@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.tables.ServiceMessage;
 import io.github.reactiveraft.tables.internal.json.Json;
-import io.github.reactiveraft.tables.internal.value.ValueChunks;
+import io.github.reactiveraft.tables.internal.store.ValueChunks;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.github.reactiveraft.tables.internal.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.reactiveraft.tables.internal.value.ValueChunks;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;

@@ -14,7 +14,7 @@ import io.github.reactiveraft.api.host.HostClient;
 import io.github.reactiveraft.api.host.Placement;
 import io.github.reactiveraft.api.host.RaftHost;
 import io.github.reactiveraft.api.host.internal.CatalogCodecs;
-import io.github.reactiveraft.api.host.internal.MemberReport;
+import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.core.protocol.Quorum;
 import io.github.reactiveraft.test.chaos.serving.LastingFaults;
 import io.github.reactiveraft.test.chaos.serving.ServingCheck;

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.reactiveraft.api.RaftException;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.HostClient;
-import io.github.reactiveraft.api.host.internal.MemberReport;
+import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.cli.RaftApp;
 import io.github.reactiveraft.processes.ChildProcess;
 import io.github.reactiveraft.processes.FreePorts;
 import io.github.reactiveraft.tables.ServiceClient;
 import io.github.reactiveraft.transport.rsocket.RSocketRaftClient;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -99,7 +100,7 @@ class StatusPageIT {
     }
 
     private static String statusOf(int port, String method, String host) throws IOException {
-        try (Socket socket = new Socket("127.0.0.1", port)) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.getOutputStream()
                     .write((method + " /report HTTP/1.1\r\nHost: " + host + "\r\n\r\n")
                             .getBytes(StandardCharsets.US_ASCII));

@@ -3,7 +3,7 @@ package io.github.reactiveraft.core.host.internal.catalog;
 import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.host.GroupSpec;
-import io.github.reactiveraft.api.host.internal.Fields;
+import io.github.reactiveraft.api.session.Fields;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

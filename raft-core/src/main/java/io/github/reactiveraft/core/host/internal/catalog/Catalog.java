@@ -4,7 +4,7 @@ import io.github.reactiveraft.api.ClusterId;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.GroupSpec;
-import io.github.reactiveraft.api.host.internal.Fields;
+import io.github.reactiveraft.api.session.Fields;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;

@@ -5,7 +5,7 @@ import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.host.GroupId;
 import io.github.reactiveraft.api.host.GroupSpec;
 import io.github.reactiveraft.api.host.internal.CatalogCodecs;
-import io.github.reactiveraft.api.host.internal.Fields;
+import io.github.reactiveraft.api.session.Fields;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -1,7 +1,7 @@
 package io.github.reactiveraft.core.host.internal.catalog;
 
 import io.github.reactiveraft.api.host.GroupSpec;
-import io.github.reactiveraft.api.host.internal.Fields;
+import io.github.reactiveraft.api.session.Fields;
 
 /** A client of release 0.3 does not see learners and preferred leaders, so its move of a group would drop them. */
 final class LegacyMove {

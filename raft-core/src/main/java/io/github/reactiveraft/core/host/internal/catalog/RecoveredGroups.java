@@ -5,7 +5,7 @@ import io.github.reactiveraft.api.ClusterIdentity;
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.host.GroupId;
-import io.github.reactiveraft.api.host.internal.Fields;
+import io.github.reactiveraft.api.session.Fields;
 import io.github.reactiveraft.core.storage.Disk;
 import io.github.reactiveraft.core.storage.internal.file.AtomicFile;
 import io.github.reactiveraft.core.storage.internal.file.ChecksummedBlock;

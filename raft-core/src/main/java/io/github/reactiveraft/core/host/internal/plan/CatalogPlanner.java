@@ -2,7 +2,7 @@ package io.github.reactiveraft.core.host.internal.plan;
 
 import io.github.reactiveraft.api.Members;
 import io.github.reactiveraft.api.NodeId;
-import io.github.reactiveraft.api.host.internal.Fields;
+import io.github.reactiveraft.api.session.Fields;
 import io.github.reactiveraft.core.host.internal.catalog.Assignment;
 import io.github.reactiveraft.core.host.internal.catalog.Catalog;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;

@@ -2,7 +2,7 @@ package io.github.reactiveraft.core.host.internal.plan;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.host.GroupId;
-import io.github.reactiveraft.api.host.internal.Fields;
+import io.github.reactiveraft.api.session.Fields;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogGroup;
 import io.github.reactiveraft.core.host.internal.catalog.CatalogHost;
 import java.util.Collections;

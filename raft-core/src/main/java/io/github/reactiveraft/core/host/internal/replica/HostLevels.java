@@ -2,7 +2,7 @@ package io.github.reactiveraft.core.host.internal.replica;
 
 import io.github.reactiveraft.api.NodeId;
 import io.github.reactiveraft.api.host.internal.CatalogCodecs;
-import io.github.reactiveraft.api.host.internal.MemberReport;
+import io.github.reactiveraft.api.session.MemberReport;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -16,11 +16,9 @@ public final class HostLevels {
     private final int own;
     private final SortedMap<NodeId, Integer> heard = new TreeMap<>();
     private volatile int ofAll = 1;
-    private volatile int ofHeard;
 
     public HostLevels(int own) {
         this.own = Math.min(own, MemberReport.LATEST_LEVEL);
-        this.ofHeard = this.own;
     }
 
     public int own() {
@@ -41,11 +39,11 @@ public final class HostLevels {
                 .mapToInt(level -> level == UNTOLD ? catalogVersion : level)
                 .reduce(own, Math::min);
         int ofSilent = hasAdopted && catalogVersion == CatalogCodecs.FULL_SPECS ? 1 : catalogVersion;
-        ofHeard = least;
+
         ofAll = heard.size() + 1 == hosts.size() ? least : Math.min(least, ofSilent);
     }
 
-    int allowed(boolean isNew) {
-        return isNew ? ofHeard : ofAll;
+    int allowed() {
+        return ofAll;
     }
 }

@@ -301,7 +301,7 @@ public final class HostedReplica implements LocalReplica, GroupHost {
     }
 
     @Override
-    public int allowedLevel(boolean isNew) {
-        return levels.allowed(isNew);
+    public int allowedLevel() {
+        return levels.allowed();
     }
 }

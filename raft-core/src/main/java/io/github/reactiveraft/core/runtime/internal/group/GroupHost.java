@@ -77,12 +77,8 @@ public interface GroupHost {
         return fetch;
     }
 
-    /**
-     * The highest feature level that all hosts allow, also those without a replica of this group.
-     *
-     * @param isNew whether the group has no commands yet, and so does not wait for hosts that have never answered
-     */
-    default int allowedLevel(boolean isNew) {
+    /** The highest feature level that all hosts allow, also those without a replica of this group. */
+    default int allowedLevel() {
         return Integer.MAX_VALUE;
     }
 }

@@ -1,7 +1,7 @@
 package io.github.reactiveraft.core.runtime.internal.group;
 
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +16,7 @@ final class JoinTurn {
     private volatile @Nullable HeapAccount holder;
 
     /** Each replica has a clock of its own, so each measures for itself how long the holder has stood still. */
-    private final Map<HeapAccount, Long> waitingSince = new HashMap<>();
+    private final Map<HeapAccount, Long> waitingSince = new LinkedHashMap<>();
 
     /** Called before each step, with the time on the replica's clock. */
     synchronized boolean tryTake(HeapAccount replica, long nanos) {

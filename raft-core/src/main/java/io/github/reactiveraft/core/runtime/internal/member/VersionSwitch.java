@@ -77,8 +77,7 @@ final class VersionSwitch {
     }
 
     private int allowedByHosts() {
-        return replica.allowedVersion(group.host()
-                .allowedLevel(replica.execution().filter(LeaderExecution::isNew).isPresent()));
+        return replica.allowedVersion(group.host().allowedLevel());
     }
 
     private boolean isAhead() {
@@ -201,7 +200,7 @@ final class VersionSwitch {
         if (version < inForce) {
             throw new RaftException.Rejected(
                     node + " cannot be added, because it understands command version " + version + ", and " + inForce
-                            + " is in force: upgrade it first",
+                            + " is in force: upgrade it first, or raise its max-feature-level",
                     null);
         }
     }

@@ -2,10 +2,10 @@ package io.github.reactiveraft.core.runtime.internal.node;
 
 import io.github.reactiveraft.api.Codec;
 import io.github.reactiveraft.api.RaftStatus;
-import io.github.reactiveraft.api.host.internal.MemberReport;
 import io.github.reactiveraft.api.model.Bytes;
 import io.github.reactiveraft.api.model.Membership;
 import io.github.reactiveraft.api.model.RaftResponse.Forwarded;
+import io.github.reactiveraft.api.session.MemberReport;
 import io.github.reactiveraft.api.spi.PeerReply;
 import io.github.reactiveraft.core.internal.files.WatchedDirectory;
 import io.github.reactiveraft.core.replicated.Replica;

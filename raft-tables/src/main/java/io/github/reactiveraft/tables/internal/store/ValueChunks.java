@@ -1,4 +1,4 @@
-package io.github.reactiveraft.tables.internal.value;
+package io.github.reactiveraft.tables.internal.store;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
-package io.github.reactiveraft.api.host.internal;
+package io.github.reactiveraft.api.session;
 
-import static io.github.reactiveraft.api.host.internal.Fields.escape;
-import static io.github.reactiveraft.api.host.internal.Fields.unescape;
+import static io.github.reactiveraft.api.session.Fields.escape;
+import static io.github.reactiveraft.api.session.Fields.unescape;
 
 import io.github.reactiveraft.api.Diagnosis;
 import io.github.reactiveraft.api.NodeId;
@@ -27,6 +27,7 @@ public record MemberReport(
         NodeId node, String release, int maxLevel, long freeBytes, long totalBytes, List<Replica> replicas) {
 
     public static final String RELEASE = "0.5";
+    public static final String PREVIOUS_RELEASE = "0.4";
 
     /** The highest feature level of this release. */
     public static final int LATEST_LEVEL = 3;

@@ -1,4 +1,4 @@
-package io.github.reactiveraft.api.host.internal;
+package io.github.reactiveraft.api.session;
 
 import io.github.reactiveraft.api.NodeId;
 import java.net.URLDecoder;
@@ -81,11 +81,11 @@ public final class Fields {
     }
 
     /** Makes any text one field, or one element of a set. */
-    static String escape(String text) {
+    public static String escape(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    static String unescape(String text) {
+    public static String unescape(String text) {
         return URLDecoder.decode(text, StandardCharsets.UTF_8);
     }
 }
