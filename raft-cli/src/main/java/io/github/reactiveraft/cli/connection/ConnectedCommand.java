@@ -161,9 +161,9 @@ public abstract class ConnectedCommand extends ReportingCommand {
                                 ANY_BYTES, client -> one.applyAsInt(client, hosts.map(found -> await(found.report()))));
                     } catch (RaftException.Unavailable silent) {
                         // A main group that does not answer must not hide the others.
-                        all.applyAsInt(hosts.orElseThrow(() -> silent));
+                        int ofOthers = all.applyAsInt(hosts.orElseThrow(() -> silent));
                         tell(String.valueOf(silent.getMessage()));
-                        return ExitCodes.NO_ANSWER;
+                        return Math.max(ofOthers, ExitCodes.NO_ANSWER);
                     }
                 },
                 all,

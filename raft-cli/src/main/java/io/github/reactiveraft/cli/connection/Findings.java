@@ -113,7 +113,7 @@ final class Findings {
     }
 
     private boolean areDown(List<NodeId> members) {
-        return members.stream().map(placement.hosts()::get).allMatch(host -> host != null && !host.isUp());
+        return members.stream().map(id -> placement.hosts().get(id)).allMatch(host -> host != null && !host.isUp());
     }
 
     private void addFigures(ClusterReport.Group group) {
