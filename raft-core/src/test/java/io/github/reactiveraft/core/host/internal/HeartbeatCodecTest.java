@@ -96,14 +96,14 @@ class HeartbeatCodecTest {
     }
 
     @Test
-    void heapFollowsTheReport() {
+    void featureLevelAndHeapFollowTheReport() {
         HeapReport heap = new HeapReport(
                 100,
                 5,
                 new TreeMap<>(
                         Map.of(10L, new HeapReport.State(7, false, true), 12L, new HeapReport.State(9, true, false))));
         HeartbeatCodec.Reply reply = new HeartbeatCodec.Reply(List.of(), 8, HostReport.NONE, heap, 3);
-        Bytes golden = hex("00 08 01", "00 00 00 00 00", "64 05", "02 0a0702 020901");
+        Bytes golden = hex("00 08 01", "00 00 00 00 00", "03", "64 05", "02 0a0702 020901");
 
         assertThat(HeartbeatCodec.encode(reply)).isEqualTo(golden);
         assertThat(HeartbeatCodec.reply(golden)).isEqualTo(reply);
