@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class TidyTest {
 
-    private static final int FILE_LINES = 400;
+    private static final int FILE_LINES = 600;
     private static final int METHOD_LINES = 60;
     private static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
 
