@@ -1,11 +1,13 @@
 package io.github.reactiveraft.transport.rsocket;
 
+import io.github.reactiveraft.api.RaftException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
@@ -42,6 +44,24 @@ class SilentMemberTest {
             StepVerifier.create(start.then(client.submit("a")))
                     .expectNext("a")
                     .expectComplete()
+                    .verify(LIMIT);
+        }
+    }
+
+    /** This is how the command line finds out that it talks to single nodes. */
+    @Test
+    void silentSeedDoesNotHideTheRefusalOfAnother() throws IOException {
+        try (ServerSocket proxy = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                TextClients clients = new TextClients()) {
+            RSocketRaftTransport node = peers.start(
+                    RSocketRaftTransport.listening("127.0.0.1:0"), Peers.node("n1"), new ScriptedGateway(7));
+            var client = clients.connect(TextClients.describe(node)
+                    .timeout(LIMIT)
+                    .group("other")
+                    .seeds("127.0.0.1:" + proxy.getLocalPort(), node.address()));
+
+            StepVerifier.create(client.admin().diagnose())
+                    .expectError(RaftException.Rejected.class)
                     .verify(LIMIT);
         }
     }

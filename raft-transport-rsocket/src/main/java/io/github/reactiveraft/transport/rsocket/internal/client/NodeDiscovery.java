@@ -13,6 +13,7 @@ import io.netty.channel.ConnectTimeoutException;
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import io.rsocket.RSocketErrorException;
+import io.rsocket.frame.ErrorFrameCodec;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
@@ -159,6 +160,7 @@ final class NodeDiscovery implements ClusterBinding.Nodes {
     private Mono<NodeReport> overLink(Endpoint node, PeerLink.Open open) {
         return ask(node, open.socket())
                 .doOnNext(report -> open.answered())
+                .doOnError(NodeDiscovery::isRefusalOfRequest, refusal -> open.answered())
                 .flatMap(report -> links.isShared() || isUseful(report)
                         ? Mono.just(report)
                         : once(node)
@@ -167,6 +169,11 @@ final class NodeDiscovery implements ClusterBinding.Nodes {
                                 .timeout(LOOKUP_TIMEOUT, links.timers())
                                 .onErrorReturn(report)
                                 .defaultIfEmpty(report));
+    }
+
+    /** The lower error codes are about the connection, and so do not show that it works. */
+    private static boolean isRefusalOfRequest(Throwable failure) {
+        return failure instanceof RSocketErrorException error && error.errorCode() >= ErrorFrameCodec.APPLICATION_ERROR;
     }
 
     /** The other connection may have reached the same node, which has just become a member. */
