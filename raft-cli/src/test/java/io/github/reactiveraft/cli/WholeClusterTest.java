@@ -150,6 +150,9 @@ class WholeClusterTest extends HostFixture {
         until(Placement::isBalanced);
         assertThat(raft("groups restore DIR/all --as b --directory DIR/h1").failed(1))
                 .contains("needs feature level 3");
+        assertThat(raft("groups restore DIR/all/a.backup --as b --kind greeter --replicas 1 --directory DIR/h1")
+                        .err())
+                .contains("Check 'raft versions' before you roll back");
     }
 
     @Test

@@ -34,6 +34,7 @@ import picocli.CommandLine.Parameters;
         description = "Creates groups from a backup. Run it on the machine of one running host, as that host's user.",
         footer = "It never replaces a group. If it is interrupted, repeat it with the same directory.")
 final class GroupsRestoreCommand extends HostClusterCommand {
+    private static final int UNKNOWN_LEVEL = -1;
 
     @Parameters(
             index = "0",
@@ -71,7 +72,7 @@ final class GroupsRestoreCommand extends HostClusterCommand {
     int run(Hosts hosts) {
         try (ImportDirectory imports = new ImportDirectory(directory, hosts.clusterId())) {
             hosts.requireUp(imports.host());
-            List<Wanted> all = Files.isDirectory(source) ? fromManifest(hosts) : List.of(fromFile());
+            List<Wanted> all = Files.isDirectory(source) ? fromManifest(hosts) : List.of(fromFile(hosts));
             for (Wanted wanted : all) {
                 requireNoOtherGroup(hosts, imports, wanted);
             }
@@ -113,7 +114,7 @@ final class GroupsRestoreCommand extends HostClusterCommand {
         return ExitCodes.DONE;
     }
 
-    private Wanted fromFile() {
+    private Wanted fromFile(Hosts hosts) {
         Backup backup = verify(source);
         if (newName == null || kind == null || !names.isEmpty()) {
             throw new IllegalArgumentException("A single file takes --as NAME and --kind KIND, and no other names");
@@ -122,6 +123,7 @@ final class GroupsRestoreCommand extends HostClusterCommand {
             throw new IllegalArgumentException(source + " has only " + backup.group()
                     + ", which cannot be restored alone: name a directory from 'raft groups backup'");
         }
+        requireLevels(List.of(UNKNOWN_LEVEL), hosts);
         return new Wanted(replicas.applyTo(GroupSpec.of(newName, kind)), List.of(backup));
     }
 
@@ -147,7 +149,14 @@ final class GroupsRestoreCommand extends HostClusterCommand {
                 && now.hosts().values().stream().noneMatch(host -> host.kinds().contains(Hosts.MAIN))) {
             throw new IllegalArgumentException("A backup of single nodes does not tell its kind: add --kind");
         }
-        requireLevel(manifest, chosen, hosts);
+        Map<String, Integer> levels = Objects.requireNonNullElse(manifest.featureLevels(), Map.of());
+        requireLevels(
+                manifest.groups().stream()
+                        .filter(group -> chosen.contains(group.name()))
+                        .flatMap(group -> group.named(group.name()).groupNames().stream())
+                        .map(shard -> levels.getOrDefault(shard, UNKNOWN_LEVEL))
+                        .toList(),
+                hosts);
         chosen.forEach(name -> BackupManifest.warningOf(source, name).ifPresent(this::tell));
         return manifest.groups().stream()
                 .filter(group -> chosen.contains(group.name()))
@@ -159,21 +168,21 @@ final class GroupsRestoreCommand extends HostClusterCommand {
     }
 
     /** A restore must not end a rollback that the operator keeps open. */
-    private static void requireLevel(BackupManifest manifest, List<String> chosen, Hosts hosts) {
-        Map<String, Integer> levels = Objects.requireNonNullElse(manifest.featureLevels(), Map.of());
-        int level = manifest.groups().stream()
-                .filter(group -> chosen.contains(group.name()))
-                .flatMap(group -> group.named(group.name()).groupNames().stream())
-                .mapToInt(shard -> levels.getOrDefault(shard, 0))
-                .max()
-                .orElse(0);
+    private void requireLevels(List<Integer> levels, Hosts hosts) {
+        int level = levels.stream().reduce(UNKNOWN_LEVEL, Math::max);
+        boolean isHeldBack = false;
         for (ClusterReport.Member host : await(hosts.report()).members()) {
-            if (host.release() != null
-                    && level > (host.maxLevel() < 0 ? MemberReport.LATEST_LEVEL - 1 : host.maxLevel())) {
+            int allowed = host.maxLevel() < 0 ? MemberReport.LATEST_LEVEL - 1 : host.maxLevel();
+            if (host.release() != null && level > allowed) {
                 throw refused(
                         "The backup needs feature level " + level + ", which " + host.name()
                                 + " does not allow, so nothing was restored: use an older backup, or finish the upgrade, after which there is no rollback");
             }
+            isHeldBack |= allowed < MemberReport.LATEST_LEVEL && (level > allowed || levels.contains(UNKNOWN_LEVEL));
+        }
+        if (isHeldBack) {
+            tell(
+                    "Warning: it is not known whether all hosts allow the feature level of this backup. Check 'raft versions' before you roll back");
         }
     }
 

@@ -327,7 +327,7 @@ public final class GroupsBackup {
         return Objects.requireNonNull(answer.block());
     }
 
-    /** Empty for single nodes, and for hosts that give no report. */
+    /** Empty for single nodes, and for hosts that give no report. A restore warns of a level that it does not know. */
     private Map<String, Integer> featureLevels() {
         return Mono.usingWhen(
                         Mono.fromSupplier(() -> hosts.group(HostAdmin.CATALOG_GROUP, new CatalogCodecs())),
