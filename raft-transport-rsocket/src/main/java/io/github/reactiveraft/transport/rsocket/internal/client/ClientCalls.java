@@ -58,7 +58,8 @@ public final class ClientCalls implements MemberReport.Source, ClientGateway {
         this.commands = new RequestBatcher(
                 new BatchSender(calls, requests, leaderRoute)::send,
                 links.connections().busyGroupCount(),
-                Mono.delay(RequestBatcher.MAX_HOLD, links.timers()));
+                Mono.delay(RequestBatcher.MAX_HOLD, links.timers()),
+                links.timers()::schedule);
         this.reads = batcher(leaderRoute);
         this.balancer = settings.readsFromFollowers()
                 ? new ReadBalancer(links.tracker().members()::readers, this::batcher, links.timers())

@@ -9,6 +9,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,7 @@ final class RequestBatcher {
     private final BiFunction<RequestBatcher, List<Item>, Mono<Void>> sender;
     private final AtomicInteger busyCount;
     private final Mono<?> holdTimer;
+    private final Executor afterTurn;
 
     // All guarded by this.
     private final Deque<List<Item>> full = new ArrayDeque<>();
@@ -55,15 +58,20 @@ final class RequestBatcher {
 
     /** @param sender sends a batch, completes its items, and then itself, never with an error */
     RequestBatcher(BiFunction<RequestBatcher, List<Item>, Mono<Void>> sender) {
-        this(sender, new AtomicInteger(), Mono.empty());
+        this(sender, new AtomicInteger(), Mono.empty(), Runnable::run);
     }
 
     /**
      * @param busyCount counts how many of the batchers that share it have a batch in flight
      * @param holdTimer ends after {@link #MAX_HOLD}
+     * @param afterTurn runs a task when the event loop has handled the answers that have arrived
      */
     RequestBatcher(
-            BiFunction<RequestBatcher, List<Item>, Mono<Void>> sender, AtomicInteger busyCount, Mono<?> holdTimer) {
+            BiFunction<RequestBatcher, List<Item>, Mono<Void>> sender,
+            AtomicInteger busyCount,
+            Mono<?> holdTimer,
+            Executor afterTurn) {
+        this.afterTurn = afterTurn;
         this.sender = sender;
         this.busyCount = busyCount;
         this.holdTimer = holdTimer;
@@ -164,7 +172,21 @@ final class RequestBatcher {
         }
     }
 
+    /** The answers of other groups often lead to more requests for this one, which then join the same batch. */
     private void sendAll() {
+        if (busyCount.get() <= 1) {
+            sendNow();
+            return;
+        }
+        try {
+            afterTurn.execute(this::sendNow);
+        } catch (RejectedExecutionException closed) {
+            // The sender fails the requests with the proper error.
+            sendNow();
+        }
+    }
+
+    private void sendNow() {
         for (List<Item> items = next(); items != null; items = next()) {
             items.removeIf(Item::isCancelled);
             Mono<Void> sent = items.isEmpty() ? Mono.empty() : sender.apply(this, items);

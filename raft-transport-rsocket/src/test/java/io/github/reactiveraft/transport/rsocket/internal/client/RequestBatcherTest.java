@@ -30,7 +30,8 @@ class RequestBatcherTest {
     private final List<Sent> sent = new ArrayList<>();
     private final AtomicInteger busyCount = new AtomicInteger();
     private final Sinks.Empty<Void> holdTimer = Sinks.empty();
-    private final RequestBatcher batcher = new RequestBatcher(this::record, busyCount, holdTimer.asMono());
+    private final RequestBatcher batcher =
+            new RequestBatcher(this::record, busyCount, holdTimer.asMono(), Runnable::run);
 
     private Mono<Void> record(RequestBatcher from, List<Item> items) {
         Sent next = new Sent(items, Sinks.empty());
@@ -101,7 +102,7 @@ class RequestBatcherTest {
     }
 
     private RequestBatcher otherBusyGroup() {
-        RequestBatcher other = new RequestBatcher(this::record, busyCount, holdTimer.asMono());
+        RequestBatcher other = new RequestBatcher(this::record, busyCount, holdTimer.asMono(), Runnable::run);
         other.send(new BatchItem(null, Bytes.empty())).subscribe();
         return other;
     }
